@@ -40,7 +40,6 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseSysctlFile: ['/etc/sysctl.conf'],
   parseTcFilters: ['eth0', 'ingress'],
   parseText: [clock],
-  parseUnitFile: ['lvs.service'],
 }
 
 /** Each function parseXxx() of lib/parsers and lib/core. Its seeds are the fixtures in which it finds something. */

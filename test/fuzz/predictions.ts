@@ -15,10 +15,10 @@ import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
 import { listChanges } from '../../lib/parsers/host/boot/commands.ts'
 import { listEntries, listLines } from '../../lib/parsers/host/boot/lines.ts'
 import { listStanzas } from '../../lib/parsers/host/boot/network-files.ts'
-import { parseSavedIptables, parseSavedNft } from '../../lib/parsers/host/boot/saved-rules.ts'
+import { joinSavedIptables, parseSavedNft } from '../../lib/parsers/host/boot/saved-rules.ts'
 import { findTextFlaw } from '../../lib/parsers/host/boot/script-flaw.ts'
 import { expandWord, parseShell } from '../../lib/parsers/host/boot/shell.ts'
-import { parseUnitFile } from '../../lib/parsers/host/boot/unit-file.ts'
+import { makeUnitFile } from '../../lib/parsers/host/boot/unit-file.ts'
 import { summarizeConnections } from '../../lib/parsers/ipvs/connection-sample.ts'
 import { play } from '../../lib/simulation/vrrp/play.ts'
 import { describeConfig } from '../cluster/description/support.ts'
@@ -102,9 +102,9 @@ export const predictionTargets: readonly Target[] = [
         listStanzas(lines),
         lines.map(({ text }) => [listChanges(text), expandWord(text, name => name)]),
         parseShell(input, true),
-        parseUnitFile(listEntries(lines), 'vip.service'),
+        makeUnitFile(listEntries(lines), 'vip.service'),
         parseSavedNft(input),
-        parseSavedIptables([input], 4),
+        joinSavedIptables([input], 4),
         findTextFlaw(input, 0o755, 'kernel'),
       ]
     },

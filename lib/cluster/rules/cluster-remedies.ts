@@ -4,7 +4,7 @@ import { writeFor } from '../../core/systems.ts'
 import type { clusterRules } from './cluster.ts'
 
 const showScripts = {
-  run: 'journalctl -u keepalived -g VRRP_Script -n 10',
+  run: 'journalctl -u keepalived -g script -n 10',
   text: 'Run it on each director: it shows the last results of the script.',
 }
 

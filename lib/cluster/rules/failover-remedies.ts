@@ -44,8 +44,13 @@ export const failoverRemedies = {
     never: 'Do not declare the only test of a service as a preference: its VIP would still stay.',
   },
   'vip-would-vanish': explain(
-    'After this failure, no director has the VIP, and clients get no answer. The other directors are down, are in FAULT state, or lack its instance.',
-    [status, 'Give each VIP an instance on at least two directors.', reload],
+    'After this failure, no director has the VIP, and clients get no answer. The other directors are down, are in FAULT state, or lack its instance. Or the kernel removes the VIP together with the first address of its subnet.',
+    [
+      status,
+      'Give each VIP an instance on at least two directors.',
+      'If VIPs share a subnet in which the director has no address, add promote_secondaries to their instances.',
+      reload,
+    ],
   ),
   'vip-would-split': explain(
     'After this failure, several directors have the VIP, or it keeps moving. Standbys that do not hear each other stay quiet as long as both hear the MASTER.',
@@ -110,18 +115,20 @@ export const failoverRemedies = {
     ['Add a health check such as TCP_CHECK or HTTP_GET to its real_server, on all directors.', reload],
   ),
   'clients-would-be-refused': explain(
-    'After this failure, IPVS refuses some clients. sh and mh keep choosing a real server with weight 0, or the remaining ones reach their uthreshold.',
+    'After this failure, IPVS refuses some clients. sh, mh and dh keep choosing a real server with weight 0, or the remaining ones reach their uthreshold.',
     [
       'With sh or mh, add sh-fallback or mh-fallback to the virtual server on all directors.',
+      'dh has no fallback, so use another scheduler, or remove inhibit_on_failure.',
       'With uthreshold, raise it, or add a real server.',
       reload,
     ],
   ),
   'clients-would-stay': explain(
-    'inhibit_on_failure keeps a dead real server in the table, with weight 0. IPVS still sends persistent clients to it.',
+    'inhibit_on_failure keeps a dead real server in the table, with weight 0. IPVS still sends persistent clients to it, and UDP clients that keep their port.',
     [
       { run: 'sysctl -w net.ipv4.vs.expire_quiescent_template=1', text: 'Run it on all directors.' },
-      'Write this setting into a file in /etc/sysctl.d too.',
+      'For UDP, remove inhibit_on_failure, and set net.ipv4.vs.expire_nodest_conn to 1.',
+      'Write these settings into a file in /etc/sysctl.d too.',
     ],
     { run: 'sysctl net.ipv4.vs.expire_quiescent_template', text: 'Run it on each director. It must be 1.' },
   ),

@@ -162,7 +162,12 @@ export const siteSchema = z.strictObject({
       'Tracked scripts, processes, files and interfaces whose weight is only a preference: their failure need not move a VIP.',
     ),
   'failover-tested': z
-    .array(text.max(100).transform(each => parseAddress(each)?.text ?? normalizeSiteKey(each)))
+    .array(
+      text
+        .max(100)
+        .regex(/^[\w.:[\]/ -]+$/, 'expected a VIP or a service, such as 192.0.2.10:80')
+        .transform(each => parseAddress(each)?.text ?? normalizeSiteKey(each)),
+    )
     .max(1000)
     .optional()
     .describe(

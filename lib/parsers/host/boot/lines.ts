@@ -1,7 +1,7 @@
 /** A line of a file with settings, without comments and surplus blanks. */
 export interface Line {
   readonly text: string
-  /** `/etc/network/interfaces:12` */
+  /** `/etc/rc.local:12` */
   readonly place: string
 }
 

@@ -13,7 +13,7 @@ export const keepRules = '# --noflush\n'
 const builtIn = /^(?:PREROUTING|INPUT|FORWARD|OUTPUT|POSTROUTING)$/
 
 /** @param texts in their order: files for iptables-restore, and the arguments of calls of iptables */
-export function parseSavedIptables(texts: readonly string[], family: 4 | 6): Ruleset | undefined {
+export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Ruleset | undefined {
   const tables: Tables = new Map()
   for (const text of texts) {
     let open: string | undefined

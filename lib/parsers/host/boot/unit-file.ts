@@ -21,7 +21,7 @@ const plainSettings =
   /^Service\.(?:Type|RemainAfterExit|Exec(?:Start|Stop|Reload)\w*|Environment(?:File)?|Timeout\w+|Restart\w*|Standard\w+|Syslog\w+|Kill\w+|GuessMainPID|PIDFile|IgnoreSIGPIPE|SuccessExitStatus|Nice|Limit\w+|TasksMax|WorkingDirectory|ProtectSystem|ProtectHome|PrivateTmp)=|^Service\.(?:User|Group)=root$|^(?!Service\.|Unit\.StopWhenUnneeded)/
 
 /** @param written those of the unit file, followed by those of its drop-in files */
-export function parseUnitFile(written: readonly Entry[], name: string): UnitFile {
+export function makeUnitFile(written: readonly Entry[], name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''
   const entries = written.map(each => ({ ...each, value: each.value.replace(/%i/gi, () => instance) }))

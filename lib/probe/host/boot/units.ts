@@ -1,4 +1,4 @@
-import { parseUnitFile, type UnitFile } from '../../../parsers/host/boot/unit-file.ts'
+import { makeUnitFile, type UnitFile } from '../../../parsers/host/boot/unit-file.ts'
 import type { Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 
@@ -103,12 +103,12 @@ export class Services {
     if (path === undefined || !about?.ok) return undefined
     const { type, size, inode } = about.value
     if (type !== 'file' || size === 0)
-      return { name, path, identity: name, isMasked: true, ...parseUnitFile([], name) }
+      return { name, path, identity: name, isMasked: true, ...makeUnitFile([], name) }
     const dropIns: string[] = await files.listMerged(
       await this.#locate(names.map(each => `${each}.d`)),
       'units',
     )
-    const { starts, ...rest } = parseUnitFile(await files.readEntries([path, ...dropIns], 'units'), name)
+    const { starts, ...rest } = makeUnitFile(await files.readEntries([path, ...dropIns], 'units'), name)
     const linking = await this.#locate(
       names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
     )

@@ -2,7 +2,7 @@ import { familyOf } from '../../../../core/address.ts'
 import { follow, followMark } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Hook, Rule, Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { parseSavedIptables, parseSavedNft } from '../../../../parsers/host/boot/saved-rules.ts'
+import { joinSavedIptables, parseSavedNft } from '../../../../parsers/host/boot/saved-rules.ts'
 import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { mayAdminister, readFirewall } from '../../../../probe/host/firewall.ts'
@@ -55,8 +55,8 @@ function load(loads: readonly Effect[]): Ruleset | undefined {
   if (flush && loads.some(({ name, task }) => name !== 'nft' && task.endsWith('.service'))) return undefined
   const parts = [
     parseSavedNft(textsOf('nft').join('\n')),
-    parseSavedIptables(textsOf('iptables'), 4),
-    parseSavedIptables(textsOf('ip6tables'), 6),
+    joinSavedIptables(textsOf('iptables'), 4),
+    joinSavedIptables(textsOf('ip6tables'), 6),
   ]
   return parts.every(each => each !== undefined) ? parts.flat() : undefined
 }
