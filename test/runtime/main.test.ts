@@ -82,7 +82,7 @@ test('a slow reader receives all of a long output', async () => {
 test('a reader that closes the pipe early does not change the exit code', async () => {
   const script = 'set -o pipefail; "$@" | true'
   const words = wordsFor("() => ({ exitCode: 2, stdout: 'x'.repeat(1_000_000) })")
-  expect(await runProgram(['bash', '-c', script, 'bash', ...words])).toMatchObject({
+  expect(await runProgram(['bash', '--norc', '-c', script, 'bash', ...words])).toMatchObject({
     exitCode: 2,
     stderr: '',
   })

@@ -7,7 +7,7 @@ import { makeFolder } from '../support/temporary.ts'
 
 const program = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.url))
 const runScript = (script: string, ...words: string[]): Promise<Run> =>
-  runProgram(['bash', '-c', script, program, ...words])
+  runProgram(['bash', '--norc', '-c', script, program, ...words])
 const full = 'LVS UNKNOWN - cannot write the output: the file system is full\n'
 
 test('a full disk is not a success', async () => {

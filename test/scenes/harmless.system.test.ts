@@ -205,7 +205,7 @@ need(
 
   test('fail2ban counts the failures of a rude client, but none of ours', async () => {
     const { d1, d2, r1, x } = lan
-    await x.shell(`for port in 22 25; do bash -c "head -n 1 </dev/tcp/${hosts.r1[4]}/$port"; done
+    await x.shell(`for port in 22 25; do bash --norc -c "head -n 1 </dev/tcp/${hosts.r1[4]}/$port"; done
       ssh -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null stranger@${hosts.r1[4]} || true
       mariadb --no-defaults -h ${hosts.r1[4]} -u app -pwrong || true`)
     await until(

@@ -99,7 +99,7 @@ need(...sceneNeeds)('a keepalived with --use-file', () => {
 
     // Its process id may be in a stale pid file.
     await d1.shell(`echo confidential > /run/secret; chmod 600 /run/secret
-      setpriv --reuid 65534 bash -c 'exec -a keepalived tail -f /run/secret /dev/null' >/dev/null 2>&1 &
+      setpriv --reuid 65534 bash --norc -c 'exec -a keepalived tail -f /run/secret /dev/null' >/dev/null 2>&1 &
       echo $! > /run/keepalived.pid
       until grep -q '^keepalived' /proc/$!/cmdline; do sleep 0.05; done`)
     const misled = await ask(d1, 'check_keepalived_config', [], asRoot)

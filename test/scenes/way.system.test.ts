@@ -99,7 +99,7 @@ need(...sshNeeds)('the way by ssh', () => {
   /** Keeps the only place of port 2203 for a client that does not log in. */
   async function occupy(): Promise<() => Promise<string>> {
     const pid: string = await host.shell(
-      `bash -c 'exec 3<>/dev/tcp/127.0.0.1/2203; head -n 1 <&3 >/run/greeting; exec sleep 100' >/dev/null 2>&1 & echo $!`,
+      `bash --norc -c 'exec 3<>/dev/tcp/127.0.0.1/2203; head -n 1 <&3 >/run/greeting; exec sleep 100' >/dev/null 2>&1 & echo $!`,
     )
     await until(
       'the greeting',

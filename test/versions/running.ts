@@ -20,7 +20,7 @@ export interface Running {
 export function makeRunning(host: Host, program: string): Running {
   const log = () => readFileSync(host.path('/var/log/messages'), 'utf8')
   const tryStart = async (options = '--log-detail') => {
-    await host.run(['bash', '-c', `exec -a keepalived ${program} --vrrp ${options}`])
+    await host.run(['bash', '--norc', '-c', `exec -a keepalived ${program} --vrrp ${options}`])
   }
   const count = (text: string) => log().split(text).length
   return {

@@ -119,7 +119,9 @@ async function listOpenings(host: BootedHost, { segment }: Network<'host'>): Pro
     ip neighbour add 192.0.2.2 lladdr 00:00:5e:00:53:02 dev br0
     echo 1 >/proc/sys/net/ipv4/tcp_syn_retries
     for each in ${targets.join(' ')}; do (: </dev/tcp/$each) & done; wait`
-  await runProgram(['nsenter', `--net=/run/netns/${segment.name}`, 'bash', '-c', client], { seconds: 120 })
+  await runProgram(['nsenter', `--net=/run/netns/${segment.name}`, 'bash', '--norc', '-c', client], {
+    seconds: 120,
+  })
   const counted: string = await host.shell('nft list table ip judge')
   return [...counted.matchAll(/packets [1-9].*comment "(.*)"/g)].flatMap(([, names = '']) => names.split(','))
 }

@@ -120,7 +120,7 @@ need(
     const connect = `exec 3<>/dev/tcp/192.0.2.10/${port}`
     const { stderr } = spawnSync(
       'ip',
-      ['netns', 'exec', client?.name ?? '', 'timeout', `${seconds}`, 'bash', '-c', connect],
+      ['netns', 'exec', client?.name ?? '', 'timeout', `${seconds}`, 'bash', '--norc', '-c', connect],
       { encoding: 'utf8' },
     )
     return stderr.includes('refused')
