@@ -21,6 +21,9 @@ const played: readonly string[] = [
 /** The first line does not name these faults. They must still alarm, without a false statement. */
 const notNamed: readonly string[] = []
 
+/** Only a failover can show that these standbys serve. */
+const untestable: readonly string[] = ['started-by-notify']
+
 /** More pairs at once would only slow down each other, and the other tests. */
 const turns = new Turns(3)
 
@@ -30,6 +33,7 @@ need(...pairNeeds)('status in a pair with a proxy', async () => {
     const named = notNamed.includes(scene.name) ? ['noticed', 'named later'] : ['named']
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])
-    if (scene.cause === undefined) expect(output).not.toContain('not checked')
+    const gaps = untestable.includes(scene.name) ? [expect.stringContaining('failover-tested: [')] : []
+    if (scene.cause === undefined) expect(output.match(/.*not checked.*/g) ?? []).toEqual(gaps)
   })
 })
