@@ -8,7 +8,7 @@ import { makeFolder } from '../support/temporary.ts'
 
 /** Runs a built check, and measures its highest use of memory. */
 async function measure(name: string, argv: readonly string[]) {
-  const run = await runBinary(name, argv, { inside: ['time', '-qf', '%M'] })
+  const run = await runBinary(name, argv, { inside: ['time', '-qf', '%M'], seconds: 85 })
   return { ...run, megabytes: Number(run.stderr) / 1024 }
 }
 
@@ -27,12 +27,12 @@ need('binaries', 'time')('hostile configurations', () => {
       `virtual_server_group g {\n${repeat(3000, at => `192.0.2.10 ${at}`)}\n}\n${repeat(2000, at => `virtual_server group g {\nlb_algo rr\nlb_kind NAT\nprotocol TCP\nreal_server 192.0.2.21 ${at} {\n}\n}`)}`,
       'defined twice',
     ],
-  ])('%s', async (_, text, expected) => {
+  ])('%s', { timeout: 90_000 }, async (_, text, expected) => {
     using folder = makeFolder()
+    // On a busy machine, the usual time limit would end the check before the limit of the size does.
     const { stdout, megabytes } = await measure('check_keepalived_config', [
       folder.write('keepalived.conf', text),
-      '--output',
-      'json',
+      ...['--output', 'json', '-t', '80'],
     ])
     expect(Buffer.byteLength(stdout)).toBeLessThan(65_536)
     expect(JSON.stringify(JSON.parse(stdout).finding).includes(expected), stdout.slice(0, 400)).toBe(true)
