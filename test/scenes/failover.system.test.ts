@@ -69,6 +69,8 @@ need(...sceneNeeds)('a clean failover and failback', () => {
     const pair = await startPair(lan)
     await r1.shell('busybox httpd -p 80 -h /run')
     const service = ['--vip', vips[4], '--vip', vips[6], '-p', '80']
+    // On a busy machine, the check may not find the MAC of d2 within its one second.
+    await m.shell('ping -c 1 -w 30 192.0.2.3')
     const outside = watch(m, 'check_vip_conflict', allOptions)
     const standby = watch(d2, 'check_lvs_director', [])
     const server = watch(r1, 'check_lvs_realserver', service)
