@@ -79,12 +79,15 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   ),
 }
 
+/** A cache for the help of these large scripts would make the .deb too large. Their help uses the usual cache. */
+const withoutHelp: readonly string[] = ['check_lvs_cluster', 'check_lvs_director', 'check_lvs_realserver']
+
 /** The caches of these checks: one for each, one for its help, and those above. */
 export function listCaches(names: readonly string[]): Map<string, readonly string[]> {
   const caches = new Map<string, readonly string[]>()
   for (const name of names) {
     caches.set(name, warmCalls[name] ?? ['--help'])
-    caches.set(`${name} --help`, ['--help', '-h'])
+    if (!withoutHelp.includes(name)) caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
     if (
