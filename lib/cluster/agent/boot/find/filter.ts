@@ -1,4 +1,5 @@
 import { familyOf } from '../../../../core/address.ts'
+import { isDropped } from '../../../../parsers/firewall/doubt.ts'
 import { follow, followMark } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Hook, Rule, Ruleset } from '../../../../parsers/firewall/ruleset.ts'
@@ -180,15 +181,13 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<(Nee
   )
     return []
   const [worst, worstNow] = [assumeWorst(saved), live && assumeWorst(live)]
-  const isDropped = (ruleset: Ruleset, packet: Packet): boolean =>
-    follow(ruleset, hooks, packet)?.how === 'dropped'
   return packets.flatMap(([name, packet]): (Need & Found)[] => {
     const need: Need = { kind: 'filter', name }
     const { source: _, ...ofAnybody } = packet
-    if (!isDropped(worst, packet)) return [{ ...need, effect: 'restored', place }]
-    const isOpen: boolean = worstNow !== undefined && !isDropped(worstNow, packet)
-    if (live !== undefined && isDropped(live, ofAnybody)) return []
-    if (isDropped(saved, isOpen ? packet : ofAnybody))
+    if (!isDropped(worst, hooks, packet)) return [{ ...need, effect: 'restored', place }]
+    const isOpen: boolean = worstNow !== undefined && !isDropped(worstNow, hooks, packet)
+    if (live !== undefined && isDropped(live, hooks, ofAnybody)) return []
+    if (isDropped(saved, hooks, isOpen ? packet : ofAnybody))
       return [{ ...need, ...conclude(place, { reason: 'run time', name }, topics) }]
     return isOpen
       ? [{ ...need, ...conclude(place, { reason: 'unknown form', name: place }, topics) }]
