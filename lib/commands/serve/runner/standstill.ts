@@ -1,5 +1,5 @@
 /** Milliseconds between two signs of life. */
-const beatMs = 500
+const beatMs = 1_000
 /** A busy process has shorter pauses. */
 const leastMs = 3_000
 
