@@ -15,6 +15,8 @@ export interface Ended {
 export interface Guest extends Disposable {
   /** Runs a script of bash (with -e) as root on d1. It may use the functions of guest/hosts.sh. */
   run(script: string): Promise<Ended>
+  /** The same, but it throws an error if the script fails. */
+  shell(script: string): Promise<string>
   reboot(): Promise<void>
 }
 
@@ -63,11 +65,17 @@ export async function bootGuest({ image, kernel, initrd }: Disk, folder: string)
     qemu.stdin.write(`${id}\n`)
     return id
   }
+  const run: Guest['run'] = async script => {
+    const id = start(script)
+    return { exitCode: await waitFor(id), output: readFileSync(join(share, `${id}.out`), 'utf8') }
+  }
   await waitFor('ready')
   return {
-    async run(script) {
-      const id = start(script)
-      return { exitCode: await waitFor(id), output: readFileSync(join(share, `${id}.out`), 'utf8') }
+    run,
+    async shell(script) {
+      const { exitCode, output } = await run(script)
+      if (exitCode !== 0) throw new Error(`${script}\n${output}(exit ${exitCode})`)
+      return output
     },
     async reboot() {
       start('systemctl reboot')

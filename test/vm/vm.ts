@@ -1,4 +1,7 @@
-/** `npm run test:vm [-- --record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped. */
+/**
+ * `npm run test:vm [-- --record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped.
+ * With `--boot`, it plays boot.ts instead.
+ */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -8,11 +11,12 @@ import { parseArgs } from 'node:util'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { bundleRecorder } from '../readers/bundle.ts'
 import { type Recording, writeRecordings } from '../readers/recording.ts'
+import { testBoot } from './boot.ts'
 import { downloadDebian, makeDisk } from './disk.ts'
 import { bootGuest } from './guest.ts'
 import { assertResult, type Situation, situations, type Title } from './situations.ts'
 
-const { values: options } = parseArgs({ options: { record: { type: 'boolean' } } })
+const { values: options } = parseArgs({ options: { record: { type: 'boolean' }, boot: { type: 'boolean' } } })
 const project = join(import.meta.dirname, '../..')
 const began = Date.now()
 const say = (text: string) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${text.trimEnd()}`)
@@ -22,16 +26,16 @@ execFileSync(process.execPath, ['scripts/build.ts', '--quiet'], { cwd: project, 
 const folder = mkdtempSync(join(tmpdir(), 'lvs-vm-'))
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
 process.on('SIGINT', () => process.exit(130))
-const disk = makeDisk(folder, join(project, 'dist'), await bundleRecorder())
+if (options.boot) {
+  await testBoot(folder, join(project, 'dist'), say)
+  say('passed')
+  process.exit()
+}
+const disk = makeDisk(folder, join(project, 'dist'), 'install.sh', await bundleRecorder())
 say('the guest boots')
 using guest = await bootGuest(disk, folder)
 const recordings = new Map<Title, Recording>()
-
-async function shell(script: string): Promise<string> {
-  const { exitCode, output } = await guest.run(script)
-  assert.equal(exitCode, 0, `${script}\n${output}`)
-  return output
-}
+const { shell } = guest
 
 /** A run takes long, so it goes on after a wrong result of a check. */
 function verify(test: () => void): void {

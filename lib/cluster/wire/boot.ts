@@ -76,7 +76,7 @@ const answer = z.object({
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
   strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
-  /** The addresses and marks that the boot gives to ipvsadm, each with its place. */
+  /** Always empty. A monitoring host before 0.11.0 needs this key. */
   entries: z.array(z.tuple([word, text])).max(mostFacts),
 })
 export type BootAnswer = TypeOf<typeof answer>

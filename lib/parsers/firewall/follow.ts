@@ -17,6 +17,11 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
   return last?.how === 'dropped' && ends.some(({ stop }) => stop.how === 'redirected') ? undefined : last
 }
 
+/** The first rule that may change an address or a port of the packet. */
+export function findTranslation(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
+  return new Walk(ruleset, hooks, packet).ends.find(({ stop }) => stop.how !== 'dropped')?.stop
+}
+
 /** Whether the packet meets so many rules that follow() gives up. */
 export function exceedsLimit(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
   return new Walk(ruleset, hooks, packet).hasGivenUp

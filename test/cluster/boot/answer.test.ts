@@ -204,6 +204,7 @@ describe('a director with IPVS', () => {
   test.each([
     ['policy drop; tcp dport { 22, 80 } accept; ip protocol vrrp accept', 'restored', 'restored'],
     ['policy drop; tcp dport 80 accept', 'restored', 'lost, run time'],
+    ['policy drop; tcp dport 80 ip saddr @friends accept; ip protocol vrrp accept', undefined, 'restored'],
     ['ip protocol 112 accept; tcp dport 443 accept; reject', 'lost, run time', 'restored'],
   ])('the saved rules %s', async (rules, clients, adverts) => {
     const { show, output } = await ask(director, {
@@ -212,19 +213,18 @@ describe('a director with IPVS', () => {
       '/etc/nftables.conf': inChain('input', rules),
     })
     expect([...show(/ to /), ...show(/VRRP/)]).toEqual([
-      `TCP 80 to 192.0.2.10, ${clients}`,
+      ...(clients === undefined ? [] : [`TCP 80 to 192.0.2.10, ${clients}`]),
       `VRRP, ${adverts}`,
     ])
     // An older monitoring host only reads this key, and does not know the kind.
     expect(JSON.stringify(JSON.parse(output).facts)).not.toContain('filter')
   })
 
-  test('the answer has the entries of ipvsadm, but no other content of a file', async () => {
-    const { entries, output } = await ask(director, {
+  test('the answer has no content of a file', async () => {
+    const { output } = await ask(director, {
       ...live,
       '/etc/rc.local': '#!/bin/sh\nTOKEN=s3cret\nipvsadm -a -t 192.0.2.10:80 -r 198.51.100.22:80 -m\n',
     })
-    expect(entries.map(([name]) => name)).toEqual(['192.0.2.10', '198.51.100.22'])
     expect(output).not.toContain('s3cret')
   })
 })

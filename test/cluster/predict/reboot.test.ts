@@ -211,8 +211,9 @@ describe('a director', () => {
     expect(spell(judge('d1', [keepalived], { reports }))[0]).toBe(
       `the weight of ${web} in TCP ${vip}:80 may be gone`,
     )
+    // An older agent only reports that a command of ipvsadm names these addresses.
     const entries = [vip, web].map(name => [name, '/etc/rc.local:3'] as const)
-    expect(judge('d1', [keepalived], { reports }, { entries }).concerns).toEqual([])
+    expect(judge('d1', [keepalived], { reports }, { entries }).concerns).toHaveLength(1)
   })
 })
 

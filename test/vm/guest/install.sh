@@ -8,7 +8,7 @@ printf '%s\n' '127.0.0.1 localhost' 192.0.2.{'100 m','2 d1','3 d2','21 r1'} '198
 ssh-keygen -q -t ed25519 -N '' -f ~root/.ssh/id_ed25519
 cp ~root/.ssh/{id_ed25519.pub,authorized_keys}
 printf 'StrictHostKeyChecking accept-new\nKexAlgorithms curve25519-sha256\n' >~root/.ssh/config
-systemctl -q disable firewalld ufw nginx keepalived ipvsadm
+systemctl -q disable firewalld ufw nginx keepalived ipvsadm networking NetworkManager containerd docker docker.socket
 systemctl -q mask {serial-getty@ttyS0,getty@tty1,getty-static,console-getty,e2scrub_reap,ldconfig}.service \
   systemd-{hwdb-update,journal-catalog-update}.service {apt-daily,apt-daily-upgrade,e2scrub_all,fstrim,dpkg-db-backup}.timer
 

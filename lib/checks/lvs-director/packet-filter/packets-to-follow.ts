@@ -135,7 +135,7 @@ function statesOfNext(
 }
 
 /** An answer without a known connection is invalid if it confirms one, and new otherwise. */
-function answersThroughNat(
+export function answersThroughNat(
   isTcp: boolean,
   conntrack: boolean | undefined,
 ): Pick<Packet, 'states' | 'flags'>[] {

@@ -7,12 +7,13 @@ import type { Effect } from '../../../probe/host/boot/effect.ts'
 import type { Topic, Unread } from '../../../probe/host/boot/files.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type BootAnswer, type BootFact, mostFacts, type Need } from '../../wire/boot.ts'
-import { type Filters, findMarks, findOpenings, readFilters } from './find/filter.ts'
+import { type Filters, findMarks, readFilters } from './find/filter.ts'
 import { findAddresses, findGateways, findInterfaces, findVips } from './find/network.ts'
+import { findOpenings } from './find/openings.ts'
 import { findKeepalived, findServices } from './find/services.ts'
 import { findModules, findSettings } from './find/settings.ts'
 import type { OwnKeepalived, Roles } from './roles.ts'
-import { type Found, select } from './search.ts'
+import type { Found } from './search.ts'
 
 const subjects: Readonly<Record<Topic, string>> = {
   units: 'a service',
@@ -57,7 +58,7 @@ export async function compareWithBoot(roles: Roles, probes: Probes, deadline: De
     gaps: unread.map(toGap),
     hasSystemd: boot.services.hasSystemd,
     strict: director && findStrictness(director),
-    entries: director === undefined ? [] : listEntries(boot),
+    entries: [],
   }
 }
 
@@ -120,9 +121,4 @@ function toGap({ topic, problem }: Unread): Gap {
     reason: problem.text,
     actions: topic === 'cron' ? [] : (problem.hint?.slice(0, 1) ?? []),
   }
-}
-
-function listEntries(boot: Boot): BootAnswer['entries'] {
-  const entries = select(boot, 'entry').filter(({ isSure, obstacle }) => isSure && obstacle === undefined)
-  return [...new Map(entries.map(({ name, place }) => [name, place]))].slice(0, mostFacts)
 }

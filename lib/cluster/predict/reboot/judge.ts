@@ -30,7 +30,7 @@ export interface Return {
 export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
-  const [file, table] = [judgeConfiguration(cluster, host, answer?.strict), judgeTable(cluster, host, answer)]
+  const [file, table] = [judgeConfiguration(cluster, host, answer?.strict), judgeTable(cluster, host)]
   const model = cluster.findDirector(host)?.model
   const rebooted: Rebooted = { cluster, host, model }
   const isVital = (fact: BootFact): boolean =>

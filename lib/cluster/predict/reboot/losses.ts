@@ -115,7 +115,7 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
     const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
     const isUnnoticed: boolean =
       kind === 'mark' ||
-      (kind === 'filter' && name.includes(' to ')) ||
+      (kind === 'filter' && / (?:to|between) /.test(name)) ||
       name.includes('forward') ||
       (isProgram && !tracksPrograms(model))
     return isMaster && isUnnoticed ? 'clients get no answer once the VIPs are back' : undefined

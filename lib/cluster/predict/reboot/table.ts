@@ -1,19 +1,15 @@
 import { fix } from '../../../core/action.ts'
-import { parseEndpoint } from '../../../core/endpoint.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Statement } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
-import type { BootAnswer } from '../../wire/boot.ts'
 import type { Judged } from './configuration.ts'
 
-/** After a boot, the IPVS table only has what keepalived.conf and the scripts of the boot contain. */
-export function judgeTable(cluster: Cluster, host: string, answer: BootAnswer | undefined): Judged {
+/** After a boot, the IPVS table certainly has only what keepalived.conf contains. */
+export function judgeTable(cluster: Cluster, host: string): Judged {
   const description = cluster.findDirector(host)?.description
   // Otherwise the file explains the differences.
   if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
-  const entries = new Map(answer?.entries)
   const { concerns, changes }: Judged = { concerns: [], changes: [] }
   for (const problem of cluster.problems) {
     const { check, rule, about, values } = problem
@@ -23,11 +19,6 @@ export function judgeTable(cluster: Cluster, host: string, answer: BootAnswer | 
     const isOfServers: boolean = realServers.length > 0 && rule !== 'virtual-server-stray'
     const owner = `${isOfServers ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
     const subject = `${setByHand} of ${owner}`
-    const places = listNames(problem).map(name => entries.get(name))
-    if (places.length > 0 && !places.includes(undefined)) {
-      changes.push({ effect: 'restored', subject, detail: `by ${places[0]}` })
-      continue
-    }
     changes.push({ effect: 'not found', subject })
     concerns.push({
       rule: 'not-found-at-boot',
@@ -41,13 +32,4 @@ export function judgeTable(cluster: Cluster, host: string, answer: BootAnswer | 
     })
   }
   return { concerns, changes }
-}
-
-/** The addresses and marks that a command of ipvsadm needs for this entry. */
-function listNames({ about: { services = [], realServers = [] } }: Statement): string[] {
-  const ofService = (key: string): string => {
-    const [protocol, rest = ''] = key.split(' ')
-    return protocol === 'FWM' ? rest : (parseEndpoint(rest)?.host ?? rest)
-  }
-  return [...services.map(ofService), ...realServers]
 }

@@ -2,7 +2,7 @@ import { parseAddress } from '../../../core/address.ts'
 
 /** Something that a command or a setting does to a host. */
 export interface Change {
-  /** `lease`: an interface asks DHCP. `entry`: of the IPVS table. `mention`: a word in a text that the agent cannot follow. */
+  /** `lease`: an interface asks DHCP. `mention`: a word in a text that the agent cannot follow. */
   readonly kind:
     | 'address'
     | 'interface'
@@ -12,14 +12,15 @@ export interface Change {
     | 'module'
     | 'service'
     | 'program'
-    | 'entry'
     | 'rules'
     | 'mention'
   /** `*` for all addresses of an interface. */
   readonly name: string
-  /** The interface of an address, the value of a setting, the words of a program, or the text of rules. */
+  /** The interface that an address or `up` needs, the value of a setting, the words of a program, or the text of rules. */
   readonly value?: string | undefined
   readonly isUndone?: true
+  /** Even a boot that certainly reaches it may not leave it behind. */
+  readonly isUnsure?: true
 }
 
 /** The forms that the tests have booted, and those that undo them. */
@@ -37,21 +38,23 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = 
   [/^ip (?:-[46] )?r(?:o|oute)? (?:add|replace) local (\S+) dev (lo)(?: table local)?$/, addAddress],
   [
     /^ifconfig (\S+) (?:inet )?([\d./]+)(?: (?:netmask [\d.]+|broadcast [\d.]+|-arp|up))*$/,
-    (label, address) => [removeAddress('*', label), ...addAddress(address, label), ...raise(label)],
+    (label, address) => [removeAddress('*', label), ...addAddress(address, label), raiseInterface(label)],
   ],
   [/^ip (?:-\w+ )*[ar]\w* d\w* (?:dev \S+ |local )?([^\s/]+)/, address => [removeAddress(address)]],
   [/^ip (?:-\w+ )*a\w* f\w* (?:dev |label )?(\S+)/, device => [removeAddress('*', device)]],
   [/^ifconfig (\S+) (?:.* )?down$|^ifdown (\S+)$/, (one, other) => [removeAddress('*', one || other)]],
   [
-    /^ip l(?:ink)? add (?:link \S+ )?(?:name |dev )?(\S+) (?:link \S+ )?(?:up )?type (?:bridge|bond|dummy|vlan|macvlan|ipip)\b/,
-    name => [{ kind: 'interface', name }],
+    /^ip l(?:ink)? add (?:link \S+ )?(?:name |dev )?(\S+) (?:link \S+ )?(up )?type \w/,
+    (name, up) => [up ? { kind: 'interface', name } : makeInterface(name)],
   ],
-  [/^ip l(?:ink)? set (?:dev )?(\S+) up$/, raise],
+  [
+    /^ip l(?:ink)? set (?:dev )?(\S+) up$|^ifconfig (\S+) up$/,
+    (one, other) => [raiseInterface(one || other)],
+  ],
   [/^ip l\w* d\w* (?:dev )?(\S+)/, name => [{ kind: 'interface', name, isUndone: true }]],
-  [/^ip (?:-[46] )?r(?:o|oute)? (?:add|replace) default via (\S+)(?: dev \S+| onlink)*$/, addGateway],
-  [/^route add default gw (\S+)$/, addGateway],
+  [/^ip (?:-[46] )?r(?:o|oute)? (?:add|replace) default via (\S+)(?: dev \S+| onlink)*$/, tryGateway],
+  [/^route add default gw (\S+)$/, tryGateway],
   [/^modprobe (?:-[aq-] )*([\w -]+)$/, names => names.split(' ').map(loadModule)],
-  [/^ipvsadm (-[AaEe] -[tuf] .*)/, listEntries],
 ]
 
 /** Empty for a form that the agent does not know. */
@@ -81,6 +84,11 @@ export function addGateway(text: string): Change[] {
   return address === undefined ? [] : [{ kind: 'gateway', name: address.text }]
 }
 
+/** The command fails if it runs before the interface has its address. */
+function tryGateway(text: string): Change[] {
+  return addGateway(text).map(each => ({ ...each, isUnsure: true }))
+}
+
 export function loadModule(name: string): Change {
   return { kind: 'module', name: name.replaceAll('-', '_') }
 }
@@ -88,13 +96,14 @@ export function loadModule(name: string): Change {
 /** The kernel makes these tunnels when a program names them. */
 export const ownTunnels: readonly string[] = ['tunl0', 'ip6tnl0']
 
-function raise(name: string): Change[] {
-  return ownTunnels.includes(name) ? [{ kind: 'interface', name }] : []
+/** It is of no use until something brings it up. */
+export function makeInterface(name: string): Change {
+  return { kind: 'interface', name, isUnsure: true }
 }
 
-function listEntries(text: string): Change[] {
-  const names: string[] = listWords(text).filter(each => parseAddress(each) !== undefined)
-  return [...names, ...(/(?<=-f )\d{1,10}/.exec(text) ?? [])].map(name => ({ kind: 'entry', name }))
+export function raiseInterface(label: string): Change {
+  const [name = ''] = label.split(':')
+  return { kind: 'interface', name, value: name }
 }
 
 /** The names and addresses in any text. */

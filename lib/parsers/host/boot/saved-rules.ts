@@ -132,21 +132,23 @@ const fields: Readonly<Record<string, 'address' | 'source' | 'protocol' | 'in' |
 }
 const services: Readonly<Record<string, number>> = { ssh: 22, domain: 53, http: 80, https: 443 }
 const expression =
-  / ?(?:(?:(ip6?|tcp|udp|sctp|icmp|icmpv6|meta|ct) )?(daddr|saddr|protocol|nexthdr|l4proto|[io]if(?:name)?|state|dport|sport|type) (!= )?(?!vmap)(\S+)|(?:meta )?mark set (\w+)$|(accept|drop|return|reject)(?: with .*)?$|(jump|goto) (\S+)$|counter(?: packets \d+ bytes \d+)?|log(?: prefix "[^"]*")?|(.+?)(?= accept$| drop$|$))/g
+  / ?(?:(?:(ip6?|tcp|udp|sctp|icmp|icmpv6|meta|ct) )?(daddr|saddr|protocol|nexthdr|l4proto|[io]if(?:name)?|state|dport|sport|type) (!= )?(?!vmap)(\S+)|(?:meta )?mark set (\w+)$|(accept|drop|return|reject)(?: with .*)?$|(jump|goto) (\S+)$|redirect to :(\d+)$|(snat|masquerade)\b.*|counter(?: packets \d+ bytes \d+)?|log(?: prefix "[^"]*")?|(.+?)(?= accept$| drop$|$))/g
 
 function readRule(text: string): Rule {
   const [conditions, actions]: [Condition[], Action[]] = [[], []]
   for (const part of text.slice(0, 2_000).replace(/, /g, ',').matchAll(expression)) {
-    const [, layer = '', field, not, value = '', mark, verdict, jump, chain = '', other] = part
+    const [, layer = '', field, not, value = '', mark, verdict, jump, chain = '', port, masks, other] = part
     if (field !== undefined)
       conditions.push(...readLayer(layer), { ...readCondition(field, value), ...(not && { not: true }) })
     if (mark !== undefined) actions.push({ do: 'mark', value: Number(mark), mask: 0xffff_ffff })
     if (verdict !== undefined)
       actions.push({ do: verdict === 'accept' || verdict === 'return' ? verdict : 'drop' })
     if (jump !== undefined) actions.push({ do: jump === 'jump' ? jump : 'goto', chain })
+    if (port !== undefined) actions.push({ do: 'redirect', to: `port ${port}` })
+    if (masks !== undefined) actions.push({ do: 'source' })
     if (other === undefined) continue
     conditions.push({ on: 'unknown' })
-    if (/\b(?:vmap|jump|goto|reject|queue|dnat|redirect|mark set)\b/.test(other))
+    if (/\b(?:vmap|jump|goto|reject|queue|[ds]nat|masquerade|redirect|mark set)\b/.test(other))
       actions.push({ do: 'unknown' })
   }
   return { text, conditions, actions }

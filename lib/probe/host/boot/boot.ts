@@ -47,11 +47,13 @@ const otherFiles: readonly string[] = [
 /** A VIP script is short. */
 const mostLocal = { files: 300, bytes: 16_000 }
 
+/** The kernel finds its hardware, and a container gets its veth from outside. */
+export const isGiven = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
+
 export async function readBoot(known: Known, probes: Probes, deadline: Deadline): Promise<Boot> {
   const files = new BootFiles(probes, deadline)
   const [services, kernel] = [await Services.read(files), await readKernelFiles(files)]
-  // The kernel finds its hardware, and a container gets its veth from outside.
-  const given: Interface[] = known.interfaces.filter(({ kind = 'veth' }) => kind === 'veth')
+  const given: Interface[] = known.interfaces.filter(isGiven)
   const programs = new KnownPrograms(files, services, kernel, [
     'lo',
     ...ownTunnels,
@@ -105,7 +107,8 @@ async function startManagers({ interfaces }: Known, begin: Begin, programs: Prog
     ),
   )
   if (firewalld) await loadFirewalld(firewalld, programs)
-  const hardware: string[] = interfaces.flatMap(({ name, kind }) => (kind === undefined ? name : []))
+  const hasUdev: boolean = programs.services.hasMetConditions('systemd-udevd.service')
+  const hardware: string[] = hasUdev ? interfaces.filter(isGiven).map(({ name }) => name) : []
   if (ifupdown && (await programs.testFile('-x', '/sbin/ifup')) !== false)
     await startIfupdown(ifupdown, hardware, programs)
   // netplan starts it without enabling it.

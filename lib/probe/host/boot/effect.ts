@@ -42,7 +42,7 @@ export class Effects {
   add(changes: readonly Change[], { task, place, isSure, obstacle }: Origin): void {
     for (const each of changes)
       if (each.kind !== 'mention' || this.all.length < mostEffects)
-        this.all.push({ ...each, task, place, isSure, obstacle })
+        this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
   }
 
   /** The words of a command or a setting whose effect is unknown. */

@@ -1,6 +1,12 @@
 import { posix } from 'node:path'
 import { networkFolders } from '../../../core/systems.ts'
-import { addAddress, addGateway, type Change } from '../../../parsers/host/boot/commands.ts'
+import {
+  addAddress,
+  addGateway,
+  type Change,
+  makeInterface,
+  raiseInterface,
+} from '../../../parsers/host/boot/commands.ts'
 import { type Line, listLines } from '../../../parsers/host/boot/lines.ts'
 import { listStanzas, type Stanza } from '../../../parsers/host/boot/network-files.ts'
 import type { Call, Programs } from './call.ts'
@@ -109,7 +115,8 @@ async function raise(
     Object.entries(helperOptions).some(
       ([helper, keyword]) => helpers.includes(helper) && select(keyword).length > 0,
     )
-  if (isMade) programs.apply([{ kind: 'interface', name }], { ...origin, isSure })
+  if (isMade) programs.apply([makeInterface(name)], { ...origin, isSure })
+  programs.apply([raiseInterface(name)], { ...origin, isSure })
   if (method === 'dhcp') programs.apply([{ kind: 'lease', name }], { ...origin, isSure })
   const addresses: Line[] = select(/^address$/)
   for (const { text, place } of addresses) {

@@ -1,6 +1,12 @@
 import { posix } from 'node:path'
 import { networkFolders } from '../../../core/systems.ts'
-import { addAddress, addGateway, type Change } from '../../../parsers/host/boot/commands.ts'
+import {
+  addAddress,
+  addGateway,
+  type Change,
+  makeInterface,
+  raiseInterface,
+} from '../../../parsers/host/boot/commands.ts'
 import { type Entry, findValue, isYes, selectEntries } from '../../../parsers/host/boot/lines.ts'
 import {
   connectionFields,
@@ -48,7 +54,7 @@ export async function startNetworkd(
     const [name = '', kind = ''] = ['Name', 'Kind'].map(key => findValue(entries, `NetDev.${key}`))
     const isMade: boolean = /^(?:bridge|bond|dummy)$/.test(kind) || attached.includes(name)
     const isSure: boolean = service.isSure && isMade && !entries.some(({ key }) => key.startsWith('Match.'))
-    programs.apply([{ kind: 'interface', name }], { ...service, place, isSure })
+    programs.apply([makeInterface(name)], { ...service, place, isSure })
   }
   for (const link of interfaces.filter(({ name }) => programs.devices.has(name))) {
     const [path, entries = []] = networks.find(([, each]) => fits(each, link) !== false) ?? []
@@ -61,8 +67,10 @@ export async function startNetworkd(
     const about = await files.describe(path ?? '')
     const isOpen: boolean =
       about.ok && ((about.value.mode & 4) > 0 || about.value.group + about.value.owner > 0)
-    const isSure: boolean =
-      service.isSure && fits(entries, link) === true && isManaged && isOpen && hasCarrier
+    const isUp: boolean = service.isSure && fits(entries, link) === true && isManaged && isOpen
+    const isSure: boolean = isUp && hasCarrier
+    if (path !== undefined)
+      programs.apply([raiseInterface(link.name)], { ...service, place: path, isSure: isUp })
     // Except on lo, it removes the addresses of others.
     if (
       path !== undefined &&
@@ -114,6 +122,8 @@ function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): b
   const results = [...conditions].map(([key, own]) => {
     const patterns: string[] = own.flatMap(({ value }) => value.split(' '))
     if (key === 'Match.MACAddress') return patterns.some(each => each.toLowerCase() === mac)
+    // systemd ships such a file, and no cluster runs on Wi-Fi.
+    if (key === 'Match.WLANInterfaceType') return false
     if (key === 'Match.Kind') return patterns.some(each => matches(each, kind ?? ''))
     return key === 'Match.Name' && !patterns.join().includes('!')
       ? patterns.some(each => matches(each, name))

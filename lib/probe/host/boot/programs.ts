@@ -1,6 +1,5 @@
 import { posix } from 'node:path'
 import { type Change, listChanges } from '../../../parsers/host/boot/commands.ts'
-import { listLines } from '../../../parsers/host/boot/lines.ts'
 import { type Runner, readInterpreter } from '../../../parsers/host/boot/script-flaw.ts'
 import { unknown } from '../../../parsers/host/boot/shell.ts'
 import { type Assignment, parseSysctlFile, toPath } from '../../../parsers/host/boot/sysctl-files.ts'
@@ -76,11 +75,15 @@ export class KnownPrograms implements Programs {
   apply(changes: readonly Change[], origin: Origin): Status {
     const [isReal, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
     const addresses: Change[] = added.filter(({ kind }) => kind === 'address')
-    const isPossible: boolean = addresses.every(({ value = '' }) =>
-      this.devices.has(value.split(':')[0] ?? ''),
+    const isPossible: boolean = added.every(
+      ({ kind, value }) =>
+        value === undefined ||
+        !/^(?:address|interface)$/.test(kind) ||
+        this.devices.has(value.split(':')[0] ?? ''),
     )
     this.effects.add(changes, { ...origin, isSure: origin.isSure && isPossible })
-    for (const { kind, name } of added) if (kind === 'interface' && origin.isSure) this.devices.add(name)
+    for (const { kind, name } of added)
+      if (kind === 'interface' && origin.isSure && isPossible) this.devices.add(name)
     // `ip address add` fails the second time.
     const isNew: boolean = addresses.every(({ name }) => !isReal || !this.#added.has(name))
     if (isReal) for (const { name } of addresses) this.#added.add(name)
@@ -140,14 +143,6 @@ export class KnownPrograms implements Programs {
     if (loaded !== undefined) return loaded
     if (name === 'sysctl') return { status: await this.#runSysctl(words, call) }
     if (/^sleep \d{1,2}$/.test(line)) return { status: true }
-    if (name === 'ipvsadm-restore') {
-      for (const { text, place } of listLines(
-        (await this.readLasting(call.input ?? '', call)) ?? '',
-        call.input ?? '',
-      ))
-        this.effects.add(listChanges(`ipvsadm ${text}`), { ...call, place })
-      return { status: undefined }
-    }
     const [, verb = 'start', units = /^service (\S+) (?:re)?start$/.exec(line)?.[1]] =
       /^systemctl (?:--no-block |-q )*(start|restart|stop) ([\w@. -]+)$/.exec(line) ?? []
     if (units !== undefined) {

@@ -27,7 +27,7 @@ export async function loadRules(
     await loadFile(tool, call.input ?? words.at(-1) ?? '', call, programs, /-n\b|--noflush/.test(line))
   else if (tool !== '') addRules(tool, line.includes(unknown) ? undefined : line, call, programs)
   else if (line !== 'start' && line !== 'start quiet') return undefined
-  else if (ofRedHat) await loadFile(ofRedHat, `/etc/sysconfig/${ofRedHat}`, call, programs)
+  else if (ofRedHat) addRules(ofRedHat, undefined, call, programs)
   else if (name.endsWith('/ufw-init')) await loadUfw(call, programs)
   else if (name !== 'netfilter-persistent') return undefined
   else {
@@ -105,9 +105,12 @@ async function loadUfw(call: Call, programs: Programs): Promise<void> {
   for (const { program, suffix } of families) {
     for (const name of ['before', 'after', 'user'])
       await loadFile(program, `/etc/ufw/${name}${suffix}.rules`, origin, programs, true)
-    const [before, policy] = [`ufw${suffix}-before-input`, settings.get('DEFAULT_INPUT_POLICY')]
-    const joints = `-N ${before}\n-A INPUT -j ${before}\n-A ${before} -j ufw${suffix}-user-input`
-    addRules(program, `${joints}\n-P INPUT ${policy === 'ACCEPT' ? policy : 'DROP'}`, origin, programs)
+    const joints: string[] = ['INPUT', 'FORWARD', 'OUTPUT'].map(chain => {
+      const [before, user] = ['before', 'user'].map(each => `ufw${suffix}-${each}-${chain.toLowerCase()}`)
+      const policy: string = settings.get(`DEFAULT_${chain}_POLICY`) === 'ACCEPT' ? 'ACCEPT' : 'DROP'
+      return `-N ${before}\n-A ${chain} -j ${before}\n-A ${before} -j ${user}\n-P ${chain} ${policy}`
+    })
+    addRules(program, joints.join('\n'), origin, programs)
   }
   const path: string = settings.get('IPT_SYSCTL') ?? ''
   programs.assign(parseSysctlFile((await programs.readLasting(path, origin)) ?? '', path), origin)

@@ -4,7 +4,7 @@ import { familyOf } from '../../../../core/address.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
 import { localRouteOf } from '../../../../parsers/host/local-route.ts'
 import type { Model } from '../../../../parsers/keepalived/model.ts'
-import type { Boot } from '../../../../probe/host/boot/boot.ts'
+import { type Boot, isGiven } from '../../../../probe/host/boot/boot.ts'
 import { readDefaultRoutes } from '../../../../probe/host/iproute.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
@@ -14,6 +14,7 @@ import { type Filters, findRedirect } from './filter.ts'
 type Fact = Need & Found
 
 const topics = ['network', 'scripts', 'units'] as const
+const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
 
 /** The VIPs that a real server needs as addresses of its own. keepalived restores those that it moves. */
 export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
@@ -78,14 +79,13 @@ function listFacing({ targets, interfaces, gateways }: Roles): string[] {
 }
 
 export function findInterfaces(roles: Roles, boot: Boot): Fact[] {
-  // The kernel finds its hardware, and a container gets its veth from outside.
-  const virtual = listInterfaces(roles).filter(({ kind }) => kind !== undefined && kind !== 'veth')
-  return virtual.map(({ name, kind: type }) => ({
-    kind: 'interface',
-    name,
-    type,
-    ...weighEffects(select(boot, 'interface', name), topics),
-  }))
+  const virtual = listInterfaces(roles).filter(each => !isGiven(each))
+  return virtual.map(({ name, kind: type = '' }) => {
+    const effects = select(boot, 'interface', name).map(each =>
+      bootedKinds.test(type) ? each : { ...each, isSure: false },
+    )
+    return { kind: 'interface', name, type, ...weighEffects(effects, topics) }
+  })
 }
 
 /** The addresses from which a director sends adverts and health checks, or at which it reaches a real server. */
@@ -113,19 +113,20 @@ export function findAddresses(roles: Roles, boot: Boot): Fact[] {
     const [holding] = holdingsOf(name, interfaces)
     if (holding === undefined) return []
     const need: Need = { kind: 'address', name, device: holding.interface.name }
-    if (holding.address.dynamic && familyOf(name) === 6)
-      return { ...need, effect: 'restored', place: 'a router' }
-    const found: Found = holding.address.dynamic
-      ? weighEffects(
-          select(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
-          topics,
-        )
-      : findAddress([name], holding.interface.name, boot)
+    const found: Found =
+      holding.address.dynamic && familyOf(name) === 4
+        ? weighEffects(
+            select(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
+            topics,
+          )
+        : findAddress([name], holding.interface.name, boot)
     // The manager of a container usually sets its first address.
-    const isGiven: boolean =
+    const isOfManager: boolean =
       holding.interface.kind === 'veth' &&
       own(holding.interface).find(each => familyOf(each) === familyOf(name)) === name
-    return isGiven && found.effect === 'not found' && found.place === undefined ? [] : { ...need, ...found }
+    return isOfManager && found.effect === 'not found' && found.place === undefined
+      ? []
+      : { ...need, ...found }
   })
 }
 

@@ -62,14 +62,7 @@ async function findService(name: string, boot: Boot): Promise<Found> {
 
 /** Only root can read the restart policy of a container. */
 async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boot: Boot): Promise<Found> {
-  if (engine === 'cri') {
-    const found = await Promise.all(
-      ['kubelet', 'k3s', 'k3s-agent', 'rke2-server', 'rke2-agent'].map(each =>
-        findService(`${each}.service`, boot),
-      ),
-    )
-    return found.find(({ effect }) => effect === 'restored') ?? found[0] ?? { effect: 'not found' }
-  }
+  if (engine === 'cri') return conclude(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
   const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
   const path = `/var/lib/docker/containers/${id}/hostconfig.json`
   const [, policy] = /"RestartPolicy":\{"Name":"([\w-]*)"/.exec((await boot.files.read(path)) ?? '') ?? []

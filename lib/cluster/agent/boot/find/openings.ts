@@ -1,0 +1,169 @@
+/** Whether the rules that a boot loads treat the packets of the cluster as the active rules do. */
+
+import {
+  answersThroughNat,
+  into,
+  out,
+} from '../../../../checks/lvs-director/packet-filter/packets-to-follow.ts'
+import type { Journey } from '../../../../checks/packet-filter/packet-to-follow.ts'
+import { findDoubt, isDropped } from '../../../../parsers/firewall/doubt.ts'
+import { findTranslation, follow } from '../../../../parsers/firewall/follow.ts'
+import type { Packet } from '../../../../parsers/firewall/packet.ts'
+import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import type { Boot } from '../../../../probe/host/boot/boot.ts'
+import { mayAdminister } from '../../../../probe/host/firewall.ts'
+import { failure } from '../../../../probe/outcome.ts'
+import type { Need } from '../../../wire/boot.ts'
+import type { Roles } from '../roles.ts'
+import { conclude, type Found } from '../search.ts'
+import { type Filters, findRule, makePacket, topics } from './filter.ts'
+
+type Fact = Need & Found
+
+const mostPackets = 200
+/** The engines of containers make these chains again. */
+const ofEngines = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
+
+export async function findOpenings(roles: Roles, filters: Filters): Promise<Fact[]> {
+  const { boot, hasFirewalld, saved, loads } = filters
+  const tracks: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
+  const all = [...new Map(listJourneys(roles, tracks))].slice(0, mostPackets)
+  if (hasFirewalld)
+    return compareFirewalld(
+      all.flatMap(([, own]) => own),
+      boot,
+    )
+  const place: string = loads[0]?.place ?? 'the saved rules'
+  const noteDoubt = (name: string): never[] => {
+    const problem = failure('malformed', `the agent cannot tell whether ${place} lets ${name} in`)
+    boot.files.unread.getOrInsert('rules', { topic: 'openings', problem })
+    return []
+  }
+  if (saved === undefined) return noteDoubt('clients')
+  return all.flatMap(([name, journeys]): Fact[] => {
+    const found = journeys.map(
+      each => compareNat(name, each, filters) ?? compareFilter(name, each, saved, filters),
+    )
+    const facts: Found[] = found.filter(each => typeof each === 'object')
+    const open = facts.find(({ effect }) => effect !== 'restored')
+    if (open === undefined && found.includes('unknown')) return noteDoubt(name)
+    return (open ? [open] : facts.slice(0, 1)).map(each => ({ kind: 'filter', name, ...each }))
+  })
+}
+
+/** undefined if no rule changes an address or a port of this packet, or if the active rules are unknown. */
+function compareNat(name: string, { hooks, packet }: Journey, filters: Filters): Found | undefined {
+  const describe = (ruleset: Ruleset): string | undefined => {
+    const stop = findTranslation(ruleset, hooks, packet)
+    if (stop === undefined || ofEngines.test(stop.chain.name)) return undefined
+    return `${stop.how} ${stop.to} ${follow(ruleset, hooks, packet)?.how}`
+  }
+  const { live, saved = [], loads } = filters
+  const now = live && describe(live)
+  if (now !== undefined) return findRule(name, ruleset => describe(ruleset) === now, filters)
+  if (live === undefined || describe(saved) === undefined) return undefined
+  const place: string = loads[0]?.place ?? name
+  return conclude(place, { reason: 'unknown form', name: place }, topics)
+}
+
+function compareFilter(
+  name: string,
+  { hooks, packet }: Journey,
+  saved: Ruleset,
+  { live, loads }: Filters,
+): Found | 'unknown' | 'not needed' {
+  const place: string = loads[0]?.place ?? 'the saved rules'
+  const passes = (ruleset: Ruleset): boolean =>
+    !isDropped(ruleset, hooks, packet) && findDoubt(ruleset, hooks, packet) === undefined
+  const mayDrop: boolean = saved.some(
+    ({ base, rules }) =>
+      base?.drops || rules.some(({ actions }) => actions.some(each => /drop|unknown/.test(each.do))),
+  )
+  if (!mayDrop) return 'not needed'
+  if (passes(saved)) return { effect: 'restored', place }
+  const { source: _, ...ofAnybody } = packet
+  const general: Packet = packet.sourcePort === undefined ? ofAnybody : packet
+  if (live !== undefined && isDropped(live, hooks, general)) return 'not needed'
+  const isOpen: boolean = live !== undefined && passes(live)
+  if (isDropped(saved, hooks, isOpen ? packet : general))
+    return conclude(place, { reason: 'run time', name }, topics)
+  return isOpen ? conclude(place, { reason: 'unknown form', name: place }, topics) : 'unknown'
+}
+
+/** @param tracks net.ipv4.vs.conntrack */
+function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [string, readonly Journey[]]> {
+  const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
+  for (const { vips, unicastPeers } of instances) {
+    const packet = makePacket(vips[0]?.family === 6 ? 'ff02::12' : '224.0.0.18', 'vrrp', undefined, roles)
+    const { address: _, place: __, ...ofUnicast } = packet
+    yield [
+      'VRRP',
+      [{ hooks: into, packet: unicastPeers.length > 0 ? ofUnicast : { ...packet, place: 'multicast' } }],
+    ]
+  }
+  const services = [
+    ...roles.local,
+    ...roles.targets.flatMap(({ method, vip, rip, service }) =>
+      service ? { ...service, vip: method === 'NAT' ? rip : vip } : [],
+    ),
+    ...virtualServers.flatMap(({ protocol, targets }) =>
+      targets.flatMap(each =>
+        each.kind === 'address' && each.port > 0 ? { protocol, vip: each.first, port: each.port } : [],
+      ),
+    ),
+  ]
+  for (const { vip, protocol, port } of services)
+    if (vip !== undefined)
+      yield [
+        `${protocol} ${port} to ${vip}`,
+        [{ hooks: into, packet: makePacket(vip, protocol, port, roles) }],
+      ]
+  for (const { protocol, realServers } of virtualServers)
+    for (const { method, address, port } of realServers) {
+      if (method !== 'NAT' || !port) continue
+      const { in: _, place: __, source, ...request } = makePacket(address, protocol, port, roles)
+      const answer = { ...request, address: source, source: address, port: undefined, sourcePort: port }
+      yield [
+        `${protocol} ${port} between clients and ${address}`,
+        [
+          { hooks: out, packet: { ...request, source } },
+          ...answersThroughNat(protocol === 'TCP', tracks).map(
+            (about): Journey => ({
+              hooks: ['prerouting', 'forward'],
+              packet: { ...answer, ...about, skipsNat: true },
+            }),
+          ),
+        ],
+      ]
+    }
+}
+
+/** firewalld shows both of its configurations, but only to root. */
+async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): Promise<Fact[]> {
+  const mayAsk: boolean = await mayAdminister(files.probes)
+  const list = async (...words: string[]): Promise<string[] | undefined> =>
+    (mayAsk ? await files.ask('firewall-cmd', ...words, '--list-all-zones') : undefined)
+      ?.split(/\n(?=\S)/)
+      .flatMap(zone =>
+        [...zone.matchAll(/^ {2}(?:services|ports|protocols): (.+)|^\t(rule .*accept)/gm)].flatMap(
+          ([, items, rule = '']) =>
+            (items?.split(' ') ?? [rule]).map(item => `${/\S+/.exec(zone)?.[0]} ${item}`),
+        ),
+      )
+  const [now, lasting] = [await list(), await list('--permanent')]
+  if (now === undefined || lasting === undefined) {
+    const problem = failure('denied', 'only root may ask firewalld whether its rules are permanent')
+    files.unread.set('rules', { topic: 'openings', problem })
+    return []
+  }
+  const ports = new Set(journeys.map(({ packet: { port, protocol } }) => `${port}/${protocol}`))
+  const names = now
+    .filter(each => !lasting.includes(each))
+    .map(each => each.split(' ')[1] ?? '')
+    .filter(item => ports.has(item) || !/^\d+\//.test(item))
+  return [...new Set(names)].map(name => ({
+    kind: 'filter',
+    name: name === 'rule' ? 'a rich rule' : name,
+    ...conclude(undefined, { reason: 'run time', name, detail: 'firewalld' }, []),
+  }))
+}
