@@ -193,7 +193,6 @@ describe('the properties do not hold merely because nothing is safe', () => {
 
   test.each([
     ['DR', 'the director drops packets'],
-    ['DR', 'two directors are MASTER'],
     ['local', 'the active director lacks its back ends'],
     ['local', 'the proxy is stopped on the active director'],
   ] as const)('a failover cures it: %s, %s', async (delivery, fault) => {

@@ -1,7 +1,9 @@
 /** Do clients reach each VIP afterwards? */
 
-import { elsewhere, fix } from '../../core/action.ts'
+import { daemon, elsewhere, fix } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
@@ -11,7 +13,7 @@ import { explainDoubt, type Reason } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
-import { findCause, formatPlace, formatSeconds } from './words.ts'
+import { findCause, fitToHost, formatPlace, formatSeconds } from './words.ts'
 
 /** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
 const gaps = { slow: 30, harmful: 120 }
@@ -73,7 +75,32 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
       'WARNING',
       names => `two directors have ${joinWords(names, 3)} for up to ${formatSeconds(shared.most)}`,
     )
-  return judgeGap(move, cluster)
+  return judgeEndOfSplit(move, cluster) ?? judgeGap(move, cluster)
+}
+
+/** Clients follow the last gratuitous ARP, and nobody knows which director has sent that. */
+function judgeEndOfSplit(
+  { before, after: [holder = ''], vips: [vip], instance }: Move,
+  cluster: Cluster,
+): Fate | undefined {
+  const others: string[] = before.filter(each => each !== holder)
+  if (vip === undefined || others.length === 0 || others.length === before.length) return undefined
+  const { instances = [] } = findSimulated(cluster.situation, holder)?.model ?? {}
+  const device = instances.find(({ name }) => name === instance)?.interface?.value
+  const announce =
+    device === undefined || familyOf(vip) === 6
+      ? fitToHost(cluster, holder, fix(`Afterwards, restart keepalived on ${holder}`, daemon.restart))
+      : elsewhere(
+          fix(`Afterwards, announce each VIP on ${holder}`, `arping -A -c 3 -I ${quoteWord(device)} ${vip}`),
+        )
+  return {
+    rule: 'cannot-predict',
+    state: 'UNKNOWN',
+    describe: names => `clients of ${joinWords(names, 3)} may keep sending to ${joinWords(others)}`,
+    because: `${holder} is MASTER already, so it may send no gratuitous ARP when the split brain ends`,
+    actions: [announce],
+    values: { reason: 'stale ARP', director: holder },
+  }
 }
 
 /** A single director is a decision, not a fault. */

@@ -14,7 +14,7 @@ import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated, playAll } from '../moves.ts'
 import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
-import { findLeaders } from '../services/places.ts'
+import { findLeaders, listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
@@ -92,7 +92,7 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
     ...played,
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
-      ...caused.map(each => judgeIntended(each, reload, played)),
+      ...caused.map(each => judgeIntended(each, reload, played, cluster)),
       ...present.map(each => judgeRepair(each, setting, cluster)),
       ...judgeServices(setting),
       ...judgeEdits(reload),
@@ -133,7 +133,12 @@ function judgeRepair(concern: Problem, { plan, isActive }: Setting, { services }
 }
 
 /** A VIP may lack a holder on purpose: it is new, or the new file removes it. */
-function judgeIntended(concern: Problem, { loaded, next, plan }: Reload, { vips: courses }: Played): Problem {
+function judgeIntended(
+  concern: Problem,
+  { loaded, next, plan }: Reload,
+  { vips: courses }: Played,
+  cluster: Cluster,
+): Problem {
   const { vips = [] } = concern.about
   if (concern.rule !== 'vip-would-vanish' || vips.length === 0) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>
@@ -153,11 +158,14 @@ function judgeIntended(concern: Problem, { loaded, next, plan }: Reload, { vips:
   const isUsed = plan.services.some(
     ({ vip = '', before }) => vips.includes(vip) && before !== undefined && countEntries(before) > 0,
   )
+  // Only IPVS remembers clients, so nothing shows that those of a program have gone.
+  const programs: string = joinWords(listPrograms(cluster, new Set(vips)).map(nameService), 3)
+  const use: string = isUsed ? 'clients still use it' : programs && `a program still serves ${programs}`
   return {
     rule: 'vip-would-be-removed',
-    state: isUsed ? 'CRITICAL' : 'WARNING',
-    text: `no director has ${names}, and ${isUsed ? 'its' : 'any'} clients get no answer`,
-    because: `the new file lacks it${isUsed ? ', but clients still use it' : ''}`,
+    state: use ? 'CRITICAL' : 'WARNING',
+    text: `no director has ${names}, and ${use ? 'its' : 'any'} clients get no answer`,
+    because: `the new file lacks it${use && `, but ${use}`}`,
     actions: [fix('Keep the VIP until its clients have gone')],
     about: concern.about,
   }

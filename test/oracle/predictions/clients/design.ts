@@ -21,9 +21,13 @@ const faults = [
   'strict mode',
   'port filtered',
   'no instance',
+  'fewer VIPs',
+  'password',
+  'adverts filtered',
+  'server on own address',
 ] as const
 const blindSpots = ['no login', 'no log', 'no file'] as const
-const edits = ['priority', 'router id', 'no instance'] as const
+const edits = ['priority', 'router id', 'fewer VIPs', 'password', 'strict mode', 'no instance'] as const
 const events = ['dies', 'link', 'tracker', 'tracker', 'stop', 'restart', 'reload'] as const
 
 /** It concerns the first instance, unless it concerns the whole director. */
@@ -63,7 +67,9 @@ export function makeDesign(random: Random): Design {
     kind: random.pick(kinds),
     on: random.chance(ofFirst) ? 'd1' : 'd2',
   })
-  const fault = random.chance(0.35) ? place(faults, 0.25) : undefined
+  // A keepalived without instances would end.
+  const possible = faults.filter(each => each !== 'no instance' || instances.length > 1)
+  const fault = random.chance(0.35) ? place(possible, 0.25) : undefined
   const event = place(events, 0.85)
   return {
     instances,
@@ -76,7 +82,7 @@ export function makeDesign(random: Random): Design {
       fault?.on === event.on && ['stopped', 'no instance'].includes(fault.kind)
         ? { ...event, kind: 'dies' }
         : event,
-    edit: random.pick(instances.length > 1 ? edits : edits.slice(0, 2)),
+    edit: random.pick(instances.length > 1 ? edits : edits.slice(0, -1)),
   }
 }
 
@@ -99,29 +105,31 @@ export function renderConfig(
 ): string {
   const own = fault?.on === name ? fault.kind : undefined
   const blocks = instances.map(({ number, vips, favourite, weight, lines }) => {
-    const change = number === 0 ? edit : undefined
-    const isGone = number === 0 && (own === 'no instance' || edit === 'no instance')
-    // A keepalived without instances would end, so another one takes its place.
-    if (isGone && instances.length > 1) return ''
-    const priority = change === 'priority' ? (favourite === name ? 70 : 180) : favourite === name ? 150 : 100
+    const has = (kind: typeof edit): boolean => number === 0 && (own === kind || edit === kind)
+    if (has('no instance')) return ''
+    const more = has('password')
+      ? [...lines, 'authentication {', 'auth_type PASS', 'auth_pass new', '}']
+      : lines
+    const priority = has('priority') ? (favourite === name ? 70 : 180) : favourite === name ? 150 : 100
     return `vrrp_script web${number} {
   script "/usr/bin/test -e /run/web${number}/up"
   timeout 30
   weight ${weight}
 }
-vrrp_instance VI_${isGone ? 'OTHER' : number} {
+vrrp_instance VI_${number} {
   state BACKUP
   interface eth0
-  virtual_router_id ${isGone || change === 'router id' ? 99 : number + 1}
+  virtual_router_id ${has('router id') ? 99 : number + 1}
   priority ${priority}
   virtual_ipaddress {
-${(isGone ? ['192.0.2.99'] : vips).map(vip => `    ${vip}/${prefix}\n`).join('')}  }
+${(has('fewer VIPs') ? vips.slice(0, 1) : vips).map(vip => `    ${vip}/${prefix}\n`).join('')}  }
   track_script {
     web${number}
   }
-${lines.map(line => `  ${line}\n`).join('')}}
+${more.map(line => `  ${line}\n`).join('')}}
 `
   })
-  const strict = own === 'strict mode' ? '  vrrp_strict\n' : ''
-  return `global_defs {\n  script_user root\n  enable_script_security\n${strict}}\n${blocks.join('')}`
+  const strict = own === 'strict mode' || edit === 'strict mode' ? '  vrrp_strict\n' : ''
+  // Without router_id, keepalived first asks a name server for the name of its host.
+  return `global_defs {\n  router_id ${name}\n  script_user root\n  enable_script_security\n${strict}}\n${blocks.join('')}`
 }

@@ -119,19 +119,22 @@ async function act(host: Host, script: string): Promise<string> {
 }
 
 function prepare({ instances, promoting, fault }: Design, name: Name): string {
+  const own = fault?.on === name ? fault.kind : ''
   const promotes = Number(promoting.includes(name))
   const servers = instances.map(each => {
     const folder = `/run/web${each.number}`
+    const bound = own === 'server on own address' && each.number === 0 ? `${addresses[name]}:` : ''
     return `mkdir ${folder}; echo page >${folder}/index.html; : >${folder}/up
-busybox httpd -f -p ${portOf(each)} -h ${folder} </dev/null >/dev/null 2>&1 & echo $! >${folder}/pid`
+busybox httpd -f -p ${bound}${portOf(each)} -h ${folder} </dev/null >/dev/null 2>&1 & echo $! >${folder}/pid`
   })
-  const filter = `add table ip wall; add chain ip wall input { type filter hook input priority 0; }; add rule ip wall input tcp dport ${portOf({ number: 0 })} drop`
+  const drop = (match: string) =>
+    `nft 'add table ip wall; add chain ip wall input { type filter hook input priority 0; }; add rule ip wall input ${match} drop'`
   const scripts: Readonly<Record<string, string>> = {
     'tracker fails': `${killServer}; rm /run/web0/up`,
     'server dead': killServer,
-    'port filtered': `nft '${filter}'`,
+    'port filtered': drop(`tcp dport ${portOf({ number: 0 })}`),
+    'adverts filtered': drop('ip protocol 112'),
   }
-  const own = fault?.on === name ? fault.kind : ''
   return `sysctl -qw net.ipv4.conf.all.promote_secondaries=${promotes} net.ipv4.conf.eth0.promote_secondaries=${promotes}
 ip address add ${addresses[name]}/24 dev eth0; ip link set eth0 up; ip route add default via 192.0.2.100
 ${servers.join('\n')}

@@ -42,4 +42,18 @@ need(
     expect(result, result.report).toMatchObject({ verdict: 'not safe', isHurt: true })
     expect(result.report).toContain('together with the first one, 198.51.100.10')
   })
+
+  test.concurrent('agree that a reload must not remove the only holder of a service', {
+    timeout,
+  }, async () => {
+    const result = await playDesign({
+      instances: [instance(0), instance(1)],
+      prefix: 32,
+      promoting: [],
+      fault: { kind: 'no instance', on: 'd2' },
+      event: { kind: 'reload', on: 'd1' },
+      edit: 'no instance',
+    })
+    expect(result, result.report).toMatchObject({ verdict: 'not safe', isHurt: true })
+  })
 })
