@@ -15,7 +15,7 @@ import type { Director, RealServer } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
 import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
 import { findSimulated } from './predict/moves.ts'
-import { addDowntime, addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
+import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictReload } from './predict/reload/predict.ts'
@@ -84,7 +84,11 @@ async function predict(
 ): Promise<Prediction[]> {
   const predictions = await answer(questions, cluster, found, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
-  return isWork ? predictions.map(each => addDowntime(each, cluster)) : predictions
+  if (!isWork) return predictions
+  return predictions.map(each => ({
+    ...each,
+    steps: [scheduleDowntime([each.question.host], cluster), ...(each.steps ?? [])],
+  }))
 }
 
 async function answer(

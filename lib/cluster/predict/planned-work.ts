@@ -1,6 +1,7 @@
 /** May I stop or reboot this director now? */
 
 import { type Action, daemon, elsewhere, fix, look } from '../../core/action.ts'
+import { joinWords, plural } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
 import { assess, assessStart, combine } from './assess.ts'
@@ -79,11 +80,15 @@ function stopAndStart(cluster: Cluster, question: Question): [down: Prediction, 
 }
 
 /** Only the monitoring system knows its downtimes, so no later step waits for this one. */
-export function addDowntime(prediction: Prediction, { planned }: Cluster): Prediction {
-  const { host } = prediction.question
-  const action = elsewhere(fix(`Schedule a downtime for the host ${host} in your monitoring system`))
-  const first: Step = { status: planned.includes(host) ? 'done' : 'unknown', action }
-  return { ...prediction, steps: [first, ...(prediction.steps ?? [])] }
+export function scheduleDowntime(hosts: readonly string[], { planned }: Cluster): Step {
+  const names: string = `the ${plural(hosts.length, 'host', 'hosts')} ${joinWords(hosts)}`
+  const action = elsewhere(fix(`Schedule a downtime for ${names} in your monitoring system`))
+  return { status: hosts.every(host => planned.includes(host)) ? 'done' : 'unknown', action }
+}
+
+/** Files alone do not show that a condition holds. */
+export function markCondition(holds: boolean, { isFilesOnly }: Cluster): Step['status'] {
+  return holds ? (isFilesOnly ? 'unknown' : 'done') : 'next'
 }
 
 /** A director in maintenance may go away at any moment. */
@@ -110,7 +115,7 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole = dow
   const checkReturn = elsewhere(look(`Make sure that ${host} comes back as it is`))
   const stop = fix(`On ${host}, stop keepalived before any other service`, daemon.stop)
   return [
-    { status: isReplaced ? 'done' : 'next', action: check },
+    { status: markCondition(isReplaced, cluster), action: check },
     ...(isReplaced && !isReady ? [{ status: 'next', action: checkReturn } as const] : []),
     { status: isStopped ? 'done' : isReady ? 'next' : 'later', action: fitToHost(cluster, host, stop) },
     { status: isStopped && isReady ? 'next' : 'later', action: fitToHost(cluster, host, last) },

@@ -8,7 +8,7 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
 import { assess, assessStart, combine } from './assess.ts'
 import { findGap, findSimulated, hasMoved } from './moves.ts'
-import { judgeOtherWork } from './planned-work.ts'
+import { judgeOtherWork, markCondition } from './planned-work.ts'
 import {
   isAllowed,
   type Played,
@@ -134,7 +134,7 @@ function listSteps(prediction: Prediction, cluster: Cluster): Step[] {
   const check = elsewhere(look('Make sure that clients are served during the restart, and afterwards'))
   const restart = fitToHost(cluster, host, fix(`On ${host}, restart keepalived`, daemon.restart))
   return [
-    { status: isReady ? 'done' : 'next', action: check },
+    { status: markCondition(isReady, cluster), action: check },
     { status: isReady ? 'next' : 'later', action: restart },
     { status: 'later', action: elsewhere(look('Check the cluster', 'lvs-checks status')) },
   ]

@@ -7,6 +7,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { assess } from '../assess.ts'
 import { formatLongestGap, hasMoved } from '../moves.ts'
+import { scheduleDowntime } from '../planned-work.ts'
 import { isAllowed, type Played, type Step, stateOf } from '../prediction.ts'
 import { fitToHost } from '../words.ts'
 import type { Reload } from './health.ts'
@@ -85,19 +86,27 @@ export function findDetour(
   const action = elsewhere(
     fix(`Stop keepalived on ${names}, reload ${master.host}, and then start ${names} with the new file`),
   )
-  return { action, steps: finishSteps(steps, cluster), last: rest.played.at(-1) }
+  return { action, steps: finishSteps(steps, reloads, cluster), last: rest.played.at(-1) }
 }
 
 export function listSteps({ reloads }: Sequence, cluster: Cluster): Step[] {
   const load = (each: Reload) => command(isStopped(cluster, each.host) ? 'start' : 'reload', each, cluster)
   const steps = reloads.map(each => ({ action: load(each) }))
-  return finishSteps(steps, cluster)
+  return finishSteps(steps, reloads, cluster)
 }
 
-function finishSteps(steps: readonly Omit<Step, 'status'>[], { isFilesOnly, isSaved }: Cluster): Step[] {
+function finishSteps(
+  steps: readonly Omit<Step, 'status'>[],
+  reloads: readonly Reload[],
+  cluster: Cluster,
+): Step[] {
   const confirm = { action: look('Run this command again, to see whether the file has arrived') }
-  const all = isFilesOnly || isSaved ? steps : [...steps, confirm]
-  return all.map((each, at) => ({ ...each, status: at === 0 ? 'next' : 'later' }))
+  const all = cluster.isFilesOnly || cluster.isSaved ? steps : [...steps, confirm]
+  const hosts: string[] = reloads.map(({ host }) => host).toSorted()
+  return [
+    scheduleDowntime(hosts, cluster),
+    ...all.map((each, at): Step => ({ ...each, status: at === 0 ? 'next' : 'later' })),
+  ]
 }
 
 function command(verb: Verb, { host, file, waiting }: Reload, cluster: Cluster): Action {
