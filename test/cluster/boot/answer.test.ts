@@ -302,6 +302,13 @@ describe('a real server', () => {
     expect((await ask(nat, saved, route)).show(/254/)).toEqual(['192.0.2.254, restored'])
   })
 
+  test.each(['>/missing/log', '</missing'])('with set -e, a failed %s ends the script', async redirection => {
+    const files = {
+      '/etc/rc.local': `#!/bin/sh -e\necho ${redirection}\nip address add 192.0.2.10/32 dev lo\n`,
+    }
+    expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, unknown form'])
+  })
+
   test('a broken script that nothing calls may be an old copy', async () => {
     const files = { '/usr/local/bin/lvs_real': writeVipScript('192.0.2.10').replaceAll('\n', '\r\n') }
     expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, line ends'])

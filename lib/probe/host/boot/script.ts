@@ -206,10 +206,16 @@ export class Script {
       !to ||
       /^\/(?:proc|dev|run|tmp|var\/run)\/[^/]+$|^\/proc\//.test(to) ||
       (await this.#programs.testFile('-d', posix.dirname(to))) === true
-    const isSure: boolean = this.#isSure && canWrite && !output?.includes('*')
+    const canRead: boolean =
+      !from?.startsWith('/') || from === '/dev/null' || (await this.#programs.testFile('-e', from)) === true
+    const canOpen: boolean = canWrite && canRead && !output?.includes('*')
+    const isSure: boolean = this.#isSure && canOpen
     const call: Call = { ...origin, isSure, environment, depth: this.#depth + 1, input: from, output: to }
-    if (name !== 'exec') return this.#programs.run([name, ...words], call, 'caller')
-    if (words.length === 0) return true
+    if (name !== 'exec') {
+      const status: Status = await this.#programs.run([name, ...words], call, 'caller')
+      return canOpen ? status : undefined
+    }
+    if (words.length === 0) return canOpen || this.#loseTrack()
     this.#end = 'exit'
     return this.#programs.run(words, call, 'caller')
   }
