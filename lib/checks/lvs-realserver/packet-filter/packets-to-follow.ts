@@ -2,6 +2,7 @@ import { familyOf, parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import type { Stop } from '../../../parsers/firewall/follow.ts'
+import type { Packet } from '../../../parsers/firewall/packet.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
@@ -119,6 +120,33 @@ export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Jou
     hooks: ['input'],
     packet: { ...packet, address: undefined, port: Number(port), isRedirected: true },
   }
+}
+
+/** Both directions of a connection from this host to itself. */
+export function followOwnConnection({
+  host,
+  port,
+}: {
+  readonly host: string
+  readonly port: number
+}): Journey[] {
+  const both = {
+    family: familyOf(host),
+    protocol: 'tcp',
+    source: host,
+    address: host,
+    place: 'local',
+    mark: 0,
+    skipsNat: true,
+  }
+  const packets: Packet[] = [
+    { ...both, port, states: ['new'], flags: ['syn'] },
+    { ...both, sourcePort: port, states: ['established'], flags: ['syn', 'ack'] },
+  ]
+  return packets.flatMap((packet): Journey[] => [
+    { hooks: ['output', 'postrouting'], packet: { ...packet, out: ['lo'] } },
+    { hooks: ['prerouting', 'input'], packet: { ...packet, in: ['lo'] } },
+  ])
 }
 
 /** Where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */

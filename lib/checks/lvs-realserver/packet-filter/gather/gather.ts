@@ -18,7 +18,9 @@ export async function selectPacketFilter(
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
-  const { followRedirect, listJourneys, placeOf } = await import('../packets-to-follow.ts')
+  const { followOwnConnection, followRedirect, listJourneys, placeOf } = await import(
+    '../packets-to-follow.ts'
+  )
   const { findBlockades } = await import('../../../packet-filter/packet-to-follow.ts')
   const all = interfacesOf(about)
   const { findBannedDirectors } = await import('./banned-directors.ts')
@@ -30,19 +32,21 @@ export async function selectPacketFilter(
   const firewall = await trimPacketFilter(read, journeys, probes)
   if (firewall === 'not asked' || !firewall.ok) return { firewall }
   const found = findBlockades(firewall.value.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
-  const places = found.flatMap(({ stop, journeys: own }) =>
-    stop.how === 'redirected' ? own.flatMap(each => placeOf(stop.to, each) ?? []) : [],
-  )
   const redirected = found.flatMap(({ stop, journeys: own }) =>
-    own.flatMap(each => followRedirect(stop, each) ?? []),
+    stop.how === 'redirected'
+      ? own.map(each => ({ place: placeOf(stop.to, each), rest: followRedirect(stop, each) }))
+      : [],
   )
+  if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }
   // The connection of the check comes from this host, so it meets other rules than those of clients.
-  if (redirected.length > 0)
-    (await import('../../../packet-filter/doubts.ts')).noteAnyLoss(
-      ruleset,
-      redirected.slice(0, limit),
-      probes,
-    )
+  const { noteAnyLoss } = await import('../../../packet-filter/doubts.ts')
+  noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, limit), probes)
+  const byName = new Map(
+    redirected.flatMap(({ place, rest }) => (place ? [[place.name, { ...place, rest }]] : [])),
+  )
+  const places = [...byName.values()]
+    .slice(0, limit)
+    .filter(place => !place.rest || noteAnyLoss(ruleset, followOwnConnection(place), probes) === undefined)
   return { firewall, directors, clients, redirects: await tryPorts(places, limit, probes, deadline) }
 }
 
