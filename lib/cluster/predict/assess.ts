@@ -112,7 +112,9 @@ export function judgeIdle(cluster: Cluster): {
   readonly concerns: Problem[]
 } {
   const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
-  return { vips, concerns: judgeWays(cluster, { events: [], after, vips, services: [], isPlanned: false }) }
+  const doubts = listGeneralDoubts(cluster)
+  const aftermath = { events: [], after, vips, services: [], isPlanned: false }
+  return { vips, concerns: doubts.length > 0 ? doubts : judgeWays(cluster, aftermath) }
 }
 
 /** A real server moves no VIP, but its clients need a director too. */

@@ -56,4 +56,25 @@ need(
     })
     expect(result, result.report).toMatchObject({ verdict: 'not safe', isHurt: true })
   })
+
+  test.concurrent.for<[string, Partial<Design>]>([
+    [
+      'the end of a split brain',
+      { fault: { kind: 'adverts filtered', on: 'd2' }, event: { kind: 'dies', on: 'd1' } },
+    ],
+    [
+      'an unchanged file, if that of the other director is unknown',
+      { blindSpot: { kind: 'no file', on: 'd2' } },
+    ],
+  ])('cannot tell about %s', { timeout }, async ([, own]) => {
+    const instances: Instance[] = [instance(0), { ...instance(1), favourite: 'd2' }]
+    const usual = {
+      prefix: 32,
+      promoting: [],
+      event: { kind: 'reload', on: 'd1' },
+      edit: 'fewer VIPs',
+    } as const
+    const result = await playDesign({ instances, ...usual, ...own })
+    expect(result.verdict, result.report).toBe('cannot tell')
+  })
 })

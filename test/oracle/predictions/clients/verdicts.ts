@@ -11,7 +11,7 @@ const { values, positionals } = parseArgs({
   options: {
     seed: { type: 'string', default: String(randomInt(1_000_000)) },
     /** Pairs at the same time. */
-    lanes: { type: 'string', default: '12' },
+    lanes: { type: 'string', default: '20' },
     /** Also print each "cannot tell". */
     verbose: { type: 'boolean' },
   },
