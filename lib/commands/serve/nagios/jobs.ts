@@ -89,8 +89,8 @@ function runInShell({ command }: Job, env: NodeJS.ProcessEnv, signal: Signal): P
     child.stderr?.on('data', (part: Buffer) => stderr.add(part))
     const release = () => [child.stdout, child.stderr].map(pipe => pipe?.destroy())
     signal.addEventListener('abort', () => killGroup(child, 'sh'))
-    // A program in the background may keep the pipes open.
-    child.once('error', reject).once('exit', () => setTimeout(release, 200))
+    // A program in the background may keep the pipes open. On a busy machine, the timer may fire before they were read.
+    child.once('error', reject).once('exit', () => setTimeout(() => setImmediate(release), 200))
     child.once('close', (code, name) => {
       const waitStatus = name === null ? (code ?? 0) << 8 : constants.signals[name]
       resolve({ waitStatus, stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() })
