@@ -12,6 +12,7 @@ const longest: readonly string[] = [
     'probe/host/arp',
     'e2e/vip-ping',
     'oracle/predictions/predictions',
+    'oracle/predictions/clients/verdicts',
     'scenes/vmac',
     'scenes/started-twice',
     'scenes/journal',
@@ -43,6 +44,8 @@ const longest: readonly string[] = [
     'scenes/split-brain',
     'e2e/objects',
     'versions/recorder',
+    'cluster/boot/random-boot',
+    'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
   ...[
     'e2e/vip-service',
