@@ -41,9 +41,10 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Fact
   }
   if (saved === undefined) return noteDoubt('clients')
   return all.flatMap(([name, journeys]): Fact[] => {
-    const found = journeys.map(
-      each => compareNat(name, each, filters) ?? compareFilter(name, each, saved, filters),
-    )
+    const found = journeys.flatMap(each => [
+      compareNat(name, each, filters),
+      compareFilter(name, each, saved, filters),
+    ])
     const facts: Found[] = found.filter(each => typeof each === 'object')
     const open = facts.find(({ effect }) => effect !== 'restored')
     if (open === undefined && found.includes('unknown')) return noteDoubt(name)
