@@ -134,7 +134,13 @@ const varying: readonly Condition['on'][] = [
   'flags',
 ]
 
+/** After a redirect, a packet has one of the addresses of this host. */
+function isOwnAddress({ on }: Condition, { isRedirected }: Traced): boolean {
+  return on === 'address' && isRedirected === true
+}
+
 function isUnknown(condition: Condition, packet: Traced): boolean {
+  if (isOwnAddress(condition, packet)) return true
   if (varying.includes(condition.on) || matchAll([condition], packet, assumeHabits) !== 'maybe') return false
   if (condition.on === 'any') return condition.lists.some(list => list.some(each => isUnknown(each, packet)))
   return (condition.on !== 'port' && condition.on !== 'source port') || isClientPort(condition, packet)
@@ -145,6 +151,8 @@ const ofAnyClient: Assumptions = { assume: assumeHabits, isUnknown }
 /** No rule names the address of this client. */
 const ofStranger: Assumptions = {
   assume: (condition, packet) =>
-    condition.on === 'source' || condition.on === 'address' ? 'no' : assumeHabits(condition, packet),
+    condition.on === 'source' || (condition.on === 'address' && !isOwnAddress(condition, packet))
+      ? 'no'
+      : assumeHabits(condition, packet),
   isUnknown,
 }

@@ -12,6 +12,9 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
   if (!meetsRules(ruleset, hooks, packet)) return undefined
   const { passed, ends, hasGivenUp } = new Walk(ruleset, hooks, packet)
   if (passed.length > 0 || hasGivenUp) return undefined
+  // Without bare acknowledgements, short answers still arrive.
+  if (packet.flags?.join() === 'ack' && !follow(ruleset, hooks, { ...packet, flags: ['psh', 'ack'] }))
+    return undefined
   const last = ends.at(-1)?.stop
   // A packet that may go elsewhere is not certainly dropped.
   return last?.how === 'dropped' && ends.some(({ stop }) => stop.how === 'redirected') ? undefined : last

@@ -105,8 +105,9 @@ function isCounting(statements: unknown): boolean {
 /** The condition under which a packet enters a base chain. */
 function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condition | undefined {
   // nft 1.0.6 prints a random value in place of a single flag. It may be dormant, but firewalld only sets owner.
-  const isKnown = flags === undefined || flags === 'owner' || Array.isArray(flags) || table === 'firewalld'
-  if (!isKnown) return unknown
+  const names = listOf(flags)
+  const isKnown = names.length > 0 && names.every(each => each === 'owner' || each === 'persist')
+  if (flags !== undefined && !isKnown && table !== 'firewalld') return unknown
   if (family === 'bridge') return unknown
   if (hook !== 'ingress' && hook !== 'egress') return undefined
   // nft 1.0.6 does not print the device. Another device may be below that of the packet, as in a bond.

@@ -52,6 +52,7 @@ const toPort = { match: { op: '==', left: { payload: { protocol: 'tcp', field: '
 test.each([
   ['inet', { flags: 'dormant' }, { hook: 'input' }, 'passes'],
   ['inet', { flags: ['owner', 'persist'] }, { hook: 'input' }, 'blocked'],
+  ['inet', { flags: [toPort] }, { hook: 'input' }, 'nft inet wall in handle 2: tcp dport 80 drop'],
   ['inet', { flags: 'wall' }, { hook: 'input' }, 'nft inet wall in handle 2: tcp dport 80 drop'],
   ['netdev', {}, { hook: 'ingress', dev: 'eth0' }, 'blocked'],
   ['netdev', {}, { hook: 'ingress' }, 'nft netdev wall in handle 2: tcp dport 80 drop'],

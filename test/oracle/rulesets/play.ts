@@ -19,7 +19,7 @@ import { within } from '../../support/deadline.ts'
 import { makeRandom } from '../predictions/random.ts'
 import type { Question } from './client.ts'
 import { addresses, makeSample, type Sample } from './generate.ts'
-import { listUsual, redirectForFriend } from './usual.ts'
+import { listUsual, rareSets } from './usual.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -162,7 +162,7 @@ async function play(sample: Sample): Promise<void> {
 }
 
 console.log(`seed ${seed}`)
-for (const sample of [...listUsual(), redirectForFriend]) {
+for (const sample of [...listUsual(), ...rareSets]) {
   if (!load(sample)) throw new Error(`cannot load the rules of ${sample.usual}`)
   await play(sample)
 }

@@ -45,14 +45,17 @@ ${bans.map(each => `-A f2b-web -s ${each} -j REJECT`).join('\n')}\n-A f2b-web -j
 chain f2b-chain { type filter hook input priority -1; tcp dport { 80, 443 } ip saddr @addr-set-web reject; }; }\n`),
 ]
 
-/** The port answers the only client that the rules let in, but not the connection of the check. */
-export const redirectForFriend: Sample = {
-  family: 4,
-  steps: [
-    nft(`table ip wall { chain guard { type filter hook prerouting priority -150; ip saddr != ${addresses[4].friend} drop; }
-chain turn { type nat hook prerouting priority -100; tcp dport 80 redirect to :8080; }; }\n`),
-  ],
-}
+const redirect = 'chain turn { type nat hook prerouting priority -100; tcp dport 80 redirect to :8080; }'
+
+/** Random sets rarely have these chains. */
+export const rareSets: readonly Sample[] = [
+  // The port answers the only client that the rules let in, but not the connection of the check.
+  `chain guard { type filter hook prerouting priority -150; ip saddr != ${addresses[4].friend} drop; }\n${redirect}`,
+  // After the redirect, the packet no longer has the address of the VIP.
+  `chain guard { type filter hook input priority 0; ct state new iifname eth0 ip daddr != ${addresses[4].vip} drop; }\n${redirect}`,
+  // A short exchange needs no bare acknowledgement.
+  'chain guard { type filter hook input priority 0; tcp flags == ack drop; }',
+].map(chains => ({ family: 4, steps: [nft(`table ip wall {\n${chains}\n}\n`)] }))
 
 /** The rules of firewalld, ufw, Docker and fail2ban, with closed and with open ports. */
 export function listUsual(): Sample[] {
