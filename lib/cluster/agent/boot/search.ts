@@ -36,8 +36,10 @@ export function weighEffects(effects: readonly Effect[], topics: readonly Topic[
     each.isUndone ? 'taking' : 'giving',
   )
   if (giving !== undefined && taking === undefined) return { effect: 'restored', place: giving.place }
-  const doubt = running.find(({ isUndone }) => !isUndone)
   const prevented: Effect[] = blocked.filter(({ isUndone }) => !isUndone)
+  // A unit that has failed may have done a part of its work.
+  const doubt =
+    running.find(({ isUndone }) => !isUndone) ?? prevented.find(each => each.obstacle?.reason === 'failed')
   const best =
     prevented.find(each => each.isSure && isCertain(each.obstacle)) ?? prevented.find(each => each.isSure)
   if (best !== undefined && doubt === undefined) return conclude(best.place, best.obstacle, topics)

@@ -170,12 +170,22 @@ async function runCronJobs(path: string, isShared: boolean, cron: Origin, progra
   }
 }
 
+/** The words of each line that may start a unit in a way that the agent does not follow. */
+function listNamedUnits(effects: readonly Effect[]): Set<string> {
+  const words: Effect[] = effects.filter(({ kind, obstacle }) => kind === 'mention' && obstacle === undefined)
+  const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line =>
+    line.map(({ name }) => name),
+  )
+  return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
+}
+
 /** Units and scripts that no boot starts. They show what somebody has started by hand. */
 async function startDormant(known: Known, begin: Begin, programs: Programs): Promise<void> {
   const { files, services, called, effects } = programs
   const started = new Set(
     effects.all.flatMap(({ kind, name, obstacle }) => (kind === 'service' && !obstacle ? name : [])),
   )
+  const named: ReadonlySet<string> = listNamedUnits(effects.all)
   const loaders: string[] = ['nftables', 'netfilter-persistent', 'iptables', 'ip6tables', 'ufw'].map(
     each => `${each}.service`,
   )
@@ -186,11 +196,9 @@ async function startDormant(known: Known, begin: Begin, programs: Programs): Pro
   ])) {
     const obstacle = started.has(name) ? undefined : (await services.explain(name))?.obstacle
     if (obstacle === undefined) continue
-    await startUnit(
-      name,
-      services.possible.has(name) ? { ...begin(name), isSure: false } : begin(name, obstacle),
-      programs,
-    )
+    const isNamed: boolean = named.has(name) || named.has(name.replace(/\.service$/, ''))
+    const mayStart: boolean = services.possible.has(name) || (isNamed && obstacle.reason !== 'masked')
+    await startUnit(name, mayStart ? { ...begin(name), isSure: false } : begin(name, obstacle), programs)
   }
   const local = await Promise.all(['/usr/local/sbin/*', '/usr/local/bin/*'].map(each => files.expand(each)))
   for (const name of [
