@@ -183,7 +183,7 @@ describe('a director with IPVS', () => {
     [
       '26',
       { ...nftables, '/etc/nftables.conf': inChain('prerouting', 'tcp dport 80 meta mark set 0x0000001a') },
-      'restored',
+      'not found, hidden',
     ],
     [
       '26',

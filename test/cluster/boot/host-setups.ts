@@ -129,7 +129,7 @@ table ip own {
     .filter(Boolean)
   const byHand: string = [
     ...[...ports.map(accept), forward].map(each => each.replace('-A', '-I')),
-    ...translations.map(each => `-t nat ${each}`),
+    ...translations.map(each => `-t nat ${each.replace('-A', '-I')}`),
     ...marked.marks.map(each => `-t mangle ${mark(each)}`),
   ]
     .map(each => `iptables ${each}`)

@@ -22,6 +22,7 @@ const subjects: Readonly<Record<Topic, string>> = {
   network: 'the settings of the network',
   firewall: 'the saved rules of the packet filter',
   openings: 'the packet filter after a boot',
+  marks: 'the marks after a boot',
   sysctl: 'the settings of the kernel',
 }
 

@@ -9,7 +9,7 @@ import type { Probes } from '../../probes.ts'
 import { scriptLimit } from '../script-flaw.ts'
 
 /** What a file is for. */
-export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'sysctl'
+export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'marks' | 'sysctl'
 
 /** A place that may restore something, but that this user has not read. */
 export interface Unread {

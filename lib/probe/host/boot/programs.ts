@@ -174,7 +174,10 @@ export class KnownPrograms implements Programs {
       flaw === undefined ? call.obstacle : { ...flaw, name: path, ...(call.obstacle && { isUnused: true }) }
     const fixed: string = text.replace(/^\xef\xbb\xbf|\r/g, flaw === undefined ? '$&' : '')
     const shell: string = given ?? /^#!.*/.exec(fixed)?.[0] ?? 'sh'
-    const own: Call = { ...call, obstacle, input: undefined, output: undefined }
+    // Only the kernel refuses a first line with CR. A shell reads on, and some commands accept that character.
+    const mayWork: boolean = flaw?.reason === 'line ends' && (runner === 'shell' || !text.startsWith('#!'))
+    const isSure: boolean = call.isSure && !mayWork
+    const own: Call = { ...call, isSure, obstacle, input: undefined, output: undefined }
     if (
       given === undefined &&
       flaw === undefined &&
@@ -184,7 +187,7 @@ export class KnownPrograms implements Programs {
       return undefined
     }
     const status: Status = await new Script(this, own, shell, words).follow(fixed, path)
-    return { status: flaw === undefined ? status : false }
+    return { status: flaw === undefined ? status : mayWork ? undefined : false }
   }
 
   async #runSysctl(words: readonly string[], call: Call): Promise<Status> {

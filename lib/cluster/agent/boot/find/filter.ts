@@ -1,3 +1,4 @@
+import { fix } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { follow, followMark } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
@@ -6,6 +7,7 @@ import { joinSavedIptables, parseSavedNft } from '../../../../parsers/host/boot/
 import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { mayAdminister, readFirewall } from '../../../../probe/host/firewall.ts'
+import { failure } from '../../../../probe/outcome.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
 import { conclude, type Found, select } from '../search.ts'
@@ -158,6 +160,14 @@ export function findMarks(roles: Roles, filters: Filters): (Need & Found)[] {
     const now: Packet[] = listMarked(filters.live ?? [])
     const gives = (ruleset: Ruleset): boolean =>
       now.length > 0 ? now.every(packet => isMarked(ruleset, packet)) : listMarked(ruleset).length > 0
-    return { kind: 'mark', name: `${mark}`, ...findRule(`${mark}`, gives, filters) }
+    const found: Found = findRule(`${mark}`, gives, filters)
+    if (found.effect !== 'restored' || filters.live !== undefined)
+      return { kind: 'mark', name: `${mark}`, ...found }
+    // The saved rule may be for other packets than the active one.
+    const problem = failure('denied', 'the agent may not compare the saved marks with the active ones', [
+      fix('Use --firewall'),
+    ])
+    filters.boot.files.unread.set('marks', { topic: 'marks', problem })
+    return { kind: 'mark', name: `${mark}`, effect: 'not found', place: found.place, topics: ['marks'] }
   })
 }
