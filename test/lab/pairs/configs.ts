@@ -1,5 +1,6 @@
 import { type Identity, makeIdentity } from '../../support/certificate.ts'
 import { hosts, vips } from '../../support/lan.ts'
+import type { Pair } from './pair.ts'
 
 export type Director = 'd1' | 'd2'
 export const directors: readonly Director[] = ['d1', 'd2']
@@ -20,6 +21,10 @@ export interface Design {
   readonly bindsVip?: true
   /** Notify scripts start and stop the proxy. */
   readonly isStartedByNotify?: true
+  /** The files of the proxy by their paths, in place of the usual one. It must serve the shop on ports 80 and 443. */
+  readonly proxyFiles?: (director: Director) => Readonly<Record<string, string>>
+  /** Runs in place of the one nginx on r1. */
+  readonly startBackEnds?: (pair: Pair) => Promise<unknown>
   /** More lines for the site file. */
   readonly site?: string
   /** The monitoring host logs in as a user who may read the journal, but may not use sudo. */

@@ -88,6 +88,14 @@ export class Pair implements AsyncDisposable {
     return this.hosts.m.run(['lvs-checks', 'status', '--site', '/run/shop.yaml', '-t', '50', ...argv])
   }
 
+  /** Lets `lvs-checks init` replace the site file. Call it while all is well, as a user would. */
+  async runInit(): Promise<void> {
+    const logins: string = directors.map(each => `${loginOf(this.design)}@${each}`).join(' ')
+    await this.hosts.m.shell(
+      `lvs-checks init ${logins} --ssh --cluster shop -o /run/shop.yaml --replace || [ $? = 1 ]`,
+    )
+  }
+
   async service(director: Director, verb: 'start' | 'stop' | 'restart' | 'reload'): Promise<void> {
     await this.hosts[director].shell(`systemctl ${verb} ${this.design.proxy}`)
   }
@@ -162,11 +170,12 @@ export class Pair implements AsyncDisposable {
   ): Promise<void> {
     const target = ['-I', address, '-H', shopName, '-p', `${port}`, ...(port === 443 ? ['-S', '--sni'] : [])]
     const words = ['/usr/lib/nagios/plugins/check_http', ...target, '-s', shopText, '-t', '2', ...argv]
-    let last = ''
-    await waitFor(`${answer} from ${address}:${port}`, async () => {
-      last = (await this.hosts.m.run(words)).stdout
-      return answer.test(last)
-    }).catch(error => Promise.reject(new Error(`${error.message}, but got: ${last}`)))
+    await untilMatched(`${address}:${port}`, answer, async () => (await this.hosts.m.run(words)).stdout)
+  }
+
+  /** Waits until a command prints this, also as an error. */
+  async untilPrinted(host: keyof Hosts, command: string, text: RegExp): Promise<void> {
+    await untilMatched(command, text, () => this.hosts[host].shell(`{ ${command}; } 2>&1 </dev/null || true`))
   }
 
   async untilServed(address: string = this.vip): Promise<void> {
@@ -180,7 +189,8 @@ export class Pair implements AsyncDisposable {
   private async install(): Promise<void> {
     const { hosts, design } = this
     const certificate = makeCertificate(80)
-    await Promise.all([startBackEnds(hosts.r1), ...[hosts.m, hosts.d1, hosts.d2].map(prepareForChecks)])
+    const backEnds = design.startBackEnds?.(this) ?? startBackEnds(hosts.r1)
+    await Promise.all([backEnds, ...[hosts.m, hosts.d1, hosts.d2].map(prepareForChecks)])
     writeFileSync(hosts.m.path('/run/shop.yaml'), siteFile(design))
     useCheapKeyExchange(hosts.m)
     await allowLogins(hosts.m, [hosts.d1, hosts.d2], loginOf(design))
@@ -192,7 +202,8 @@ export class Pair implements AsyncDisposable {
         // The pair with nginx logs details, as on Red Hat, and the other does not, as on Debian.
         if (design.proxy === 'nginx') writeFileSync(host.path('/etc/default/keepalived'), 'DAEMON_ARGS=-D\n')
         writeFileSync(host.path(keepalivedFile), keepalivedConfig(design, director))
-        writeFileSync(host.path(proxyFile(design)), proxyConfig(design))
+        const files = design.proxyFiles?.(director) ?? { [proxyFile(design)]: proxyConfig(design) }
+        for (const [file, text] of Object.entries(files)) writeFileSync(host.path(file), text)
         writeFileSync(host.path(certificateFile), certificate)
         if (!design.isStartedByNotify) await enable(host, design.proxy)
         if (design.isUnprivileged) await host.shell(`usermod -aG adm ${loginOf(design)}`)
@@ -205,6 +216,14 @@ export class Pair implements AsyncDisposable {
 async function waitFor(what: string, isTrue: () => Promise<boolean> | boolean): Promise<void> {
   const ask = async () => (await isTrue()) || (await sleep(200, undefined))
   await until(what, ask, patience)
+}
+
+export async function untilMatched(source: string, text: RegExp, read: () => Promise<string>): Promise<void> {
+  let last = ''
+  await waitFor(`${text} from ${source}`, async () => {
+    last = await read()
+    return text.test(last)
+  }).catch(error => Promise.reject(new Error(`${error.message}, but got: ${last}`)))
 }
 
 async function prepareForChecks(host: BootedHost): Promise<void> {

@@ -12,7 +12,7 @@ const lanes = 4
 export async function measurePairs(args: string[], say: (text: string) => void): Promise<number> {
   const options = { write: { type: 'boolean' }, keep: { type: 'string' } } as const
   const { values, positionals: names } = parseArgs({ args, options, allowPositionals: true })
-  const missing = describeMissing(['root', ...pairNeeds.filter(name => name !== 'binaries')])
+  const missing = describeMissing(['root', 'backEnds', ...pairNeeds.filter(name => name !== 'binaries')])
   if (missing !== undefined) throw new Error(missing)
   if (values.write && names.length > 0)
     throw new Error('pairs: --write plays all scenes, so it takes no names')

@@ -13,6 +13,12 @@ test.each([
   expect(scoreOutput(fault, exitCode, output)).toEqual({ score, falseStatements: [] })
 })
 
+test('one host of a list is enough, and an address must be whole', () => {
+  const scene = { cause: { host: ['app1', '192.0.2.3'], words: [] }, untrue: [] }
+  const scores = ['app1', '192.0.2.3:80', '192.0.2.31:80'].map(line => scoreOutput(scene, 1, line).score)
+  expect(scores).toEqual(['named', 'named', 'noticed'])
+})
+
 test('a harmless situation is quiet only with exit code 0', () => {
   const scores = [0, 1, 3, null].map(exitCode => scoreOutput({ untrue: [] }, exitCode, '').score)
   expect(scores).toEqual(['quiet', 'false alarm', 'false alarm', 'false alarm'])

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
-import type { Design, Director } from './configs.ts'
+import type { Design } from './configs.ts'
 import { Pair } from './pair.ts'
+import { anyName } from './words.ts'
 
 /** A fault, or a harmless situation. */
 export interface Scene {
@@ -15,8 +16,11 @@ export interface Scene {
   meanwhile?(pair: Pair): Promise<unknown>
   /** More options for `status`. */
   readonly argv?: readonly string[]
-  /** The first line must name this host, and match each of these patterns. A harmless situation has no cause. */
-  readonly cause?: { readonly host: Director; readonly words: readonly RegExp[] }
+  /**
+   * The first line must name this host, and match each of these patterns. A harmless situation has no cause.
+   * The host is a director, or a back end by its name in the proxy, or else by its address. Of a list, one is enough.
+   */
+  readonly cause?: { readonly host: string | readonly string[]; readonly words: readonly RegExp[] }
   /** A line that matches one of these patterns is a false statement. */
   readonly untrue: readonly RegExp[]
 }
@@ -69,7 +73,7 @@ export function scoreOutput(
   const falseStatements = lines.filter(line => untrue.some(pattern => pattern.test(line)))
   if (cause === undefined) return { score: exitCode === 0 ? 'quiet' : 'false alarm', falseStatements }
   if (exitCode === 0) return { score: 'missed', falseStatements }
-  const patterns = [new RegExp(`\\b${cause.host}\\b`), ...cause.words]
+  const patterns = [anyName(...[cause.host].flat()), ...cause.words]
   const isNamedIn = (text = '') => patterns.every(pattern => pattern.test(text))
   if (isNamedIn(lines[0])) return { score: 'named', falseStatements }
   return { score: isNamedIn(output) ? 'named later' : 'noticed', falseStatements }
