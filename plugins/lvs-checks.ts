@@ -15,6 +15,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
     explain,
     objects,
     permissions,
+    'try-script': tryScript,
     'ssh-setup': sshSetup,
     'ssh-command': sshCommand,
     serve,
@@ -76,6 +77,11 @@ async function objects(words: readonly string[], signal: AbortSignal): Promise<R
 async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runPermissions } = await import('../lib/commands/permissions/permissions.ts')
   return runPermissions(words, signal, { checks: Object.keys(registry), runCheck, probes: world })
+}
+
+async function tryScript(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runTryScript } = await import('../lib/commands/try-script/command.ts')
+  return runTryScript(words, signal, world)
 }
 
 async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<Result> {

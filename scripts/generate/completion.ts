@@ -5,6 +5,7 @@ import { formatSummaries, objectsOptions } from '../../lib/commands/objects/opti
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
 import { sshSetupOptions } from '../../lib/commands/ssh/options.ts'
+import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
@@ -50,6 +51,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
     { key: 'init', table: initOptions, rules: [], takesFiles: false },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
+    { key: 'try-script', table: tryScriptOptions, rules: [], takesFiles: false },
     { key: 'ssh-setup', table: sshSetupOptions, rules: [], takesFiles: false },
     { key: 'serve', table: serveOptions, rules: [], takesFiles: false },
   ]
@@ -68,6 +70,7 @@ export function programWords(checks: readonly Check[]) {
       'explain',
       'objects',
       'permissions',
+      'try-script',
       'ssh-setup',
       'serve',
       'install',

@@ -5,6 +5,7 @@ import { formatSummaries, objectsOptions } from '../../lib/commands/objects/opti
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
 import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
+import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
@@ -82,6 +83,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ['explain', '[CHECK]', '[RULE]'],
     ['objects', 'FORMAT', '[OPTIONS]', '[FILE ...]'],
     ['permissions', '[OPTIONS]', '[CHECK ...]'],
+    ['try-script', '[OPTIONS]', '[NAME]'],
     ['ssh-setup', '[OPTIONS]'],
     ['ssh-command', '[OPTIONS]'],
     ['serve', '[OPTIONS]'],
@@ -128,6 +130,10 @@ function renderProgramPage(checks: readonly Check[]): string {
       'Shows what the user of the monitoring agent cannot read on this host, and the commands that grant it. Run it as root. It changes nothing, but a shell can run its output.',
     ),
     ...tagged(
+      `${bold('try-script')} ${italic('[NAME]')}`,
+      'Runs a vrrp_script or a MISC_CHECK once, as keepalived does. Shows the result, and what differs from your shell. Run it as root on a director. Without NAME, it lists the scripts.',
+    ),
+    ...tagged(
       bold('ssh-setup'),
       'Prints a shell script that sets up a key for ssh on all directors and real servers. The key can only run the agent.',
     ),
@@ -156,6 +162,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...renderOptions(whatIfOptions, ' of what-if'),
     ...renderOptions(initOptions, ' of init'),
     ...renderOptions(permissionsOptions, ' of permissions'),
+    ...renderOptions(tryScriptOptions, ' of try-script'),
     ...renderOptions(sshSetupOptions, ' of ssh-setup'),
     ...renderOptions(sshCommandOptions, ' of ssh-command'),
     ...renderOptions(serveOptions, ' of serve'),

@@ -40,6 +40,7 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseSysctlFile: ['/etc/sysctl.conf'],
   parseTcFilters: ['eth0', 'ingress'],
   parseText: [clock],
+  parseTrackedScript: [{ name: 'check_nginx.sh', commandLine: '/etc/check_nginx.sh', isInline: false }],
 }
 
 /** Each function parseXxx() of lib/parsers and lib/core. Its seeds are the fixtures in which it finds something. */

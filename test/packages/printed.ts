@@ -13,6 +13,7 @@ const subcommands: string[] = [
   'explain',
   'objects',
   'permissions',
+  'try-script',
   'ssh-setup',
   'serve',
   'docs',

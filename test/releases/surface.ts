@@ -14,6 +14,7 @@ import { renderNrpeCommands } from '../../lib/commands/objects/write/nrpe-comman
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
 import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
+import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import { exitCodes } from '../../lib/core/state.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
@@ -38,6 +39,7 @@ export const tables: ReadonlyMap<string, readonly [table: Table, positional?: st
   ['lvs-checks ssh-command', [sshCommandOptions]],
   ['lvs-checks ssh-setup', [sshSetupOptions]],
   ['lvs-checks status', [statusOptions, 'config']],
+  ['lvs-checks try-script', [tryScriptOptions, 'script']],
   ['lvs-checks what-if', [whatIfOptions, 'config']],
 ])
 

@@ -162,6 +162,8 @@ export interface Script {
   readonly name?: string
   /** The program and its arguments, as keepalived splits them. */
   readonly words: readonly string[]
+  /** Of a vrrp_script: the seconds after which keepalived ends it. */
+  readonly timeout?: number
   /** The account that runs it; undefined means script_user. */
   readonly account?: Account
   readonly mark: Mark

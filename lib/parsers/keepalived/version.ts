@@ -74,6 +74,10 @@ export const changes = {
     since: '2.3.0',
     what: 'keepalived does not run a script if a folder in its path is a symbolic link, as /bin often is.',
   },
+  keepsProgramName: {
+    since: '2.3.0',
+    what: 'A script that is a link keeps its name. Before, keepalived runs pidof as killall5 on Debian.',
+  },
   loopsAtSmtpHosts: {
     since: '2.3.0',
     what: 'keepalived reads the host block of an SMTP_CHECK in an endless loop.',

@@ -177,13 +177,7 @@ export const configTroubles: readonly TroubleKind[] = [
     },
     hint: (script = '', slow) =>
       slow === undefined
-        ? [
-            look(
-              'Find its command, and run that by hand',
-              // Nagios removes quotes from a notification, so a dot stands for the blank.
-              daemon.search(`grep -r -A 5 ${quoteWord(`vrrp_script.${script}`)}`),
-            ),
-          ]
+        ? [look('Run it as keepalived does', `lvs-checks try-script ${quoteWord(script)}`)]
         : [look('Find out why it is slow, or increase timeout and interval in its vrrp_script')],
     keepsFirst: true,
   },

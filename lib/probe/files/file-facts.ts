@@ -30,6 +30,8 @@ export interface FileFacts {
   readonly changeable: readonly Changeable[]
   /** If a folder in the path is a symbolic link: the path without it, such as `/usr/bin/sh` for `/bin/sh`. */
   readonly direct?: string | undefined
+  /** If the file is a link to a file with another name: the path of that file. */
+  readonly target?: string | undefined
 }
 
 /** A file or folder that users other than root can change. */
@@ -47,7 +49,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
   try {
     const { root, inner } = splitRoot(path)
     const about = statSync(reach(root === '' ? absolute : path))
-    const { direct, places } = root === '' ? traceOnHost(absolute) : traceInRoot(root, inner)
+    const { direct, target, places } = root === '' ? traceOnHost(absolute) : traceInRoot(root, inner)
     const type = about.isFile() ? 'file' : about.isDirectory() ? 'directory' : 'other'
     return success({
       type,
@@ -63,6 +65,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
           : undefined,
       changeable: [...places].flatMap(([name, place]) => findChangeable(name, place)),
       direct: direct === (root === '' ? absolute : resolve(inner)) ? undefined : direct,
+      target: type === 'file' && basename(target) !== basename(direct) ? target : undefined,
     })
   } catch (error) {
     const hint = [look('Check the permissions', `namei -l ${quoteWord(path)}`)]
@@ -72,17 +75,20 @@ export function describeFile(path: string): Outcome<FileFacts> {
 
 interface Trace {
   readonly direct: string
+  readonly target: string
   /** The folders on the way and the file: their names for the process, and where the check finds them. */
   readonly places: ReadonlyMap<string, string>
 }
 
 function traceOnHost(absolute: string): Trace {
   const direct = join(realpathSync(dirname(absolute)), basename(absolute))
-  return { direct, places: new Map([...placesOn(absolute)].map(place => [place, place])) }
+  const places = [...placesOn(absolute)]
+  return { direct, target: places.at(-1) ?? direct, places: new Map(places.map(place => [place, place])) }
 }
 
 function traceInRoot(root: string, inner: string): Trace {
-  return { direct: followInRoot(root, inner, 'link').inner, places: followInRoot(root, inner).places }
+  const { inner: target, places } = followInRoot(root, inner)
+  return { direct: followInRoot(root, inner, 'link').inner, target, places }
 }
 
 function readFirstLine(path: string): string | undefined {

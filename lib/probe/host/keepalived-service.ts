@@ -1,7 +1,12 @@
 import { resolve } from 'node:path'
 import { readKeepalivedArguments } from '../../parsers/host/keepalived-process.ts'
 import { baseName } from '../../parsers/host/processes.ts'
-import { expandCommand, parseEnvironmentFile, parseServiceUnit } from '../../parsers/host/service-unit.ts'
+import {
+  expandCommand,
+  parseEnvironmentFile,
+  parseServiceUnit,
+  type ServiceUnit,
+} from '../../parsers/host/service-unit.ts'
 import type { Probes } from '../probes.ts'
 import { readDropIns, readSystemdFile } from './drop-ins.ts'
 import { readTextFile } from './text-file.ts'
@@ -21,9 +26,11 @@ const fileLimit = 65_536
 
 /**
  * Reads the unit, its drop-in files, and its environment files, such as /etc/default/keepalived. This needs no running systemd.
- * undefined if there is no unit, or if this user cannot know its options.
+ * undefined if there is no unit, or if this user cannot read all of it.
  */
-export async function readServiceOptions(probes: Asking): Promise<ServiceOptions | undefined> {
+export async function readService(
+  probes: Asking,
+): Promise<Omit<ServiceUnit, 'environmentFiles'> | undefined> {
   const main = await readSystemdFile(`system/${unit}`, probes)
   if (main === undefined) return undefined
   const texts = [main, ...(await readDropIns(`system/${unit}`, probes))].map(({ text }) => text)
@@ -35,7 +42,15 @@ export async function readServiceOptions(probes: Asking): Promise<ServiceOptions
     if (text.ok) for (const [name, value] of parseEnvironmentFile(text.value)) variables.set(name, value)
     else if (text.kind !== 'missing') return undefined
   }
-  const words = expandCommand(command, variables)
+  return { command, environment: variables, folder }
+}
+
+/** undefined if there is no unit, or if this user cannot know its options. */
+export async function readServiceOptions(probes: Asking): Promise<ServiceOptions | undefined> {
+  const service = await readService(probes)
+  if (service === undefined) return undefined
+  const { command, environment, folder } = service
+  const words = expandCommand(command, environment)
   if (baseName(words[0] ?? '') !== 'keepalived') return undefined
   const { config, configId, namespace } = readKeepalivedArguments(words)
   // Only systemd knows what a specifier such as %H means.

@@ -24,6 +24,7 @@ import { testMistakes } from './mistakes/keepalived-test.ts'
 import { pair, peerMistakes, peerPath } from './mistakes/pair.ts'
 import { readingMistakes } from './mistakes/reading.ts'
 import { syntaxMistakes } from './mistakes/syntax.ts'
+import { trapMistakes } from './mistakes/traps.ts'
 import { virtualServerMistakes } from './mistakes/virtual-server.ts'
 import { vrrpMistakes } from './mistakes/vrrp.ts'
 
@@ -35,6 +36,7 @@ testScenarios(check, import.meta.dirname, {
   ...vrrpMistakes,
   ...virtualServerMistakes,
   ...hostMistakes,
+  ...trapMistakes,
   ...peerMistakes,
   ...backupMistakes,
   ...testMistakes,

@@ -12,6 +12,8 @@ const showScript: Step = {
 const showOwners = (text: string): Step => ({ run: 'namei -l FILE', text: `FILE is the script. ${text}` })
 const onBoth =
   'Do the same on the other director. keepalived tests its scripts only when it loads the configuration.'
+const tryScript = 'Test the new script as root, with lvs-checks try-script NAME.'
+const useFile = 'Move the commands into an executable file that begins with #!/bin/bash, and write its path.'
 const showAddresses = (text: string): Step => ({ run: 'ip -br address show', text })
 const showInterfaces: Step = { run: 'ip -br link', text: 'It shows the interfaces of this host.' }
 const neverCopy =
@@ -68,9 +70,54 @@ export const hostRemedies = completeRemedies(hostRules, {
     fix: [
       { run: "sed -i 's/\\r$//' FILE", text: 'Remove CR from the ends of lines.' },
       'Otherwise write an existing program into the first line: #!/bin/sh.',
-      'Run a checking script by hand, and look at its exit code. Do not try a notify script: it acts when it runs.',
+      'Test a checking script with lvs-checks try-script NAME. Do not try a notify script: it acts when it runs.',
     ],
     load: 'nothing',
+  },
+  'script-wrong-name': {
+    means:
+      'The script does not do its test, although the same command works by hand. keepalived follows the link, and runs the target under its own name. So pidof becomes killall5, which fails.',
+    confirm: [{ run: 'readlink -f FILE', text: 'FILE is the script. It shows the target.' }],
+    fix: [
+      'Replace pidof: script "/usr/bin/pgrep -x haproxy".',
+      'For another program, write /usr/bin/env before its path. env keeps the name of the link.',
+      tryScript,
+      onBoth,
+    ],
+  },
+  'script-needs-shell': {
+    means:
+      'The script always fails, although the same line works by hand. keepalived uses no shell, so the program gets a pipe, && or a redirection as arguments. Only bash knows /dev/tcp.',
+    fix: [
+      'Remove redirections and "exit 1": keepalived discards the output, and only needs the exit code.',
+      useFile,
+      tryScript,
+      onBoth,
+    ],
+  },
+  'script-command-lost': {
+    means:
+      'Only the first program runs, and it gets the rest of the line as arguments. keepalived does not notice the failures that the second command should find.',
+    fix: [useFile, tryScript, onBoth],
+  },
+  'script-finds-itself': {
+    means:
+      'The search succeeds even if the service has ended, so the VIPs stay on this director. For example, pgrep nginx finds the script check_nginx.sh, and grep finds itself in the output of ps.',
+    fix: [
+      'Search for the exact name of the process: pgrep -x nginx. A request to the service is an even better test.',
+      tryScript,
+      onBoth,
+    ],
+  },
+  'script-stops-keepalived': {
+    means:
+      'This recipe moves the VIPs, but keepalived stays stopped after the service has recovered. Until somebody starts it, the cluster has no standby. If the service fails on both directors for a moment, no host has the VIPs any more.',
+    fix: [
+      'Replace the command that stops keepalived with: exit 1.',
+      'Remove weight from the vrrp_script and from track_script. A failure then causes the FAULT state, which moves the VIPs and ends by itself.',
+      'To keep the VIPs from moving back, use nopreempt with state BACKUP on both directors.',
+      onBoth,
+    ],
   },
   'script-insecure': {
     means:

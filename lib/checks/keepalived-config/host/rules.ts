@@ -45,8 +45,37 @@ export const hostRules = {
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'cannot start',
-    when: 'the first line of a script names a program that does not exist, or ends in CR LF',
+    when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
     silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
+  },
+  'script-wrong-name': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'a checking script is a link to a program that acts by its name, as pidof on Debian: keepalived before 2.3.0 runs it under the wrong name',
+    silence: 'keepalived follows the link without a message. The same command works in a shell.',
+  },
+  'script-needs-shell': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'a checking script always fails, because its line needs a shell or bash: a pipe, &&, a redirection or /dev/tcp',
+    silence: 'keepalived does not look into the arguments of a script. The same line works in bash.',
+  },
+  'script-command-lost': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'the line of a checking script has a second command after a pipe, && or ||: keepalived never runs it',
+    silence: 'keepalived uses no shell: it passes the rest of the line to the first program as arguments.',
+  },
+  'script-finds-itself': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'a tracked script searches for a process with pgrep or ps, but always finds itself',
+    silence: 'keepalived does not look into scripts: it only sees that the script succeeds.',
+  },
+  'script-stops-keepalived': {
+    state: 'advice',
+    when: 'a tracked script stops keepalived: the director does not come back by itself',
+    silence: 'keepalived does not look into scripts.',
   },
   'script-insecure': {
     state: 'WARNING',

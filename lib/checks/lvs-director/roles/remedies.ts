@@ -38,7 +38,7 @@ const compareVips = {
 } as const
 const showScript = {
   run: 'grep -rn -A 6 vrrp_script /etc/keepalived',
-  text: 'The command that keepalived runs. Run it as its script_user, and look at its exit code: 0 is success.',
+  text: 'The command that keepalived runs.',
 } as const
 const showResults = {
   run: 'journalctl -u keepalived -g vrrp_script -n 20',
@@ -49,7 +49,8 @@ const startService = {
   text: 'Start the service that the script checks, for example HAProxy or nginx. keepalived notices it by itself.',
 } as const
 const repairScript = {
-  text: 'If the service works, the script is wrong: correct its path, its user or its timeout. Then reload keepalived.',
+  run: 'lvs-checks try-script NAME',
+  text: 'If the service works, the script is wrong. This runs it once as keepalived does, and shows its output. Correct it, and reload keepalived.',
 } as const
 
 const allowFailure = {
@@ -279,7 +280,7 @@ export const rolesRemedies = {
       { run: 'ip -br link', text: 'The interface of the instance and those in track_interface are UP.' },
       {
         run: 'grep -rn -A 6 -E "vrrp_script|track_" /etc/keepalived',
-        text: 'What the instance tracks. Run each script as its script_user, and look at its exit code.',
+        text: 'What the instance tracks. Test each script with lvs-checks try-script NAME.',
       },
     ],
     fix: [

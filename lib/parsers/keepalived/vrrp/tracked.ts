@@ -186,11 +186,14 @@ export function closeScript(draft: TrackedDraft, world: World, statement: Statem
     return
   }
   define(draft, world.trackable.script)
+  const interval: number = draft.interval?.value || 1
+  // keepalived reads timeout 0 as 1.
+  const timeout: number = draft.taken.has('timeout') ? (findNumber(draft.taken, 'timeout') ?? 1) : interval
   world.scripts.push({
     name: name.text,
     mark: name.mark,
-    script: { ...script, ...runAs(account) },
-    interval: draft.interval?.value || 1,
+    script: { ...script, ...runAs(account), timeout },
+    interval,
     fall: draft.fall?.value ?? 1,
     rise: findNumber(draft.taken, 'rise') ?? 1,
   })

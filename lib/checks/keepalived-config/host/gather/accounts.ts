@@ -17,7 +17,7 @@ export type HasAccount = (table: Table, name: string) => Promise<Outcome<boolean
 const usualUser = 'keepalived_script'
 
 /** The user that a script runs as: set_script_params_array() of keepalived's notify.c. */
-function accountOf({ account }: Script, { global }: Model): Account {
+export function accountOf({ account }: Script, { global }: Model): Account {
   return account ?? global.scriptUser ?? { user: usualUser }
 }
 

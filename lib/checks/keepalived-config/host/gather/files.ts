@@ -13,6 +13,7 @@ import { accountsOf, hasMembers, lintAccounts, runsAsRoot } from './accounts.ts'
 import { lintKeyFiles } from './key-files.ts'
 import { type DescribeFile, lintScripts } from './scripts.ts'
 import { lintSecurity } from './security.ts'
+import { lintTraps } from './traps.ts'
 
 /** Where keepalived finds its scripts and users: on the host, in a container that does not run, or in `/proc/PID/root`. */
 export type FilePlace = 'host' | 'stopped container' | (string & {})
@@ -85,6 +86,7 @@ async function lintWith(model: Model, probes: Probes, deadline: Deadline): Promi
   return [
     ...(await lintKeyFiles(model, describeFile)),
     ...(await lintScripts(model, describeFile, powers.runsAsRoot)),
+    ...(await lintTraps(model, { ...probes, describeFile })),
     ...(await lintSecurity(model, describeFile, powers)),
     ...(await lintAccounts(model, has)),
   ]

@@ -38,7 +38,7 @@ export async function lintScripts(
 }
 
 /** @param scripts the uses of one program */
-function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): HostDiagnostic {
+export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): HostDiagnostic {
   const [first, ...others] = scripts
   return {
     ...problem,
@@ -93,7 +93,14 @@ export function restrictToRoot(program: string, { path }: Changeable): Action {
 }
 
 /** The folders in which keepalived looks for a program without a path, in its order. */
-const searched = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'] as const
+export const searched = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+] as const
 
 /** The first place that has this program, or that this user cannot see. */
 export async function searchProgram(

@@ -1,0 +1,212 @@
+import { fix, orElse } from '../../../../core/action.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
+import { quote } from '../../../../core/text.ts'
+import { readInterpreter } from '../../../../parsers/host/boot/script-flaw.ts'
+import { baseName } from '../../../../parsers/host/processes.ts'
+import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
+import { changesOf } from '../../../../parsers/keepalived/version.ts'
+import type { FileFacts } from '../../../../probe/files/file-facts.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { installedPrograms } from '../../../../probe/programs/keepalived-version.ts'
+import type { HostDiagnostic } from '../rules.ts'
+import { atScripts, type DescribeFile, searchProgram } from './scripts.ts'
+
+type Asking = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
+
+/** Returns the text of a script; empty if it is unknown. */
+export type ReadText = (path: string, facts: FileFacts) => Promise<string>
+
+export const textLimit = 65_536
+/** A large cluster has the same MISC_CHECK for each real server, with other arguments. */
+const mostScripts = 50
+const shells = /^(?:ba|da|a|k)?sh$/
+const useFile = fix('Move the commands into a file that begins with #!/bin/bash, and write its path')
+
+/** Checking scripts that work by hand, but not under keepalived. Nothing is run. */
+export async function lintTraps(model: Model, probes: Asking): Promise<HostDiagnostic[]> {
+  const tracked = new Set(
+    [...model.instances, ...model.syncGroups].flatMap(each => each.trackScripts.map(({ value }) => value)),
+  )
+  const checking = model.scripts.filter(
+    ({ keyword, name = '' }) => keyword === 'misc_path' || tracked.has(name),
+  )
+  // A script may contain a password, so `lvs-checks permissions` must not open it to the agent.
+  const readPublic: ReadText = async (path, { mode }) => {
+    const file = (mode & 0o004) === 0 ? undefined : await probes.readFile(path, textLimit)
+    return file?.ok ? file.value.toString('latin1') : ''
+  }
+  const found: { trap: HostDiagnostic; script: Script }[] = []
+  const alike = groupAlike(checking, ({ keyword, words }) => [keyword, ...words].join('\0'))
+  for (const scripts of alike.slice(0, mostScripts))
+    for (const trap of await findTraps(scripts[0], model.global.version, probes, readPublic))
+      for (const script of scripts) found.push({ trap, script })
+  return groupAlike(found, ({ trap }) => JSON.stringify(trap.text)).map(same =>
+    atScripts(
+      same[0].trap,
+      same.map(({ script }) => script),
+    ),
+  )
+}
+
+/** The traps of one script, without their place. */
+export async function findTraps(
+  script: Script,
+  version: string,
+  probes: Asking,
+  readText: ReadText,
+): Promise<HostDiagnostic[]> {
+  const [written = ''] = script.words
+  if (/^<\/dev\/(?:tcp|udp)\//.test(written)) return lintSocket(probes.describeFile)
+  const path = written.includes('/') ? written : (await searchProgram(written, probes.describeFile))?.path
+  const found = path?.startsWith('/') ? await probes.describeFile(path) : undefined
+  if (path === undefined || !found?.ok) return []
+  const needsText: boolean = script.keyword === 'script' || script.words.some(word => /^[|&]/.test(word))
+  const source: Source = needsText
+    ? await readSource(script.words, path, found.value, probes.describeFile, readText)
+    : { text: '', name: '' }
+  return [
+    ...lintLink(path, await findStartedPath(path, version, probes.describeFile)),
+    ...(await lintFirstLine(path, found.value, probes)),
+    ...lintOperators(script.words, found.value, source.text),
+    ...(script.keyword === 'script' ? await lintSource(script.words, source) : []),
+  ]
+}
+
+/** The path under which keepalived starts a program: check_script_secure() of its notify.c. */
+export async function findStartedPath(
+  path: string,
+  version: string,
+  describe: DescribeFile,
+): Promise<string> {
+  const found = await describe(path)
+  if (!found.ok || changesOf(version).has('keepsProgramName')) return path
+  const { target, direct = path, inode } = found.value
+  if (target === undefined) return direct
+  // The name survives if the folder of the target has it too, as with pkill and pgrep.
+  const beside: string = target.replace(/[^/]*$/, () => baseName(path))
+  const twin = await describe(beside)
+  return twin.ok && twin.value.inode === inode ? beside : target
+}
+
+function lintLink(path: string, started: string): HostDiagnostic[] {
+  const [name, target] = [baseName(path), baseName(started)]
+  const actsByName = /^(?:killall5|busybox|toybox|coreutils|pg_wrapper|kmod|snap|xtables-\w+-multi)$/
+  // `busybox sh` does the same as `env sh`.
+  if (!actsByName.test(target) || name.startsWith(target) || name === 'env') return []
+  const useEnv = fix(`Write /usr/bin/env before ${path}`)
+  return [
+    {
+      rule: 'script-wrong-name',
+      text: `${quote(path)} is a link, so keepalived runs ${target} instead of ${name}`,
+      hint: name === 'pidof' ? [fix('Use /usr/bin/pgrep -x instead of pidof'), orElse(useEnv)] : [useEnv],
+    },
+  ]
+}
+
+/** keepalived gives such a line to /bin/sh. */
+async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
+  const shell = await describe('/bin/sh')
+  if (!shell.ok || !/\/(?:dash|busybox)$/.test(shell.value.target ?? '')) return []
+  const text =
+    'the script always fails: keepalived gives it to /bin/sh, but only bash can open /dev/tcp and /dev/udp'
+  return [{ rule: 'script-needs-shell', text, hint: [useFile] }]
+}
+
+export function lacksInterpreter({ firstLine = '' }: FileFacts): boolean {
+  return /^(?!#!)[\t\n -~]/.test(firstLine) || firstLine.startsWith('\xef\xbb\xbf')
+}
+
+/** Only a keepalived with libmagic gives a file without #! to a shell. That of Debian lacks the library. */
+async function lintFirstLine(path: string, facts: FileFacts, probes: Asking): Promise<HostDiagnostic[]> {
+  if (!lacksInterpreter(facts)) return []
+  const programs = await Promise.all(installedPrograms.map(each => probes.readFileStart(each, 262_144)))
+  const starts: Buffer[] = programs.flatMap(each => (each.ok ? [each.value] : []))
+  const lacksMagic = (start: Buffer): boolean => start.includes('libc.') && !start.includes('libmagic.')
+  if (starts.length === 0 || !starts.every(lacksMagic)) return []
+  const text = `script ${quote(path)} cannot run: it does not begin with #!`
+  return [{ rule: 'script-interpreter', text, hint: [fix('Write #!/bin/sh into its first line')] }]
+}
+
+/** These programs have such operators themselves, or give their arguments to a shell. */
+const readsOperators = /^(?:ssh|su|runuser|sudo|watch|find|expr|parallel)$/
+/** These programs fail if they get an operator as an argument. */
+const strict = /^(?:pgrep|pkill|killall|ps|test|curl|wget)$/
+
+/** A tolerant program works with `>/dev/null` or `|| exit 1`. */
+function lintOperators(words: readonly string[], { firstLine }: FileFacts, source: string): HostDiagnostic[] {
+  const name: string = baseName(words[0] ?? '')
+  const isOperator = (word: string): boolean =>
+    /^(?:\|\|?|&&)$/.test(word) || (name !== 'test' && /^[&12]?>>?(?:&[12]|\/dev\/null)?$/.test(word))
+  const at: number = words.findIndex(isOperator)
+  if (at < 1 || words.slice(0, at).some(word => readsOperators.test(baseName(word)))) return []
+  const isBinary: boolean = firstLine?.startsWith('\x7fELF') === true
+  // A script may run its arguments itself.
+  if (!isBinary && (source === '' || /\beval\b|\$\{?[*@]/.test(source))) return []
+  const describe = (operator = ''): string =>
+    ({ '|': 'the pipe', '||': 'the double bar', '&&': '&&' })[operator] ?? 'the redirection'
+  const passes = (operator = ''): string =>
+    `keepalived uses no shell, so ${name} gets ${describe(operator)} as an argument`
+  // The last URL gives curl its exit code.
+  if (isBinary && strict.test(name) && !words.at(-1)?.includes('://'))
+    return [{ rule: 'script-needs-shell', text: `${passes(words[at])} and always fails`, hint: [useFile] }]
+  const lost: string | undefined = words.find(
+    (word, index) =>
+      /^(?:\|\|?|&&)$/.test(word) && !/^(?:exit|echo|true|false|)$/.test(words[index + 1] ?? ''),
+  )
+  if (lost === undefined) return []
+  return [
+    { rule: 'script-command-lost', text: `${passes(lost)}: the second command never runs`, hint: [useFile] },
+  ]
+}
+
+/** The shell commands that a script line runs. */
+interface Source {
+  readonly text: string
+  /** undefined for `sh -c`. */
+  readonly file?: string
+  /** The name of its process. */
+  readonly name: string
+}
+
+async function readSource(
+  [, first = '', second = '']: readonly string[],
+  path: string,
+  facts: FileFacts,
+  describe: DescribeFile,
+  readText: ReadText,
+): Promise<Source> {
+  const name: string = baseName(path)
+  if (shells.test(name) && first === '-c') return { text: second, name }
+  const given = shells.test(name) && first.startsWith('/') ? await describe(first) : undefined
+  if (given?.ok) return { text: await readText(first, given.value), file: first, name }
+  const { firstLine = '' } = facts
+  const interpreter: string = baseName(readInterpreter(firstLine) ?? '')
+  if (!shells.test(interpreter)) return { text: '', name }
+  // The kernel keeps 15 characters of the name. With env, the shell has its own name.
+  const own: string =
+    firstLine.includes('/env') || facts.target !== undefined ? interpreter : name.slice(0, 15)
+  return { text: await readText(path, facts), file: path, name: own }
+}
+
+async function lintSource(words: readonly string[], { text, file, name }: Source): Promise<HostDiagnostic[]> {
+  if (!/keepalived|grep/.test(text)) return []
+  const { parseTrackedScript } = await import('../../../../parsers/host/tracked-script.ts')
+  const own = { name, commandLine: words.join(' '), isInline: file === undefined }
+  const { stopsKeepalived, findsItself } = parseTrackedScript(text, own)
+  const subject = (line: number): string =>
+    file === undefined ? 'the script' : `line ${line} of ${quote(file)}`
+  const found: HostDiagnostic[] = []
+  if (findsItself !== undefined)
+    found.push({
+      rule: 'script-finds-itself',
+      text: `${subject(findsItself)} finds itself among the processes, so it does not notice that the service has ended`,
+      hint: [fix('Search for the exact name of the process, with pgrep -x')],
+    })
+  if (stopsKeepalived !== undefined)
+    found.push({
+      rule: 'script-stops-keepalived',
+      text: `${subject(stopsKeepalived)} stops keepalived: after one failure, this director stays out until somebody starts it`,
+      hint: [fix('Use exit 1 instead, and track the script without weight')],
+    })
+  return found
+}

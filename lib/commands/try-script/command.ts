@@ -1,0 +1,146 @@
+import { findTraps, textLimit } from '../../checks/keepalived-config/host/gather/traps.ts'
+import { fix, look } from '../../core/action.ts'
+import { exitCodes } from '../../core/state.ts'
+import { quote } from '../../core/text.ts'
+import type { Model } from '../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { readWhole } from '../../probe/host/config-model.ts'
+import {
+  type ConfigLocation,
+  findKeepalivedOf,
+  locateConfig,
+  readLocated,
+} from '../../probe/host/keepalived-config.ts'
+import type { ChildRole } from '../../probe/host/keepalived-pid-files.ts'
+import { type Keepalived, processOf } from '../../probe/host/keepalived-process.ts'
+import { isStartedByRoot } from '../../probe/host/processes.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Values } from '../../runtime/cli/option.ts'
+import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
+import { startDeadline } from '../../runtime/clock.ts'
+import type { Result } from '../../runtime/run.ts'
+import { listDifferences } from './differences.ts'
+import { planLaunch } from './launch.ts'
+import { mayStop } from './may-stop.ts'
+import { tryScriptHelp, tryScriptOptions } from './options.ts'
+import { hasSucceeded, renderList, renderRefusal, renderRun } from './report.ts'
+import { runOnce } from './run.ts'
+import { type CheckingScript, listScripts } from './scripts.ts'
+import { readInherited } from './surroundings.ts'
+
+type Options = Values<typeof tryScriptOptions>
+
+/** For all but the script, which has its own time limit. */
+const seconds = 30
+
+/** `lvs-checks try-script`. It is not a check, so no agent, `serve` or restricted key can start it. */
+export async function runTryScript(
+  words: readonly string[],
+  signal: AbortSignal,
+  probes: Probes,
+): Promise<Result> {
+  if (asksFor(tryScriptOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: tryScriptHelp() }
+  const parsed = parseOptions(tryScriptOptions, words, 'script')
+  if (!parsed.ok) return renderRefusal({ text: parsed.problem })
+  if (parsed.values.script !== undefined && process.getuid?.() !== 0)
+    return renderRefusal({ text: 'only root can run a script as keepalived does', hint: [fix('Use sudo')] })
+  const deadline = startDeadline(seconds, signal)
+  try {
+    const result = await tryScript(parsed.values, signal, probes, deadline)
+    return result.ok ? result.value : renderRefusal(result)
+  } finally {
+    deadline.stop()
+  }
+}
+
+async function tryScript(
+  options: Options,
+  signal: AbortSignal,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Result>> {
+  const located = await locateConfig({ config: options.config, configId: options['config-id'] }, probes)
+  if (!located.ok) return located
+  const files = await readLocated(located.value, probes, deadline)
+  const read = files.ok ? await readWhole(files.value) : files
+  if (!read.ok) return read
+  const { model } = read.value
+  const { version } = model.global
+  const scripts: CheckingScript[] = listScripts(model)
+  if (options.script === undefined) return success(renderList(scripts, located.value.path))
+  const script = scripts.find(({ name }) => name === options.script)
+  if (script === undefined)
+    return failure('missing', `${located.value.path} has no script ${quote(options.script)}`, [
+      look('List the scripts', 'lvs-checks try-script'),
+      fix('Name another file with --config FILE'),
+    ])
+  const role = script.users === undefined ? 'checkers' : 'vrrp'
+  const running = await findReachable(located.value, model, role, probes)
+  const inherited = running.ok ? await readInherited(running.value, role, version, probes) : running
+  if (!inherited.ok) return inherited
+  const launch = await planLaunch(script, model, inherited.value, probes, deadline)
+  if (!launch.ok)
+    return {
+      ...launch,
+      text: `${script.name} was not run, because keepalived would not run it: ${launch.text}`,
+    }
+  const readText = async (path: string): Promise<string> => {
+    const start = await probes.readFileStart(path, textLimit)
+    return start.ok && !start.value.includes(0) ? start.value.toString('latin1') : ''
+  }
+  const { path } = launch.value
+  const rest: readonly string[] = script.words.slice(1)
+  const traps = await findTraps(
+    launch.value.usesShell ? script : { ...script, words: [path, ...rest] },
+    version,
+    probes,
+    readText,
+  )
+  // An argument may be a script for an interpreter, or its commands.
+  const texts: string[] = await Promise.all(
+    [path, ...rest.filter(word => word.startsWith('/')).slice(0, 5)].map(readText),
+  )
+  const source: string = [...texts, ...rest.filter((_, at) => rest[at - 1] === '-c')].join('\n')
+  const stops: boolean =
+    traps.some(({ rule }) => rule === 'script-stops-keepalived') || mayStop(launch.value.argv, source)
+  if (stops && !options['may-stop-keepalived'])
+    return failure(
+      'denied',
+      `${script.name} was not run, because it may stop keepalived, which moves the VIPs`,
+      [
+        fix('To run it anyway, use --may-stop-keepalived'),
+        look('Read about a better way', 'lvs-checks explain script-stops-keepalived'),
+      ],
+    )
+  const run = await runOnce(launch.value, script.timeout, signal, probes, deadline)
+  if (!run.ok) return run
+  const hasFailed: boolean = !hasSucceeded(script, launch.value, run.value)
+  const differences: string[] = listDifferences(launch.value, source, hasFailed, process.env)
+  return success(renderRun(script, launch.value, run.value, traps, differences))
+}
+
+/** The keepalived of this file, if it runs. It fails if a script would see another host there. */
+async function findReachable(
+  location: ConfigLocation,
+  { global }: Model,
+  role: ChildRole,
+  probes: Probes,
+): Promise<Outcome<Keepalived | undefined>> {
+  const found = await findKeepalivedOf(location, undefined, global, probes)
+  if (!found.ok) return found
+  const { running } = found.value
+  if (running?.contained || location.manager?.isContainer)
+    return failure(
+      'denied',
+      'cannot imitate keepalived: it runs in a container, which has other programs and users',
+      [fix('Run the script in the container, as its script_user')],
+    )
+  // Any user can start a process with this name, and choose its environment.
+  if (running === undefined || !(await isStartedByRoot(running.parent.pid, probes))) return success(undefined)
+  if (running.network !== 'other') return success(running)
+  return failure('denied', 'cannot imitate keepalived: it has its own network namespace', [
+    fix(`Write this before the command: nsenter -t ${processOf(running, role).pid} -n`),
+  ])
+}

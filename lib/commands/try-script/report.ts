@@ -1,0 +1,117 @@
+import type { HostDiagnostic } from '../../checks/keepalived-config/host/rules.ts'
+import { spellAction } from '../../core/action.ts'
+import { spell } from '../../core/phrase.ts'
+import { exitCodes } from '../../core/state.ts'
+import { clean, count, joinWords, shorten } from '../../core/text.ts'
+import type { Failure } from '../../probe/outcome.ts'
+import type { Result } from '../../runtime/run.ts'
+import type { Launch } from './launch.ts'
+import type { ScriptRun } from './run.ts'
+import type { CheckingScript } from './scripts.ts'
+
+const mostLines = 40
+
+function print(exitCode: Result['exitCode'], lines: readonly string[]): Result {
+  return { exitCode, stdout: `${lines.map(line => shorten(clean(line), 400)).join('\n')}\n` }
+}
+
+export function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'>): Result {
+  return print(exitCodes.UNKNOWN, [
+    `LVS SCRIPT UNKNOWN - ${text}`,
+    ...hint.map(each => `hint: ${spellAction(each)}`),
+  ])
+}
+
+export function renderList(scripts: readonly CheckingScript[], path: string): Result {
+  if (scripts.length === 0) return print(exitCodes.OK, [`${path} has no vrrp_script and no MISC_CHECK.`])
+  const width: number = scripts.reduce((most, { name }) => Math.max(most, name.length), 0)
+  const rows: string[] = scripts.map(({ name, words, users }) => {
+    const instances: string = joinWords(users?.map(({ instance }) => instance) ?? []) || 'no instance'
+    return `${name.padEnd(width)}  ${words[0]} (${users === undefined ? 'MISC_CHECK' : `tracked by ${instances}`})`
+  })
+  return print(exitCodes.OK, [...rows, '', 'Run one of them as keepalived does: lvs-checks try-script NAME'])
+}
+
+/** If keepalived has used a shell, it counts "not found" and "not executable" as a success. */
+export function hasSucceeded(
+  { isDynamic }: CheckingScript,
+  { usesShell }: Launch,
+  { exitCode }: ScriptRun,
+): boolean {
+  if (exitCode === undefined) return false
+  return (
+    exitCode === 0 || (usesShell && [126, 127].includes(exitCode)) || (isDynamic === true && exitCode >= 2)
+  )
+}
+
+/** Arguments may contain passwords, so it only shows their number. */
+export function renderRun(
+  script: CheckingScript,
+  launch: Launch,
+  run: ScriptRun,
+  traps: readonly HostDiagnostic[],
+  differences: readonly string[],
+): Result {
+  const { name, mark, words, timeout } = script
+  const { user, folder, umask, argv, usesShell, limits } = launch
+  const isGood: boolean = hasSucceeded(script, launch, run)
+  const end: string =
+    run.exitCode === undefined ? `was ended by ${run.signal}` : `exited with ${run.exitCode}`
+  const late: string = run.isLate ? `reached its time limit of ${timeout} s, and ` : ''
+  const state = isGood ? 'OK' : 'CRITICAL'
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : ['', title, ...lines.map(line => `  ${line}`)]
+  return print(exitCodes[state], [
+    `LVS SCRIPT ${state} - ${name} ${late}${end} after ${run.seconds.toFixed(2)} s: keepalived counts a ${isGood ? 'success' : 'failure'}`,
+    ...describeEffects(script, isGood, run),
+    '',
+    `script:  ${mark.file}:${mark.line}`,
+    `program: ${usesShell ? `${words[0]}, through /bin/sh` : `${argv[0]}, without a shell`}, with ${count(words.length - 1, 'argument')}`,
+    `user:    ${user.name} (uid ${user.uid}, gid ${user.gid})`,
+    `start:   in ${folder}, with umask ${umask.toString(8).padStart(4, '0')}, no input, and a time limit of ${timeout} s`,
+    ...section('Output, which keepalived discards:', listOutput(run)),
+    ...section(
+      'Known traps:',
+      traps.flatMap(({ text, hint = [] }) => [
+        spell(text),
+        ...hint.map(each => `hint: ${spellAction(each)}`),
+      ]),
+    ),
+    ...section('Different from your shell:', differences),
+    ...section('Not imitated, so the result under keepalived may differ:', limits),
+  ])
+}
+
+function describeEffects(
+  { users, isDynamic }: CheckingScript,
+  isGood: boolean,
+  { exitCode = 0 }: ScriptRun,
+): string[] {
+  if (users === undefined) {
+    if (!isGood) return ['If its retries fail too, this real server gets no new connections.']
+    return isDynamic && exitCode >= 2
+      ? [`With misc_dynamic, the weight of this real server becomes ${exitCode - 2}.`]
+      : []
+  }
+  if (users.length === 0) return ['No instance tracks this script, so its result has no effect.']
+  const effects = Map.groupBy(
+    users.filter(({ isReversed = false }) => isGood === isReversed),
+    ({ weight }) => Math.abs(weight),
+  )
+  return [...effects].map(([weight, same]) => {
+    const instances: string = joinWords(same.map(({ instance }) => instance))
+    const { fall = 1 } = same[0] ?? {}
+    const when: string = isGood
+      ? 'With reverse, this'
+      : fall > 1
+        ? `After ${fall} failures in a row, this`
+        : 'This'
+    return `${when} ${weight === 0 ? `puts ${instances} into the FAULT state` : `lowers the priority of ${instances} by ${weight}`}.`
+  })
+}
+
+function listOutput({ output }: ScriptRun): string[] {
+  const lines: string[] = output.total === 0 ? [] : output.bytes.toString().replace(/\n$/, '').split('\n')
+  const isCut: boolean = output.isCut || lines.length > mostLines
+  return [...lines.slice(0, mostLines), ...(isCut ? [`… (${output.total} bytes in all)`] : [])]
+}

@@ -1,0 +1,100 @@
+import { splitWords } from '../../core/shell-word.ts'
+import { parseShell, type Statement } from './boot/shell.ts'
+import { baseName } from './processes.ts'
+
+/** The commands of a shell script that do not work as its author expects, each by its line. */
+export interface ScriptTraps {
+  readonly stopsKeepalived: number | undefined
+  readonly findsItself: number | undefined
+}
+
+/** The process of a script, as ps shows it. */
+export interface OwnProcess {
+  readonly name: string
+  readonly commandLine: string
+  /** With `sh -c`, the last command may replace the shell. */
+  readonly isInline: boolean
+}
+
+interface Pipeline {
+  /** Each command with single blanks, without quotes, and without the folder of its program. */
+  readonly commands: readonly string[]
+  readonly line: number
+  /** It is in `$(…)`: the script uses its output. */
+  readonly isCaptured: boolean
+}
+
+const longestCommand = 300
+const ending = '(?: -(?:s )?(?:9|15|(?:SIG)?(?:TERM|KILL)|[xqf]))*'
+const stopping = new RegExp(
+  `^(?:sudo (?:-n )?(?:/\\S*/)?)?(?:${[
+    String.raw`systemctl(?: -\S+)* (?:stop|kill)(?: \S+)* keepalived(?:\.service)?`,
+    '(?:(?:rc-)?service )?keepalived stop',
+    `(?:killall|pkill)${ending} keepalived`,
+    String.raw`kill${ending} (?:\$\(|\x60)(?:cat \S*/keepalived\.pid|(?:pidof|pgrep) keepalived)[)\x60]`,
+  ].join('|')})(?: |$)`,
+)
+
+/** A text that the parser does not understand has no traps. */
+export function parseTrackedScript(text: string, own?: OwnProcess): ScriptTraps {
+  const pipelines: Pipeline[] = [...listPipelines(parseShell(text, true))]
+  const mayFilter: boolean = /\$\$|BASHPID/.test(text)
+  const expectsNone: boolean = comparesWithZero(text)
+  const findsItself = (each: Pipeline): boolean => {
+    const isCounted: boolean = each.commands.at(-1) === 'wc -l'
+    const isReplaced = own?.isInline && each === pipelines.at(-1) && each.commands.length === 1
+    if (own === undefined || mayFilter || isReplaced) return false
+    if ((isCounted || each.isCaptured) && !expectsNone) return false
+    return matchesOwn(each.commands.slice(0, isCounted ? -1 : undefined).join(' | '), own)
+  }
+  return {
+    stopsKeepalived: pipelines.find(({ commands }) => commands.some(each => stopping.test(each)))?.line,
+    findsItself: pipelines.find(findsItself)?.line,
+  }
+}
+
+/** A script that compares with another number may allow for its own processes. */
+function comparesWithZero(text: string): boolean {
+  const tests: string[] = text.match(/ (?:-(?:eq|ne|[gl][te])|[=!]?=) "?[\d$]+|\[ -[zn] /g) ?? []
+  return tests.length > 0 && tests.every(each => /[ "]0$|-(?:lt|ge) "?1$|-[zn] $/.test(each))
+}
+
+function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean {
+  const [, flags, pattern] = /^pgrep((?: -[acfl]+)*) (\w[\w/-]*)$/.exec(search) ?? []
+  if (pattern !== undefined) return (flags?.includes('f') ? commandLine : name).includes(pattern)
+  const withGrep =
+    /^ps (?:-?au?xw*|-[eA]fw*)( \| grep -v grep)? \| grep(?: -[cq])? (\[\w\]|\w)([\w/-]*)( \| grep -v grep)?$/
+  const [, before, first, rest, after] = withGrep.exec(search) ?? []
+  if (first === undefined) return false
+  const isFound: boolean = commandLine.includes(`${first.replace(/[[\]]/g, '')}${rest}`)
+  if ((before ?? after) !== undefined) return isFound && !commandLine.includes('grep')
+  return isFound || first.length === 1
+}
+
+/** @param outer the line of the command whose `$(…)` contains this statement */
+function* listPipelines(statement: Statement | undefined, outer?: number): Generator<Pipeline> {
+  if (statement === undefined) return
+  if (statement.is === 'command') {
+    for (const word of outer === undefined ? statement.words : []) {
+      const [, inner, old] = /^(?:\w+=)?"?(?:\$\((.*)\)|`(.*)`)"?$/.exec(word) ?? []
+      const captured: string | undefined = inner ?? old
+      if (captured !== undefined) yield* listPipelines(parseShell(captured, true), statement.line)
+    }
+    return
+  }
+  for (const part of listParts(statement)) yield* listPipelines(part, outer)
+  if (!('parts' in statement) || statement.parts[0]?.is !== 'command') return
+  const commands: string[] = statement.parts.map(part => {
+    const words: string = part.is === 'command' ? part.words.join(' ') : ''
+    const [program = '', ...rest] = splitWords(words.slice(0, longestCommand))
+    return [baseName(program), ...rest].join(' ')
+  })
+  yield { commands, line: outer ?? statement.parts[0].line, isCaptured: outer !== undefined }
+}
+
+function listParts(statement: Exclude<Statement, { is: 'command' }>): readonly (Statement | undefined)[] {
+  if (statement.is === 'list') return statement.items.map(([, item]) => item)
+  if (statement.is === 'if') return [statement.test, statement.yes, statement.no]
+  if (statement.is === 'case') return statement.arms.map(([, arm]) => arm)
+  return 'parts' in statement ? statement.parts : [statement.body]
+}
