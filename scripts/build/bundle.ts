@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
@@ -18,7 +19,30 @@ const shared = {
 } as const satisfies BuildOptions
 
 /** Few calls need these libraries. Each has its own bundle, which sea-main.ts loads when a script requires it. */
-const lazyLibraries = ['dns-packet', 'undici']
+const lazyLibraries = ['dns-packet', 'undici', 'pg', 'mysql2']
+
+/** The code that replaces large parts of mysql2. Its texts are UTF-8, and it gets its TLS from us. */
+export const replacedParts: Readonly<Record<string, string>> = {
+  'aws-ssl-profiles': '',
+  'generate-function': '',
+  '../constants/errors.js': '',
+  'iconv-lite': `exports.getDecoder = () => ({ write: bytes => bytes.toString(), end() {} })
+    exports.getEncoder = () => ({ write: text => Buffer.from(text), end() {} })`,
+}
+
+const replaceParts: Plugin = {
+  name: 'replace-parts',
+  setup({ onResolve, onLoad }) {
+    // esbuild does not escape the characters of a regular expression.
+    onLoad({ filter: /\/mysql2\/.*\.js$/, namespace: 'file' }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll('\uffff', '\\uffff'),
+    }))
+    onResolve({ filter: /./ }, ({ path, importer }) =>
+      path in replacedParts && importer.includes('/mysql2/') ? { path, namespace: 'replaced' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'replaced' }, ({ path }) => ({ contents: replacedParts[path] }))
+  },
+}
 
 /** The binary calls this function. `calledCheck` is the name of the check that it was called as. */
 const asFunction = {
@@ -154,14 +178,18 @@ export async function bundleLazyParts(): Promise<Map<string, string>> {
     export * from './lib/probe/${configReader[1]}'`
   const bundles = new Map([['config-reader', await bundleModule(reader)]])
   for (const name of lazyLibraries)
-    bundles.set(name, await bundleModule(`module.exports = require('${name}')`))
+    bundles.set(
+      name,
+      await bundleModule(`module.exports = require('${name}')`, name === 'mysql2' ? [replaceParts] : []),
+    )
   return bundles
 }
 
 /** Its function returns the exports. */
-function bundleModule(contents: string): Promise<string> {
+function bundleModule(contents: string, plugins: Plugin[] = []): Promise<string> {
   return bundle({
     ...asFunction,
+    plugins,
     stdin: { contents, resolveDir: root },
     banner: { js: `${asFunction.banner.js}var module={};` },
     footer: { js: `return module.exports${asFunction.footer.js}` },

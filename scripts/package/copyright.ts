@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { root } from '../build/bundle.ts'
+import { replacedParts, root } from '../build/bundle.ts'
 
 interface Locked {
   readonly version: string
@@ -13,12 +13,18 @@ interface Locked {
 /** They have their own authors. */
 const partsOfUndici = { 'node_modules/undici/lib/web/fetch': 'MIT', 'node_modules/undici/lib/milo': 'ISC' }
 
+/** Libraries need these packages, but the program does not contain them. */
+const absent = [...Object.keys(replacedParts), 'is-property', 'safer-buffer', '@types/node', 'undici-types']
+
 /** The licences of this project and of everything that its program contains, in Debian's machine-readable format. */
 export function renderCopyright(): string {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
     packages: Readonly<Record<string, Locked>>
   }
-  const bundled = Object.entries(packages).filter(
+  const present = Object.entries(packages).filter(
+    ([path]) => !absent.includes(path.replace('node_modules/', '')),
+  )
+  const bundled = present.filter(
     ([path, each]) => path.startsWith('node_modules/') && !each.link && !each.dev && !each.optional,
   )
   return [
@@ -32,10 +38,17 @@ export function renderCopyright(): string {
 
 /** @param folder contains the text of the licence */
 function describe(files: string, licence: string, folder: string): string {
-  const name = readdirSync(join(root, folder)).find(each => /^(?:un)?license/i.test(each))
-  if (name === undefined) throw new Error(`${folder} has no file with its licence`)
-  const text = readFileSync(join(root, folder, name), 'utf8').trim()
+  const text = readLicence(join(root, folder)).trim()
   const [, owner = 'the authors'] = /^copyright (?:\(c\) )?(.+)/im.exec(text) ?? []
   const lines = text.split('\n').map(line => ` ${line.trimEnd() || '.'}\n`)
   return `Files: ${files}\nCopyright: ${owner}\nLicense: ${licence}\n${lines.join('')}`
+}
+
+/** Some packages have it at the end of their README. */
+function readLicence(folder: string): string {
+  const name = readdirSync(folder).find(each => /^(?:un)?license/i.test(each))
+  if (name !== undefined) return readFileSync(join(folder, name), 'utf8')
+  const [, text] = readFileSync(join(folder, 'README.md'), 'utf8').split(/^## license$/im)
+  if (text === undefined) throw new Error(`${folder} has no file with its licence`)
+  return text
 }

@@ -93,6 +93,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   ['headers of web pages', 'probe/http/answer usualLimits'],
   ['pages of health checks', 'probe/host/health/http maxAnswer'],
+  ['first exchanges', 'probe/net/exchange/line mostBytes'],
   ['the journal', 'probe/host/journal lineLimit'],
   ['DNS answers', 'parsers/dns/message mostRecords', 'parsers/dns/message mostBytes'],
   ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],

@@ -19,6 +19,7 @@ import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
 import { dnsAnswer } from './dns.ts'
+import { exchange } from './exchange.ts'
 import { extraOpts } from './extra-opts.ts'
 import { greeting } from './greeting.ts'
 import { historyTargets } from './history.ts'
@@ -80,6 +81,7 @@ export async function listParsers(): Promise<Target[]> {
     httpAnswer,
     dnsAnswer,
     greeting,
+    exchange,
     extraOpts,
     ...descriptions,
     ...macros,

@@ -152,7 +152,31 @@ need(
     expect((await onMonitor('check_vip_service', '-H', vip, '-S')).stdout).toMatch(/does not trust/)
     const words = [hosts.d1[4], hosts.d2[4], '--ssh', '-o', '/run/new.yaml']
     const init: Run = await onMonitor('lvs-checks', 'init', ...words)
-    expect(readLog(lan.m, '/run/new.yaml'), init.stdout).toMatch(/:7379"?:\s+\{? ?check: tcp/)
+    const checks = {
+      25: 'smtp',
+      3306: 'mysql',
+      5432: 'postgresql',
+      6379: 'redis',
+      7306: 'mysql',
+      7379: 'redis',
+    }
+    for (const [port, check] of Object.entries(checks))
+      expect(readLog(lan.m, '/run/new.yaml'), init.stdout).toContain(`:${port}": { check: ${check} }`)
+  }, 200_000)
+
+  test('the first exchanges work with and without a login, more often than MariaDB forgives', async () => {
+    writeFileSync(lan.m.path('/run/app'), 'app:x\n')
+    for (const [port, protocol, login] of [
+      [25, 'smtp'],
+      [5432, 'postgresql'],
+      [5432, 'postgresql', '--auth-file=/run/app'],
+      [6379, 'redis'],
+      [7306, 'mysql'],
+      [7306, 'mysql', '--auth-file=/run/app'],
+    ]) {
+      const call = `check_vip_service --tcp ${vip}:${port} --protocol ${protocol} -t 60 --connections 4 ${login ?? ''}`
+      expect((await onMonitor(...call.trim().split(' '))).stdout).toMatch(/^VIP SERVICE OK - /)
+    }
   }, 200_000)
 
   test('NRPE logs no error for a check that only connects', async () => {

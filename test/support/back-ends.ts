@@ -54,6 +54,8 @@ async function startPostgresql(host: Host): Promise<void> {
   const asNobody = 'setpriv --reuid=65534 --regid=65534 --clear-groups /usr/lib/postgresql/15/bin'
   await host.shell(`install -d -o nobody /run/pg; mkdir -p /dev/shm; mount -t tmpfs none /dev/shm
     ${asNobody}/initdb --no-sync --no-locale /run/pg
+    echo 'host all all all scram-sha-256' >>/run/pg/pg_hba.conf
+    echo "create user app password 'x'" | ${asNobody}/postgres --single -F -D /run/pg postgres >/dev/null
     ${asNobody}/postgres -D /run/pg -h 0.0.0.0 -k /run/pg >${backEndLogs.postgresql} 2>&1 &`)
 }
 

@@ -1,3 +1,4 @@
+import type { Standing } from '../../parsers/exchange/standing.ts'
 import type { Flaw } from '../../parsers/http/flaws.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
@@ -57,6 +58,8 @@ export interface TcpAttempt extends Conversation, Partial<Timed> {
   readonly bytes?: number
   readonly found?: readonly boolean[]
   readonly ended?: string
+  /** With --protocol. */
+  readonly standing?: Standing
 }
 
 /** One redirect that was followed. */
@@ -103,6 +106,8 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   readonly searched?: Searched
   /** The beginning of the body. */
   readonly excerpt?: string
+  /** The parts that a health page of Kubernetes marks as failed, such as `[-]etcd failed`. */
+  readonly failedParts?: string
   readonly firstByteMs?: number
 }
 

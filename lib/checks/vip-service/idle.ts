@@ -4,7 +4,7 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
 import type { ServiceOptions, serviceOptions } from './options.ts'
-import type { TcpGiven } from './tcp/options.ts'
+import { type TcpGiven, usesLogin } from './tcp/options.ts'
 import { expectsAnswer, type UdpGiven } from './udp/options.ts'
 
 /** For all modes. */
@@ -100,6 +100,17 @@ export const tcpIdle: readonly Idle<TcpGiven>[] = [
     when: 'without -e: the check reads no answer',
     applies: ({ expect }) => expect.length === 0,
   },
+  {
+    options: ['read-only', 'auth-file'],
+    when: 'without a database: use --protocol postgresql, mysql or redis',
+    applies: ({ protocol }) => protocol === undefined || protocol === 'smtp',
+  },
+  {
+    options: ['user', 'database'],
+    when: 'without --protocol postgresql',
+    applies: ({ protocol }) => protocol !== 'postgresql',
+  },
+  { options: ['user'], when: 'with --auth-file, which names the user', applies: usesLogin },
 ]
 
 export const udpIdle: readonly Idle<UdpGiven>[] = [

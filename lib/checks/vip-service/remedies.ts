@@ -1,6 +1,7 @@
 import type { Remedies } from '../../core/remedy.ts'
 import { connectionRemedies } from './connection/remedies.ts'
 import { dnsRemedies } from './dns/remedies.ts'
+import { exchangeRemedies } from './exchange/remedies.ts'
 import { httpRemedies } from './http/remedies.ts'
 import { realServerRemedies } from './real-servers/remedies.ts'
 import type { serviceRules } from './rules.ts'
@@ -14,6 +15,7 @@ export const serviceRemedies = {
   ...connectionRemedies,
   ...httpRemedies,
   ...tcpRemedies,
+  ...exchangeRemedies,
   ...udpRemedies,
   ...dnsRemedies,
   ...tlsRemedies,

@@ -2,6 +2,7 @@ import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
 import { connectionRules } from './connection/rules.ts'
 import { dnsRules } from './dns/rules.ts'
+import { exchangeRules } from './exchange/rules.ts'
 import { httpRules } from './http/rules.ts'
 import { realServerRules } from './real-servers/rules.ts'
 import { tcpRules } from './tcp/rules.ts'
@@ -14,6 +15,7 @@ export const serviceRules = {
   ...connectionRules,
   ...httpRules,
   ...tcpRules,
+  ...exchangeRules,
   ...udpRules,
   ...dnsRules,
   ...tlsRules,

@@ -151,7 +151,7 @@ export function isGuess({ hurting, uncertain }: Incident): boolean {
 }
 
 /** True if the checks only know what clients get, but not why. */
-export function isUnexplained({ rule, shows, variant, state }: Statement): boolean {
-  if (rule === 'wrong-source') return false
+export function isUnexplained({ rule, shows, variant, state, values }: Statement): boolean {
+  if (rule === 'wrong-source' || values.namesCause) return false
   return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
 }

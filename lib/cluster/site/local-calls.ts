@@ -138,7 +138,9 @@ function redirect(call: Call, vip: string, address: string): Call {
     call.mode === 'tcp' || isQuestion(call)
       ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
       : { 'IP-address': address, hostname }
-  return { ...call, options: { ...options, ...place, connections: '1' } }
+  // The database on a standby is a replica until the failover.
+  const role = options.protocol !== undefined && options.protocol !== 'smtp' && { 'read-only': true as const }
+  return { ...call, options: { ...options, ...place, ...role, connections: '1' } }
 }
 
 /** These options name no file of the monitoring host, and send nothing that may be a secret. */
@@ -146,7 +148,7 @@ const publicOptions: ReadonlySet<string> = new Set(
   `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
   invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all
   refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer
-  expect-nxdomain expect-authority`.split(/\s+/),
+  expect-nxdomain expect-authority protocol read-only user database`.split(/\s+/),
 )
 
 function isPublic({ options }: Call): boolean {

@@ -94,7 +94,8 @@ export function makePlan(
       const chosen = { ...site.options.check_vip_service, ...given?.options }
       const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
       const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
-      const query = isCut && (chosen.url ?? chosen['query-file']) === undefined
+      const query =
+        isCut && given?.check !== 'kubernetes' && (chosen.url ?? chosen['query-file']) === undefined
       if (name && chosen['verify-cert'] === true)
         notes.push(
           `services: ${key}: verify-cert has no effect until hostname names the host that clients ask for`,

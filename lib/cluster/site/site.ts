@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { parseAddress } from '../../core/address.ts'
 import { families } from '../../core/systems.ts'
+import { protocols } from '../../parsers/exchange/standing.ts'
 import type { Refusal } from './refusal.ts'
 import { normalizeSiteKey } from './service-key.ts'
 import { nrpe, ssh } from './site-agents.ts'
@@ -60,10 +61,10 @@ const director = z.strictObject({
 
 const service = z.strictObject({
   check: z
-    .enum(['http', 'https', 'tcp', 'dns', 'udp', 'none'])
+    .enum(['http', 'https', 'tcp', 'dns', 'udp', ...protocols, 'kubernetes', 'none'])
     .optional()
     .describe(
-      'How to check the service. Default: like the health checks: http for HTTP_GET, https for SSL_GET, dns for DNS_CHECK, udp for UDP_CHECK, otherwise tcp. Without a virtual server: http on port 80, https on port 443, otherwise tcp.',
+      'How to check the service. Default: like the health checks: http for HTTP_GET, https for SSL_GET, dns for DNS_CHECK, udp for UDP_CHECK, otherwise tcp. Without a virtual server: http on port 80, https on port 443, otherwise tcp. tcp only connects; postgresql, mysql, redis, smtp and kubernetes show whether the server serves.',
     ),
   address: host.optional().describe('For a firewall mark: a VIP whose packets have this mark.'),
   port: port.optional().describe('For a firewall mark: a port whose packets have this mark.'),

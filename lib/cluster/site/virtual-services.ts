@@ -1,5 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import { protocols } from '../../parsers/exchange/standing.ts'
 import type { DescribedRealServer } from '../../parsers/keepalived/configuration.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import type { VirtualService } from './directors.ts'
@@ -55,7 +56,7 @@ function chooseTargets(
   }
 }
 
-/** The call that asks for a page, or only connects. */
+/** The call that asks for a page, begins a session, or only connects. */
 export function callOverTcp(
   service: VirtualService,
   endpoint: VipEndpoint,
@@ -70,12 +71,19 @@ export function callOverTcp(
   const how = given.check ?? (has('SSL_GET') ? 'https' : has('HTTP_GET') ? 'http' : usual)
   const options = chooseTargets(service, endpoint, given)
   const check = 'check_vip_service'
+  const protocol = protocols.find(each => each === how)
   // With TCP alone, hostname is the address, and not a name that the request contains.
-  if (how === 'tcp')
+  if (how === 'tcp' || protocol !== undefined)
     return {
       check,
       mode: 'tcp',
-      options: dropSwitchedOff({ ...options, ...general, hostname: vip, ...given.options }),
+      options: dropSwitchedOff({
+        ...options,
+        ...general,
+        hostname: vip,
+        ...(protocol && { protocol }),
+        ...given.options,
+      }),
     }
   // The query may contain a token, and everybody can read the generated files and the command lines.
   const url = findPath(block)?.replace(/[?#;].*/s, '')
@@ -91,11 +99,18 @@ export function callOverTcp(
     options: dropSwitchedOff({
       'IP-address': vip,
       ...options,
-      ...(how === 'https' && own.ssl !== false ? tlsOptions(isNamed) : {}),
+      ...((how === 'https' || how === 'kubernetes') && own.ssl !== false ? tlsOptions(isNamed) : {}),
       ...(url === undefined ? {} : { url }),
+      ...(how === 'kubernetes' && askForReadiness(own)),
       ...own,
     }),
   }
+}
+
+/** An API server may refuse all strangers. Without credentials, its 401 is not a fault. */
+function askForReadiness(own: SiteOptions): Call['options'] {
+  const hasLogin: boolean = ['bearer-file', 'bearer-env', 'client-cert'].some(name => name in own)
+  return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
 }
 
 /** The first page that the health checks ask for. */

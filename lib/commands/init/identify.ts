@@ -1,4 +1,5 @@
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import type { Protocol } from '../../parsers/exchange/standing.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { HttpRequest } from '../../probe/http/request.ts'
 import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
@@ -6,6 +7,7 @@ import type { Target } from '../../probe/net/target.ts'
 import { findHabit } from '../../probe/net/usual-ports.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
+import { type Exchanged, guessByGreeting, guessByPort, tryExchange } from './exchanges.ts'
 
 /** A port, and the page that its check would ask for. */
 export interface Door {
@@ -18,8 +20,9 @@ export interface Door {
 export type Identity =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
+  | ({ readonly kind: 'exchange' } & Exchanged)
   | {
-      readonly kind: 'http' | 'https'
+      readonly kind: 'http' | 'https' | 'kubernetes'
       readonly status: number
       readonly isUntrusted?: boolean
       /** It only answers after this header. */
@@ -35,17 +38,24 @@ const notForHttp: ReadonlySet<number> = new Set([
   9042, 9092, 9100, 11211, 24224, 26379, 27017,
 ])
 
-/** Finds out what answers at a port. It sends at most GET, perhaps after a PROXY header, and only to a server that does not greet first. */
+/** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
 export async function identify(door: Door, probes: Probes, deadline: Deadline): Promise<Identity> {
   const target: Target = { host: door.vip, port: door.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
+  const usual: Protocol | undefined = guessByPort(door.port)
+  const tried: Exchanged | undefined = usual && (await tryExchange(usual, target, probes, deadline))
+  if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
+    return { kind: 'exchange', ...tried }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
   if (door.port !== 80 && door.port !== 443) {
     const patience: number = Math.max(seconds.greeting, findHabit(door.port).greetingMs / 1000)
     const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(patience, deadline))
-    if (heard.ok && heard.value.bytes > 0)
-      return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
+    if (heard.ok && heard.value.bytes > 0) {
+      const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
+      if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
+      return { kind: 'exchange', ...(await tryExchange(protocol, target, probes, deadline)) }
+    }
   }
   const plain: Identity = await requestPage(door, undefined, probes, deadline)
   if (!isRejection(plain)) return plain
@@ -67,8 +77,8 @@ async function requestPage(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Identity> {
-  const ask = (verify?: boolean) => {
-    const { target, ...request } = makeRequest(door, verify)
+  const ask = (verify?: boolean, url = door.url) => {
+    const { target, ...request } = makeRequest({ ...door, url }, verify)
     return probes.http(
       { ...request, target: { ...target, proxyProtocol } },
       withinSeconds(seconds.page, deadline),
@@ -79,10 +89,17 @@ async function requestPage(
   if (secure?.ok === true) {
     const verified = door.hostname === undefined ? undefined : await ask(true)
     const isUntrusted: boolean = verified?.ok === false && verified.kind === 'untrusted'
+    const isApi: boolean = secure.value.headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name))
+    const ready = isApi ? await ask(false, '/readyz') : undefined
+    if (ready?.ok && [200, 401, 500].includes(ready.value.status))
+      return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
     return { kind: 'https', status: secure.value.status, isUntrusted }
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
-  if (proxyProtocol === undefined && (await isRedis(door, probes, deadline))) return { kind: 'tcp' }
+  if (proxyProtocol === undefined && (await isRedis(door, probes, deadline))) {
+    const tried: Exchanged = await tryExchange('redis', { host: door.vip, port: door.port }, probes, deadline)
+    return { kind: 'exchange', ...tried }
+  }
   const plain = await ask()
   if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
   // The handshake also fails if the server expects a name or a certificate of the client.

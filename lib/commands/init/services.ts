@@ -9,6 +9,7 @@ import { runInTurns } from '../../probe/concurrency.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FoundService } from './entry.ts'
+import { chooseExchange } from './exchanges.ts'
 import { acceptsConnection, type Door, type Identity, identify } from './identify.ts'
 import { examineQuestion } from './questions.ts'
 
@@ -88,10 +89,11 @@ async function examineNameServer(
 }
 
 function chooseCheck(identity: Identity, { url = '/' }: Door): { value: SiteService; note?: string } {
+  if (identity.kind === 'exchange') return chooseExchange(identity)
   if (!('status' in identity)) return { value: { check: 'tcp' } }
   const { kind: check, status, isUntrusted, proxyProtocol } = identity
   // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
-  const isRefusal: boolean = status >= 400 && status < 500
+  const isRefusal: boolean = check !== 'kubernetes' && status >= 400 && status < 500
   const options: NonNullable<SiteService['options']> = {
     ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
     ...(isRefusal && { expect: `${status}` }),
@@ -101,7 +103,10 @@ function chooseCheck(identity: Identity, { url = '/' }: Door): { value: SiteServ
     proxyProtocol !== undefined &&
       'It demands the PROXY protocol. That is a fault unless its clients send it.',
     isRefusal && `${url} answers ${status}. Replace expect with the url of a page that answers 200.`,
-    status >= 500 && `${url} answers ${status}. If the service works, add options with its hostname or url.`,
+    check === 'kubernetes'
+      ? status === 401 && 'It hides /readyz from strangers. Add options with a bearer-file or a client-cert.'
+      : status >= 500 &&
+        `${url} answers ${status}. If the service works, add options with its hostname or url.`,
     isUntrusted === true && 'Its certificate is not trusted. Replace no-verify with ca-cert.',
   ].filter(each => each !== false)
   return {

@@ -12,7 +12,7 @@ const quit = 1
 const utf8 = 33
 
 /** These plugins take an empty answer for a broken handshake. They get a wrong one of the right length. */
-const answerBytes: ReadonlyMap<string, number> = new Map([
+export const answerBytes: ReadonlyMap<string, number> = new Map([
   ['client_ed25519', 64],
   ['mysql_old_password', 1],
   ['sha256_password', 1],
@@ -48,7 +48,7 @@ function writeLogin(): Buffer {
   return Buffer.concat([head, Buffer.from('\0\0mysql_native_password\0')])
 }
 
-function readPacket(heard: Buffer): { readonly number: number; readonly body: Buffer } | undefined {
+export function readPacket(heard: Buffer): { readonly number: number; readonly body: Buffer } | undefined {
   if (heard.length < 4) return undefined
   const end: number = 4 + heard.readUIntLE(0, 3)
   return heard.length < end ? undefined : { number: heard.readUInt8(3), body: heard.subarray(4, end) }

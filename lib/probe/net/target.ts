@@ -1,3 +1,4 @@
+import type { Protocol } from '../../parsers/exchange/standing.ts'
 import type { ProxyVersion } from './proxy-header.ts'
 
 /** Where to connect to, and with which TLS. */
@@ -15,6 +16,14 @@ export interface Target {
   readonly isHttp?: boolean
   /** Is called when the server has accepted the connection. */
   readonly onOpen?: () => void
+}
+
+/** The first exchange with a database or a mail server. With a password, it logs in. */
+export interface Exchange {
+  readonly protocol: Protocol
+  readonly user?: string
+  readonly password?: string
+  readonly database?: string
 }
 
 export interface TlsRequest {

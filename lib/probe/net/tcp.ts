@@ -1,3 +1,4 @@
+import type { Standing } from '../../parsers/exchange/standing.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage, release } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
@@ -9,11 +10,13 @@ import { connect } from './connection.ts'
 import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
 import { closeCleanly, hangUp, limits } from './hang-up.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
-import type { Target } from './target.ts'
+import type { Exchange, Target } from './target.ts'
 
 /** One TCP conversation. */
 export interface TcpRequest {
   readonly target: Target
+  /** Replaces all other settings. Its result is `standing`. */
+  readonly exchange?: Exchange
   /** Sent as soon as the connection is open. */
   readonly send?: string | Buffer
   /** Reading ends when one of these texts has come, or all of them with `all`. Without any, nothing is read. */
@@ -49,6 +52,7 @@ export interface TcpReply extends Timed {
   readonly content?: Buffer
   /** The answers before and after each of `turns`. */
   readonly answers?: readonly string[]
+  readonly standing?: Standing
 }
 
 /** After a pause of this length the answer counts as complete, as in check_tcp. */
@@ -57,6 +61,11 @@ const keptCharacters = 4_000
 
 /** Connects, sends, reads until the expected text has come, and closes. A request that sends nothing gets a goodbye that fits the server. */
 export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
+  if (request.exchange !== undefined) {
+    const { runExchange } = await import('./exchange/exchange.ts')
+    const reply = await runExchange(request.target, request.exchange, deadline)
+    return reply.ok ? success({ received: '', bytes: 0, found: [], ended: 'found', ...reply.value }) : reply
+  }
   const opened = await connect(request.target, deadline)
   if (!opened.ok) return wasConnected(request, opened) ?? opened
   const { socket, facts } = opened.value

@@ -8,6 +8,7 @@ import { testScenarios } from '../../support/scenario.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 import { greeting, page, refused, secured, status, vip } from './attempts.ts'
 import { dnsScenarios } from './dns/scenarios.ts'
+import { exchangeScenarios } from './exchange/scenarios.ts'
 import { httpScenarios } from './http/scenarios.ts'
 import { realServerScenarios } from './real-servers/scenarios.ts'
 import { tcpScenarios } from './tcp/scenarios.ts'
@@ -23,6 +24,7 @@ testScenarios(check, import.meta.dirname, {
   ...tlsScenarios,
   ...udpScenarios,
   ...dnsScenarios,
+  ...exchangeScenarios,
 })
 
 test('-r counts for the connections that only read the certificate too', () => {

@@ -104,3 +104,19 @@ test('without a site file, only a port that is bound to the VIP alone counts', (
   ]
   expect(listBoundServices([vip], [...bound, ...others])).toEqual([`${vip}:443`])
 })
+
+test('the VIP must be writable, but a standby may be a replica', () => {
+  const { plan, request } = planFor('{ check: redis }')
+  const { call } = plan.services.find(({ name }) => name === 'TCP 443') ?? {}
+  expect(call).toMatchObject({ mode: 'tcp', options: { protocol: 'redis' } })
+  expect(call?.options).not.toHaveProperty('read-only')
+  expect(request?.agentCall?.options).toMatchObject({ protocol: 'redis', 'read-only': true })
+  expect(planFor('{ check: redis, options: { auth-file: /login } }').request?.agentCall).toBeUndefined()
+})
+
+test('Kubernetes is asked for /readyz, and may only refuse a stranger', () => {
+  const options = (more: string) =>
+    planFor(`{ check: kubernetes, options: { ${more} } }`).request?.call.options
+  expect(options('')).toMatchObject({ ssl: true, url: '/readyz', expect: '200,401' })
+  expect(options('bearer-file: /token')).not.toHaveProperty('expect')
+})

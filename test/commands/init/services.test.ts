@@ -7,10 +7,12 @@ import { listVirtualServices, nameDirectors } from '../../../lib/cluster/site/di
 import { listLocalPorts } from '../../../lib/cluster/site/listeners.ts'
 import type { FoundService } from '../../../lib/commands/init/entry.ts'
 import { findServices } from '../../../lib/commands/init/services.ts'
+import type { Standing } from '../../../lib/parsers/exchange/standing.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { registry as checks } from '../../../plugins/index.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { within } from '../../support/deadline.ts'
+import { greetings } from '../../support/greetings.ts'
 import { sourceOf } from '../../support/plan.ts'
 import { listen, type RunningServer, toTlsOptions } from '../../support/servers.ts'
 import { behaviours, findRefusingPort, say, startTcp } from '../../support/tcp-server.ts'
@@ -76,7 +78,9 @@ describe.concurrent('a program on the directors', () => {
       () => startWeb(404, true),
       { check: 'https', options: { expect: '404' } },
     ],
-    ['a greeting', () => startTcp(behaviours.smtp), { check: 'tcp' }],
+    ['as a mail server', () => startTcp(behaviours.smtp), { check: 'smtp' }],
+    ['as an FTP server', () => startTcp(say('220 ProFTPD Server ready\r\n')), { check: 'tcp' }],
+    ['as MariaDB', () => startTcp(say(Buffer.from(greetings.mysql, 'latin1'))), { check: 'mysql' }],
     ['a greeting after TLS', () => startTcp(behaviours.smtp, { tls }), { check: 'tcp' }],
     [
       'only after PROXY 1',
@@ -92,6 +96,14 @@ describe.concurrent('a program on the directors', () => {
   ])('answers %s', async (_, start, expected) => {
     await using server = await start()
     expect((await findLocal(server.port))?.value).toEqual(expected)
+  })
+
+  test('an API server of Kubernetes is asked whether it is ready', async () => {
+    const api = createHttpsServer(toTlsOptions(tls), ({ url }, response) =>
+      response.writeHead(url === '/readyz' ? 200 : 403, { 'Audit-Id': '1' }).end(),
+    )
+    await using server = await listen(api, {})
+    expect((await findLocal(server.port))?.value).toEqual({ check: 'kubernetes' })
   })
 
   test('an error of the server is never expected', async () => {
@@ -171,20 +183,32 @@ describe.concurrent('a UDP service', () => {
   })
 })
 
-test('a database gets a connection, but no request', async () => {
-  const requests: unknown[] = []
-  const tcp: typeof world.tcp = async request => {
-    requests.push(request)
-    const connection = { address: vip, port: 6379, connectMs: 1 }
+const [primary, replica] = [false, true].map((isReadOnly): Standing => ({ kind: 'serves', isReadOnly }))
+
+test.each<[string, number, (Standing | undefined)[], object, string?]>([
+  ['serves', 5432, [{ kind: 'serves' }], { check: 'postgresql' }],
+  ['is full', 3306, [{ kind: 'rejects clients', words: 'Too many' }], { check: 'mysql' }, 'Too many'],
+  ['would log each run', 5432, [{ kind: 'refuses us', words: 'no entry' }], { check: 'tcp' }, 'pg_hba.conf'],
+  [
+    'has a replica too',
+    6379,
+    [primary, replica],
+    { check: 'redis', options: { 'read-only': true } },
+    'replica',
+  ],
+])('a database that %s gets no page request', async (_, port, standings, value, note) => {
+  const tcp: typeof world.tcp = async ({ exchange, send }) => {
+    expect(send).toBeUndefined()
+    const [connection, standing] = [{ address: vip, port, connectMs: 1 }, exchange && standings.shift()]
     return {
       ok: true,
-      value: { connection, received: '', bytes: 0, found: [], ended: 'not read', totalMs: 1 },
+      value: { connection, received: '', bytes: 0, found: [], ended: 'not read', totalMs: 1, standing },
     }
   }
   const probes = { ...world, tcp, http: () => expect.unreachable() }
-  const local = [{ vip, port: 6379, isBound: true }]
+  const local = [{ vip, port, isBound: true }]
   const [found] = await within(30, deadline => findServices([], local, { checks, probes, deadline }))
-  expect([found?.value, requests]).toEqual([{ check: 'tcp' }, [{ target: { host: vip, port: 6379 } }]])
+  expect([found?.value, found?.note]).toEqual([value, note && expect.stringContaining(note)])
 })
 
 test('the ports of a VIP are those bound to it, and those on all addresses that are not for the host itself', () => {

@@ -95,8 +95,15 @@ export function server(mood: Mood): World {
           totalMs,
         })
       },
-      tcp: async ({ target, send, quit, delay, expect = [], maxBytes, watch }) => {
-        const connection = connect(target, watch ? Buffer.from(send ?? '').subarray(4) : send, quit, delay)
+      tcp: async ({ target, send, quit, delay, expect = [], maxBytes, watch, exchange }) => {
+        const seen = exchange && { ...exchange, user: exchange.user ?? 'lvs_checks' }
+        const connection = connect(
+          target,
+          watch ? Buffer.from(send ?? '').subarray(4) : send,
+          quit,
+          delay,
+          seen,
+        )
         if (connection === undefined) return refused
         if (watch !== undefined) {
           const answer = answerQuery(Buffer.from(send ?? '').subarray(2))
@@ -104,7 +111,16 @@ export function server(mood: Mood): World {
         }
         const received = expect.length === 0 ? '' : greeting.slice(0, maxBytes)
         const found = expect.map(text => received.includes(text))
-        return success({ connection, received, bytes: received.length, found, ended: 'closed', totalMs })
+        const standing = exchange && ({ kind: 'serves', isReadOnly: mood === 'is slow' } as const)
+        return success({
+          connection,
+          received,
+          bytes: received.length,
+          found,
+          ended: 'closed',
+          totalMs,
+          standing,
+        })
       },
       udpExchange: async ({ target, compose, identify, isOneWay }) => {
         const datagram = compose(0)
@@ -189,6 +205,7 @@ export const serviceScenes: Readonly<Record<string, Scene>> = {
       conversation,
       { ...conversation, ...key, ssl: true, send: 'a\\n', expect: ['220', 'absent'] },
       { ...conversation, ...many },
+      { ...conversation, protocol: 'postgresql' },
     ],
     worlds,
     samples: {
@@ -200,6 +217,8 @@ export const serviceScenes: Readonly<Record<string, Scene>> = {
       maxbytes: '2',
       delay: '1',
       sni: 'mail.example.com',
+      protocol: 'postgresql',
+      'auth-file': '/secret',
     },
     skipped: { ...skipped, ssl: ['certificate', 'sni'] },
   },

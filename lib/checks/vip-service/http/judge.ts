@@ -1,4 +1,4 @@
-import { fix } from '../../../core/action.ts'
+import { fix, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { type About, type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
@@ -84,14 +84,19 @@ function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, abou
   return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
 }
 
+const listParts = look(
+  'Read the reason in the log of the API server. To list all parts',
+  "kubectl get --raw '/readyz?verbose'",
+)
+
 function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
-  const { status = 0, statusLine = '' } = attempt
+  const { status = 0, statusLine = '', failedParts } = attempt
   const { expect } = options
   const fail = (expected: string, isClientError = false) => [
     report('status', say`${name} answers ${describeStatus(attempt)}, expected ${expected}`, {
       case: isClientError ? 'for 4xx' : undefined,
-      values: { status },
-      actions: adviseTls(attempt, options) ?? adviseProxy(attempt, options),
+      values: { status, ...(failedParts && { namesCause: true }) },
+      actions: failedParts ? [listParts] : (adviseTls(attempt, options) ?? adviseProxy(attempt, options)),
     }),
   ]
   if (expect !== undefined) {
@@ -201,8 +206,9 @@ function describeAnswer(subject: Phrase, attempt: HttpAttempt, seconds: number |
 }
 
 /** `503 Service Unavailable` */
-function describeStatus({ statusLine = '' }: HttpAttempt): string {
-  return shorten(statusLine.replace(/^HTTP\/\S+ /, ''), 60)
+function describeStatus({ statusLine = '', failedParts }: HttpAttempt): string {
+  const status = shorten(statusLine.replace(/^HTTP\/\S+ /, ''), 60)
+  return failedParts === undefined ? status : `${status}: ${failedParts}`
 }
 
 function measureAnswer(attempt: HttpAttempt, options: HttpGiven): Metric[] {

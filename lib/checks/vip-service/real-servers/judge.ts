@@ -47,7 +47,9 @@ export function judgeRealServers(
   const explains =
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
   const isSilent = [...vip.verdicts, ...realServers].some(each => each.isSilent)
-  const isExplained = failing.length === 0 && selfExplaining.includes(vip.finding.rule)
+  const isExplained =
+    failing.length === 0 &&
+    (selfExplaining.includes(vip.finding.rule) || vip.finding.values?.namesCause === true)
   const compared =
     (isExplained ? vip.finding : undefined) ??
     judgeCertificates(vip.verdicts, realServers, vip.about) ??
@@ -146,7 +148,7 @@ function compare(
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
   const actions =
-    failing.length === asked || verdicts.length === 1
+    failing.length === asked || verdicts.length === 1 || (facts.values?.namesCause && !isPartly)
       ? [checkService(failing, ' first')]
       : isPartly
         ? [checkService(failing, ' and its health check: the director still sends clients there')]

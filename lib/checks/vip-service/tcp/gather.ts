@@ -32,7 +32,15 @@ export async function gatherTcp(
     const attempt = await askTcp(request, probes, until)
     return hide && attempt.received ? { ...attempt, received: hide(attempt.received) } : attempt
   }
-  return askService(options, vip, probes, deadline, asking(conversation), asking({}))
+  if (options.protocol === undefined)
+    return askService(options, vip, probes, deadline, asking(conversation), asking({}))
+  const { hidePassword, readExchange } = await import('../exchange/gather.ts')
+  const exchange = await readExchange(options.protocol, options, probes)
+  if (!exchange.ok) return { problem: exchange, vip: [], realServers: [] }
+  const ask = asking({ exchange: exchange.value })
+  return askService(options, vip, probes, deadline, async (target, until) =>
+    hidePassword(await ask(target, until), exchange.value),
+  )
 }
 
 /** One conversation. A request without more than a target only connects. */

@@ -10,6 +10,7 @@ import {
   type Verdict,
 } from '../connection/judge.ts'
 import { judgeFailure } from '../connection/judge-failure.ts'
+import { describeStanding, judgeStanding } from '../exchange/judge.ts'
 import type { TcpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
@@ -23,12 +24,24 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
   const received = (attempt.received ?? '').trim()
   const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(received)}`
-  const text = say`${server.name} ${attempt.bytes === 0 ? 'accepts a connection' : answer} in ${formatSeconds(seconds)}`
+  const [{ protocol }, { standing }] = [expected, attempt]
+  const plain = attempt.bytes === 0 ? 'accepts a connection' : answer
+  const text = say`${server.name} ${protocol && standing ? describeStanding(protocol, standing) : plain} in ${formatSeconds(seconds)}`
+  const exchange = protocol && standing && judgeStanding(server, protocol, standing, expected, about)
   const slow = judgeTime(server, text, attempt, expected)
-  const judged = [judgeWords(server, attempt, expected), certificate, slow].filter(each => each !== undefined)
+  const judged = [exchange?.finding ?? judgeWords(server, attempt, expected), certificate, slow].filter(
+    each => each !== undefined,
+  )
   const metrics = [...slow.metrics, ...(certificate?.metrics ?? [])]
-  const reasons = { mismatch: 'unexpected answer', 'certificate-expires': expiry, slow: 'too slow' }
-  return { ...judgeAnswer({ ...slow, metrics }, judged, reasons), seconds }
+  const reasons = {
+    mismatch: 'unexpected answer',
+    'certificate-expires': expiry,
+    slow: 'too slow',
+    [exchange?.finding.rule ?? '']: exchange?.reason,
+  }
+  // Advice has the state OK.
+  const well = exchange?.finding.state === 'OK' ? exchange.finding : slow
+  return { ...judgeAnswer({ ...well, metrics }, judged, reasons), seconds }
 }
 
 function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: TcpGiven): Finding | undefined {

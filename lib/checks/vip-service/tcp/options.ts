@@ -1,6 +1,16 @@
+import { protocols } from '../../../parsers/exchange/standing.ts'
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, endpoint, host, integer, port, seconds, text } from '../../../runtime/cli/option-types.ts'
+import {
+  choice,
+  endpoint,
+  file,
+  host,
+  integer,
+  port,
+  seconds,
+  text,
+} from '../../../runtime/cli/option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
@@ -17,6 +27,31 @@ export const tcpOptions = {
   port: single(port, { short: 'p', help: 'TCP port.', section: 'Where', main: true }),
   ...proxyOptions,
   ...serviceOptions,
+  protocol: single(choice(...protocols), {
+    help: 'Begin a session as a client does, to see whether the server serves. mysql also fits MariaDB.',
+    section: 'First exchange',
+    since: '0.11.0',
+  }),
+  'read-only': flag({
+    help: 'Accept a replica at the VIP. Redis without a password shows its role; the others need --auth-file.',
+    section: 'First exchange',
+    since: '0.11.0',
+  }),
+  'auth-file': single(file, {
+    help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
+    section: 'First exchange',
+    since: '0.11.0',
+  }),
+  user: single(text('NAME', 'monitor'), {
+    help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
+    section: 'First exchange',
+    since: '0.11.0',
+  }),
+  database: single(text('NAME', 'shop'), {
+    help: 'For PostgreSQL: the database to ask for. Default: postgres.',
+    section: 'First exchange',
+    since: '0.11.0',
+  }),
   escape: flag({
     short: 'E',
     help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
@@ -83,10 +118,17 @@ export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
   return { host: hostname?.host ?? '127.0.0.1', port: port ?? hostname?.port ?? 0 }
 }
 
+export function usesLogin({ protocol, 'auth-file': path }: TcpGiven): boolean {
+  return path !== undefined && protocol !== undefined && protocol !== 'smtp'
+}
+
 /** Reports options that contradict each other, in one sentence. */
 export function validateTcp(options: TcpGiven): string | undefined {
   if (vipOf(options).port === 0) return `the port is missing: use ${options.hostname ? '' : '-H VIP '}-p PORT`
   if (options.delay >= options.timeout)
     return `-d ${options.delay} must be shorter than -t ${options.timeout}`
+  const { protocol, send, quit, expect, delay } = options
+  if (protocol !== undefined && ((send ?? quit) !== undefined || expect.length > 0 || delay > 0))
+    return '--protocol has its own conversation: remove -s, -e, -q and -d, or remove --protocol'
   return checkThresholds(options)
 }

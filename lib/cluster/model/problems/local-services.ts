@@ -191,8 +191,8 @@ function compareDirectors(
   if (service.scheduler !== undefined || holder === undefined || more.length > 0) return undefined
   const reason = values.reason ?? rule
   const start = `${holder} holds the VIP`
-  // The direct requests have no limit for their time.
-  if (reason === 'slow') return start
+  // The direct requests have no limit for their time, and they accept a replica.
+  if (reason === 'slow' || reason === 'read-only') return start
   const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
   if (
     socket !== 'VIP only' &&

@@ -90,6 +90,8 @@ function describeSymptom({ cause, alike }: Incident, { findVip }: Cluster): stri
   if (values.comparison !== undefined) return `${values.comparison} (${values.symptom})`
   if (hasTrait(values.reason, 'certificate')) return `The reason: ${values.symptom}`
   const holding = findVip(host).holders
+  if (values.namesCause)
+    return `${holding.length === 0 ? 'The' : `The VIP is on ${joinWords(holding, 3)}. The`} reason: ${values.symptom}`
   const where = holding.length === 0 ? 'The' : `The VIP is on ${joinWords(holding, 3)}, but the`
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }

@@ -1,5 +1,5 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { shorten } from '../../../../core/text.ts'
+import { listSome, shorten } from '../../../../core/text.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
@@ -96,6 +96,7 @@ async function followRedirects(
       decodeProblem,
       flaws: flaws ? [...new Set([...(earlierFlaws ?? []), ...flaws])] : earlierFlaws,
       excerpt: body.toString('utf8', 0, 1_000),
+      failedParts: status >= 500 ? findFailedParts(body) : undefined,
       firstByteMs: spentMs + reply.firstByteMs,
       totalMs: spentMs + reply.totalMs,
       lostMs,
@@ -120,6 +121,12 @@ async function followRedirects(
     hops.push({ status: reply.status, to: url })
     step = next
   }
+}
+
+/** /readyz and /livez of Kubernetes have a line for each part. */
+function findFailedParts(body: Buffer): string | undefined {
+  const parts = body.toString('latin1', 0, 16_384).match(/^\[-\][\w/.-]{1,80} failed/gm)
+  return parts === null ? undefined : listSome(parts, 2)
 }
 
 function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {

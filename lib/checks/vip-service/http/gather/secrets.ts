@@ -63,6 +63,7 @@ export async function makeHider(
       ]),
       hops: hops.map(hop => ({ ...hop, to: hide(hop.to) })),
       excerpt: hideIn(attempt.excerpt),
+      failedParts: hideIn(attempt.failedParts),
       redirectProblem: hideIn(attempt.redirectProblem),
       decodeProblem: hideIn(attempt.decodeProblem),
       trouble:
@@ -90,7 +91,7 @@ async function readAuthorization(options: HttpGiven, probes: Probes): Promise<Ou
 }
 
 /** The secret in a file or in an environment variable; undefined if neither option is given. */
-async function readSource(
+export async function readSource(
   file: string | undefined,
   variable: string | undefined,
   probes: Probes,

@@ -85,7 +85,15 @@ export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | '
   )
   const isConnected = commonest?.[1].every(([first]) => first?.values?.isConnected) || undefined
   const answeredFrom = tried.find(each => each.answeredFrom !== undefined)?.answeredFrom
-  const values = { reason: commonest?.[0], symptom: symptom?.[0], isConnected, answeredFrom, ...numbers }
+  const namesCause = commonest?.[1].every(([first]) => first?.values?.namesCause) || undefined
+  const values = {
+    reason: commonest?.[0],
+    symptom: symptom?.[0],
+    isConnected,
+    namesCause,
+    answeredFrom,
+    ...numbers,
+  }
   const hurt = countWith('all fail')
   if (hurt > 0) return { clients: hurt === tried.length ? 'all fail' : 'some fail', values }
   return { clients: countWith('slow') > 0 ? 'slow' : 'nothing yet', values }

@@ -55,6 +55,8 @@ export function adviseNext(
   { realserver, config, 'on-directors': isLocal }: ServiceOptions,
 ): Action[] | undefined {
   if (verdicts.every(({ isSilent }) => isSilent)) return undefined
+  const explained = verdicts.find(({ finding }) => finding.values?.namesCause)?.finding.actions
+  if (explained !== undefined) return [...explained]
   if (isLocal) return way.isUnheard ? adviseOnDirector(vip, way) : undefined
   if (way.isUnheard) return adviseWalk(vip, way)
   if (realserver.length > 0 || config !== undefined) return undefined

@@ -1,0 +1,41 @@
+import { fix } from '../../../core/action.ts'
+import { quote } from '../../../core/text.ts'
+import type { Protocol } from '../../../parsers/exchange/standing.ts'
+import type { Exchange } from '../../../probe/net/target.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { TcpAttempt } from '../facts.ts'
+import { hideEchoes } from '../http/gather/redact.ts'
+import { readSource } from '../http/gather/secrets.ts'
+import { type TcpGiven, usesLogin } from '../tcp/options.ts'
+
+/** The result contains the password, so it must not become a part of the facts. */
+export async function readExchange(
+  protocol: Protocol,
+  options: TcpGiven,
+  probes: Probes,
+): Promise<Outcome<Exchange>> {
+  const { user, database, 'auth-file': file = '' } = options
+  const exchange: Exchange = protocol === 'postgresql' ? { protocol, user, database } : { protocol }
+  const line = usesLogin(options) ? await readSource(file, undefined, probes) : undefined
+  if (line === undefined) return success(exchange)
+  if (!line.ok) return line
+  const at: number = line.value.indexOf(':')
+  if (at >= 0)
+    return success({ ...exchange, user: line.value.slice(0, at), password: line.value.slice(at + 1) })
+  return failure('malformed', `${quote(file)} does not contain USER:PASSWORD`, [
+    fix('Write USER:PASSWORD into its first line. For Redis without users, write :PASSWORD'),
+  ])
+}
+
+/** A server may repeat the password in an error. */
+export function hidePassword(attempt: TcpAttempt, { password }: Exchange): TcpAttempt {
+  if (!password) return attempt
+  const { standing, trouble } = attempt
+  const hide = hideEchoes([password])
+  return {
+    ...attempt,
+    standing: standing && { ...standing, words: standing.words && hide(standing.words) },
+    trouble: trouble && { ...trouble, text: hide(trouble.text) },
+  }
+}

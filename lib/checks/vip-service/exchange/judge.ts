@@ -1,0 +1,92 @@
+import { type Action, fix, look, orElse } from '../../../core/action.ts'
+import type { About, Finding } from '../../../core/finding.ts'
+import { say } from '../../../core/phrase.ts'
+import { quote } from '../../../core/text.ts'
+import { type Protocol, productNames, type Standing } from '../../../parsers/exchange/standing.ts'
+import type { Server } from '../connection/judge.ts'
+import { type TcpGiven, usesLogin } from '../tcp/options.ts'
+
+const subjects: Readonly<Record<Protocol, string>> = { ...productNames, smtp: 'the mail server' }
+
+/** `answers as Redis (writable)` */
+export function describeStanding(protocol: Protocol, { isReadOnly }: Standing): string {
+  const role: string = isReadOnly === undefined ? '' : isReadOnly ? ' (read-only)' : ' (writable)'
+  return `answers as ${productNames[protocol]}${role}`
+}
+
+/** undefined if the server serves. Only the VIP must be writable: a real server may be a replica. */
+export function judgeStanding(
+  { name, report }: Server,
+  protocol: Protocol,
+  { kind, words = '', isReadOnly }: Standing,
+  options: TcpGiven,
+  about: About,
+): { readonly finding: Finding; readonly reason: string } | undefined {
+  const subject: string = subjects[protocol]
+  const judge = (
+    rule: Parameters<Server['report']>[0],
+    reason: string,
+    facts: Parameters<Server['report']>[2],
+  ) => ({
+    finding: report(rule, say`${name}: ${reason}`, facts),
+    reason,
+  })
+  const [error, values] = [quote(words, 110), { namesCause: true }]
+  if (kind === 'rejects clients')
+    return judge('clients-rejected', `${subject} rejects clients: ${error}`, {
+      values,
+      actions: [adviseOnRejection(protocol, words)],
+    })
+  if (kind !== 'serves') {
+    const isHarmless: boolean = kind === 'refuses us' && !usesLogin(options)
+    return judge('login-refused', `${subject} answers, but refuses the check: ${error}`, {
+      case: isHarmless ? 'without --auth-file, if the error only concerns the check' : undefined,
+      actions: [adviseOnLogin(protocol, options)],
+    })
+  }
+  if (options['read-only'] || about.host !== undefined) return undefined
+  const allow: Action = orElse(fix('If clients only read here, use the option read-only'))
+  if (isReadOnly)
+    return judge('read-only', `${subject} is read-only, so writes fail`, {
+      values,
+      actions: [fix('Lead the VIP to the writable server, or promote this one if there is no other'), allow],
+    })
+  if (isReadOnly === false || !usesLogin(options)) return undefined
+  return judge('login-refused', `${subject} does not show the check whether it is writable`, {
+    actions: [
+      fix('Allow the account to read the role of the server. In Redis, that is the command INFO'),
+      allow,
+    ],
+  })
+}
+
+const limits: Readonly<Record<Protocol, string>> = {
+  postgresql: 'max_connections',
+  mysql: 'max_connections',
+  redis: 'maxclients',
+  smtp: 'its limit of processes',
+}
+
+function adviseOnRejection(protocol: Protocol, words: string): Action {
+  const subject: string = subjects[protocol]
+  if (/is blocked/.test(words))
+    return fix('On the database server, unblock the address', 'mysqladmin flush-hosts')
+  if (/too many|slots|max number|no more conn|ports are busy/i.test(words))
+    return fix(`End idle connections to ${subject}, or raise ${limits[protocol]}`)
+  if (/^MISCONF/.test(words))
+    return fix('Free the disk of Redis, or let it write to its folder. Its log names the error')
+  if (/^DENIED/.test(words)) return fix('Give Redis a password, or turn off its protected-mode')
+  if (/^LOADING|starting up|recovery|not yet/.test(words))
+    return look(`Wait until ${subject} has started. Its log shows the progress`)
+  return look(`Read the log of ${subject}: it shows when and why this began`)
+}
+
+function adviseOnLogin(protocol: Protocol, options: TcpGiven): Action {
+  if (usesLogin(options))
+    return fix('Correct USER:PASSWORD in the file of --auth-file, or let this account log in')
+  if (protocol !== 'postgresql') return fix(`Let ${subjects[protocol]} accept connections from this host`)
+  const { database = 'postgres', user = 'lvs_checks' } = options
+  return fix(
+    `Add 'host ${database} ${user} ADDRESS/32 scram-sha-256' at the top of pg_hba.conf, or use --user and --database`,
+  )
+}

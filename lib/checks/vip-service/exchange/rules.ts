@@ -1,0 +1,24 @@
+import type { Rules } from '../../../core/rule.ts'
+import { wrongAnswer } from '../connection/rules.ts'
+
+/** A database or a mail server answers the first exchange of --protocol, but does not serve. */
+export const exchangeRules = {
+  'clients-rejected': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    traits: ['error answer', 'answered'],
+    when: 'with --protocol: the server rejects its clients, for example because it is full or still starting',
+  },
+  'read-only': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    traits: ['error answer', 'answered'],
+    when: 'with --protocol: the VIP leads to a server that refuses writes, and --read-only is not given',
+  },
+  'login-refused': {
+    state: 'UNKNOWN',
+    cases: { 'without --auth-file, if the error only concerns the check': 'advice' },
+    when: 'with --protocol: the server refuses the login or the host of the check, but clients may be served',
+    breaks: [],
+  },
+} as const satisfies Rules

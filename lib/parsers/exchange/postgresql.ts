@@ -1,0 +1,76 @@
+/** The start of a session. PostgreSQL logs nothing if a client leaves when it is asked for its password. */
+
+import { describeError, describeForeign, type Standing, serves } from './standing.ts'
+
+export const tlsRequest: Buffer = Buffer.from('0000000804d2162f', 'hex')
+export const terminate: string = 'X\0\0\0\x04'
+const version = 0x30000
+
+/** Whether the server offers TLS. If it cannot start a process, it sends an error as plain text. */
+export function readTlsOffer(heard: Buffer): boolean | Standing | undefined {
+  const text: string = heard.toString()
+  if (text === 'S' || text === 'N') return text === 'S'
+  if (!/^E[^\0]*\0?$/.test(text)) return readLoginAnswer(heard)
+  return text.length > 2 && text.endsWith('\0')
+    ? describeError('rejects clients', text.slice(1, -1))
+    : undefined
+}
+
+export function writeStartup(user: string, database: string): Buffer {
+  const fields: string[] = ['user', user, 'database', database, 'application_name', 'lvs-checks']
+  const message: Buffer = Buffer.from(`${'\0'.repeat(8)}${fields.join('\0')}\0\0`)
+  message.writeUInt32BE(message.length)
+  message.writeUInt32BE(version, 4)
+  return message
+}
+
+/** The first answer to the startup message: a request for the password, an error, or an accepted login. */
+export function readLoginAnswer(heard: Buffer): Standing | undefined {
+  if (!/^(?:[RE]\0{0,2}$|[RE]\0\0|$)/.test(heard.toString('latin1', 0, 3))) return describeForeign(heard)
+  const [first] = listMessages(heard)
+  return first && (first.type === 'E' ? readError(first.body) : serves)
+}
+
+/** The server needs no password. */
+export function isLoggedIn(heard: Buffer): boolean {
+  return heard.toString('latin1', 0, 9) === 'R\0\0\0\x08\0\0\0\0'
+}
+
+/** The rest after an accepted login. Since version 14, it shows a standby. */
+export function readSession(heard: Buffer): Standing | undefined {
+  let isReadOnly: boolean | undefined
+  for (const { type, body } of listMessages(heard)) {
+    if (type === 'E') return readError(body)
+    if (type === 'Z') return { ...serves, isReadOnly }
+    if (type === 'S' && body.startsWith('in_hot_standby\0')) isReadOnly = body.endsWith('\0on\0')
+  }
+  return undefined
+}
+
+function* listMessages(heard: Buffer): Generator<{ readonly type: string; readonly body: string }> {
+  for (let at = 0; at + 5 <= heard.length; ) {
+    const end: number = at + 1 + Math.max(4, heard.readUInt32BE(at + 1))
+    if (end > heard.length) return
+    yield { type: heard.toString('latin1', at, at + 1), body: heard.toString('utf8', at + 5, end) }
+    at = end
+  }
+}
+
+function readError(body: string): Standing {
+  const find = (letter: string): string =>
+    body
+      .split('\0')
+      .find(each => each[0] === letter)
+      ?.slice(1) ?? ''
+  return classifyPostgresql(find('C'), find('M'))
+}
+
+/** @param code the SQLSTATE. PgBouncer uses 08P01 for all its errors */
+export function classifyPostgresql(code: string, words: string): Standing {
+  const isOurs: boolean =
+    /^(?:28|3D|42501)/.test(code) || /for role|no such (?:user|database)|authentication failed/.test(words)
+  if (isOurs) return describeError('refuses us', words)
+  const isGeneral: boolean =
+    /^(?:5[3578]|XX)/.test(code) || /no more connections|cannot connect|wait_timeout/.test(words)
+  return describeError(isGeneral ? 'rejects clients' : 'unclear', words)
+}

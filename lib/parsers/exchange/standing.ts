@@ -1,0 +1,37 @@
+export const protocols = ['postgresql', 'mysql', 'redis', 'smtp'] as const
+export type Protocol = (typeof protocols)[number]
+
+export const productNames: Readonly<Record<Protocol, string>> = {
+  postgresql: 'PostgreSQL',
+  mysql: 'MySQL',
+  redis: 'Redis',
+  smtp: 'SMTP',
+}
+
+/** What the first exchange shows about a server. */
+export interface Standing {
+  /** `refuses us`: the error only concerns our login or host. `unclear`: it may concern all clients. `foreign`: another protocol. */
+  readonly kind: 'serves' | 'rejects clients' | 'refuses us' | 'unclear' | 'foreign'
+  /** The error, in the words of the server. */
+  readonly words?: string
+  /** Absent if the server does not show it. */
+  readonly isReadOnly?: boolean
+}
+
+/** Gets all that the server has sent since the last request. Returns undefined while that is incomplete. */
+export type Reader<T = Standing> = (heard: Buffer) => T | undefined
+
+export const serves: Standing = { kind: 'serves' }
+
+export function describeError(kind: Standing['kind'], words: string): Standing {
+  return { kind, words: words.trim().slice(0, 300) }
+}
+
+export function describeForeign(heard: Buffer): Standing {
+  return describeError('foreign', heard.toString('utf8', 0, 100))
+}
+
+/** Behind a proxy, an error names the address of the proxy, which all clients share. */
+export function namesAddress(words: string, address: string): boolean {
+  return words.split(/[^\w.:]+/).some(word => word.replace(/[.:]$/, '') === address)
+}

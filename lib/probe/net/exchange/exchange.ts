@@ -1,0 +1,75 @@
+/** The shortest harmless exchange that shows whether a server serves its clients. */
+
+import { quote } from '../../../core/text.ts'
+import { readRedisRole, readRedisStatus, writeCommand } from '../../../parsers/exchange/redis.ts'
+import { readSmtpGreeting } from '../../../parsers/exchange/smtp.ts'
+import { type Protocol, productNames, type Standing, serves } from '../../../parsers/exchange/standing.ts'
+import { type Deadline, raceDeadline } from '../../deadline.ts'
+import { failure, type Outcome, success } from '../../outcome.ts'
+import { connect } from '../connection.ts'
+import type { ConnectionFacts, Timed } from '../connection-facts.ts'
+import { noAnswer } from '../socket-error.ts'
+import type { Exchange, Target } from '../target.ts'
+import { Line } from './line.ts'
+import { askMysql } from './mysql.ts'
+import { askPostgresql } from './postgresql.ts'
+
+const dialogues: Readonly<Record<Protocol, (line: Line, exchange: Exchange) => Promise<Standing>>> = {
+  postgresql: askPostgresql,
+  mysql: askMysql,
+  redis: askRedis,
+  smtp: line => line.read(heard => readSmtpGreeting(heard, line.ownAddress)),
+}
+
+export async function runExchange(
+  target: Target,
+  exchange: Exchange,
+  deadline: Deadline,
+): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: Standing }>> {
+  const { protocol, password } = exchange
+  // Loading takes longer than most answers, so it must not count as the time of the server.
+  if (protocol === 'postgresql' && password !== undefined) await import('pg')
+  if (protocol === 'mysql' && (password ?? target.tls) !== undefined) await import('mysql2')
+  const startsPlain: boolean = protocol === 'postgresql' || protocol === 'mysql'
+  const first: Target = startsPlain ? { ...target, tls: undefined } : target
+  const opened = await connect(first, deadline)
+  if (!opened.ok) return opened
+  const { connectMs, tlsMs = 0 } = opened.value.facts
+  const began: number = deadline.elapsed()
+  const line = new Line(opened.value, target, deadline)
+  const outcome = await raceDeadline<Outcome<Standing>>(
+    deadline,
+    () => noAnswer(deadline, line.facts),
+    settle => {
+      line.onFailure = problem =>
+        settle(problem.kind === 'closed' && line.known ? success(line.known) : problem)
+      dialogues[protocol](line, exchange).then(
+        standing => settle(success(standing)),
+        error => line.reportInvalid(error),
+      )
+    },
+  )
+  const totalMs: number = connectMs + tlsMs + deadline.elapsed() - began - line.ownMs
+  line.leave()
+  if (line.distrust !== undefined) return line.distrust
+  if (!outcome.ok) return outcome
+  const { kind, words = '' } = outcome.value
+  if (kind !== 'foreign') return success({ connection: line.facts, standing: outcome.value, totalMs })
+  const text: string = `the answer is not ${productNames[protocol]}: ${quote(words, 40)}`
+  return failure('malformed', text, undefined, line.facts)
+}
+
+async function askRedis(line: Line, { user, password }: Exchange): Promise<Standing> {
+  const login: string[][] = password === undefined ? [] : [['AUTH', ...(user ? [user] : []), password]]
+  for (const command of [...login, ['PING']]) {
+    line.send(writeCommand(...command))
+    const status: Standing = await line.read(readRedisStatus)
+    // Redis logs nothing for a client without a password.
+    if (password === undefined && status.words?.startsWith('NOAUTH')) return serves
+    if (status.kind !== 'serves') return status
+  }
+  // Some proxies close the connection after a command that they do not know.
+  line.known = serves
+  line.send(writeCommand('INFO', 'replication'))
+  return line.read(readRedisRole)
+}

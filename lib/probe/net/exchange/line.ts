@@ -1,0 +1,147 @@
+import type { Socket } from 'node:net'
+import { Duplex } from 'node:stream'
+import { formatSize } from '../../../core/limits.ts'
+import type { Reader, Standing } from '../../../parsers/exchange/standing.ts'
+import type { Deadline } from '../../deadline.ts'
+import { type Failure, failure } from '../../outcome.ts'
+import type { Connection, ConnectionFacts } from '../connection-facts.ts'
+import { closeCleanly, hangUp } from '../hang-up.ts'
+import { explainSocketError } from '../socket-error.ts'
+import type { Target } from '../target.ts'
+
+/** Of all answers together. Real servers send less than a tenth. */
+const mostBytes = 16_384
+
+/** The connection of one exchange. After a failure, its promises stay open, and `onFailure` ends the exchange. */
+export class Line {
+  facts: ConnectionFacts
+  /** All that the server has sent since the last request. */
+  heard: Buffer = Buffer.alloc(0)
+  /** The result if the server closes the connection now. */
+  known: Standing | undefined
+  /** The target demands TLS, but the server has none, or none that this host trusts. It must get no password. */
+  distrust: Failure | undefined
+  lastWords: string | undefined
+  /** This host has needed so long to prepare TLS. */
+  ownMs: number = 0
+  onFailure: (problem: Failure) => void = () => undefined
+  readonly ownAddress: string
+  readonly target: Target
+  readonly #deadline: Deadline
+  #socket: Socket
+  #bytes = 0
+  #state: 'silent' | 'spoken' | 'left' = 'silent'
+  #onData: ((part: Buffer) => void) | undefined
+
+  constructor({ socket, facts }: Connection, target: Target, deadline: Deadline) {
+    this.facts = facts
+    this.target = target
+    this.ownAddress = socket.localAddress ?? ''
+    this.#deadline = deadline
+    this.#socket = socket.setNoDelay()
+    this.#listen()
+  }
+
+  send(words: string | Buffer): void {
+    if (this.#state === 'left') return
+    this.#state = 'spoken'
+    this.heard = Buffer.alloc(0)
+    this.#socket.write(words)
+  }
+
+  read<T>(reader: Reader<T>): Promise<T> {
+    return new Promise(resolve => {
+      this.#onData = () => {
+        const value: T | undefined = reader(this.heard)
+        if (value !== undefined) resolve(value)
+      }
+      this.#onData(this.heard)
+    })
+  }
+
+  /** Turns on TLS if the server offers it, as the usual clients do. Only `target.tls` makes the certificate count. */
+  async secure(isOffered: boolean): Promise<void> {
+    const { tls: demanded, host } = this.target
+    if (!isOffered) {
+      this.distrust = demanded && failure('refused', 'the server does not offer TLS', undefined, this.facts)
+      return
+    }
+    const began: number = this.#deadline.elapsed()
+    const { prepare, secure, systemRoots } = await import('../tls.ts')
+    const ca: string | undefined = demanded?.verify ? (demanded.ca ?? systemRoots()) : undefined
+    const request = { serverName: host, ...demanded, ca, verify: false }
+    const context = prepare(request)
+    this.ownMs = this.#deadline.elapsed() - began
+    if (!context.ok) return this.#stop(context)
+    if (this.#state === 'left') return this.#stop()
+    this.#socket.off('data', this.#receive).off('close', this.#close)
+    const plain: Connection = { socket: this.#socket, facts: this.facts }
+    const secured = await secure(plain, request, context.value, this.#deadline, closeCleanly)
+    if (secured === 'issuer unknown') throw new RangeError('an unverified certificate needs no issuer')
+    if (!secured.ok) return this.#stop(secured)
+    const { socket, facts } = secured.value
+    this.#socket = socket
+    this.#listen()
+    if (demanded !== undefined) this.facts = facts
+    if (demanded?.verify && facts.tls?.problem !== undefined)
+      this.distrust = failure('untrusted', facts.tls.problem, facts.tls.hint, facts)
+  }
+
+  /** A stream for a library. It gets only the permitted bytes, and its exceptions end only this exchange. */
+  lend(): Duplex {
+    const stream = new Duplex({
+      read: () => undefined,
+      write: (part: Buffer, _, done) => {
+        this.send(part)
+        done()
+      },
+    })
+    this.#onData = part => stream.emit('data', part)
+    return stream
+  }
+
+  leave(): void {
+    if (this.#state === 'silent') hangUp(this.#socket, { ...this.target, tls: undefined }, this.heard)
+    else closeCleanly(this.#socket, this.lastWords)
+    this.#state = 'left'
+  }
+
+  reportInvalid(error: unknown): void {
+    const reason: string = error instanceof Error ? error.message.slice(0, 200) : 'unknown error'
+    this.onFailure(failure('malformed', `the answer is invalid (${reason})`, undefined, this.facts))
+  }
+
+  #listen(): void {
+    this.#socket.on('data', this.#receive).on('close', this.#close)
+    this.#socket.on('error', error => this.onFailure(explainSocketError(error, this.#deadline, this.facts)))
+  }
+
+  readonly #receive = (part: Buffer): void => {
+    this.#bytes += part.length
+    try {
+      if (this.#bytes > mostBytes) throw new RangeError(`longer than the limit of ${formatSize(mostBytes)}`)
+      this.heard = Buffer.concat([this.heard, part])
+      this.#onData?.(part)
+    } catch (error) {
+      this.#socket.pause()
+      this.reportInvalid(error)
+    }
+  }
+
+  readonly #close = (): void => {
+    const when: string = this.#bytes === 0 ? 'without sending anything' : 'before its answer was complete'
+    const problem: Failure = failure(
+      'closed',
+      `the server closed the connection ${when}`,
+      undefined,
+      this.facts,
+    )
+    // The last answer may still be on its way through a library.
+    setImmediate(() => this.onFailure(problem))
+  }
+
+  #stop(problem?: Failure): Promise<never> {
+    if (problem !== undefined) this.onFailure(problem)
+    return new Promise(() => undefined)
+  }
+}

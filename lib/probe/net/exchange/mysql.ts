@@ -1,0 +1,55 @@
+import type { ConnectionOptions, RowDataPacket } from 'mysql2'
+import { classifyMysql, quit, readMysqlGreeting } from '../../../parsers/exchange/mysql.ts'
+import { describeError, type Standing, serves } from '../../../parsers/exchange/standing.ts'
+import { answerBytes } from '../../../parsers/greeting/mysql.ts'
+import type { Exchange } from '../target.ts'
+import type { Line } from './line.ts'
+
+/** mysql2 would break off the handshake with these plugins, and the server counts that. It does not count a wrong answer. */
+const authPlugins: ConnectionOptions['authPlugins'] = Object.fromEntries(
+  [...answerBytes]
+    .filter(([name]) => name !== 'sha256_password')
+    .map(([name, bytes]) => [name, () => () => Buffer.alloc(bytes)]),
+)
+
+/** Without a password, the greeting is all that the server shows. hang-up.ts then completes the handshake. */
+export async function askMysql(line: Line, exchange: Exchange): Promise<Standing> {
+  const offer: boolean | Standing = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
+  if (typeof offer !== 'boolean') return offer
+  if (!offer) await line.secure(false)
+  if (line.distrust !== undefined || (exchange.password ?? line.target.tls) === undefined) return serves
+  const standing: Standing = await logIn(line, exchange, offer)
+  return exchange.password === undefined && standing.kind === 'refuses us' ? serves : standing
+}
+
+async function logIn(line: Line, { user = '', password }: Exchange, offersTls: boolean): Promise<Standing> {
+  const { createConnection } = await import('mysql2')
+  const [greeting, stream] = [line.heard, line.lend()]
+  const connection = createConnection({
+    ...{ stream, user, password, authPlugins, allowPublicKeyRetrieval: true },
+    ...{ ssl: offersTls ? {} : undefined, flags: ['-LOCAL_FILES'], connectTimeout: 0, disableEval: true },
+  })
+  const startTLS = (done: () => void): Promise<void> =>
+    line
+      .secure(true)
+      .then(() => {
+        // The handshake must end even with a server that is not trusted.
+        if (line.distrust !== undefined) Object.assign(connection.config, { user: '', password: undefined })
+        done()
+      })
+      .catch(error => line.reportInvalid(error))
+  Object.assign(connection, { startTLS })
+  return new Promise(resolve => {
+    const fail = ({ errno, message }: Error & { errno?: number }): void =>
+      resolve(errno ? classifyMysql(errno, message, line.ownAddress) : describeError('unclear', message))
+    connection.on('error', fail).once('connect', () => {
+      line.lastWords = quit
+    })
+    connection.query<RowDataPacket[]>('SELECT @@global.read_only AS flag', (error, rows) => {
+      if (error) return fail(error)
+      const flag: unknown = rows?.[0]?.flag
+      resolve({ ...serves, isReadOnly: flag === undefined ? undefined : flag !== 0 && flag !== 'OFF' })
+    })
+    stream.emit('data', greeting)
+  })
+}

@@ -1,0 +1,60 @@
+import {
+  classifyPostgresql,
+  isLoggedIn,
+  readLoginAnswer,
+  readSession,
+  readTlsOffer,
+  terminate,
+  tlsRequest,
+  writeStartup,
+} from '../../../parsers/exchange/postgresql.ts'
+import { describeError, type Standing, serves } from '../../../parsers/exchange/standing.ts'
+import type { Exchange } from '../target.ts'
+import type { Line } from './line.ts'
+
+export async function askPostgresql(line: Line, exchange: Exchange): Promise<Standing> {
+  const { password } = exchange
+  const [user, database] = [exchange.user || 'lvs_checks', exchange.database ?? 'postgres']
+  line.send(tlsRequest)
+  const offer: boolean | Standing = await line.read(readTlsOffer)
+  if (typeof offer !== 'boolean') return offer
+  await line.secure(offer)
+  if (line.distrust !== undefined) return serves
+  if (password !== undefined) return logIn(line, user, password, database)
+  line.send(writeStartup(user, database))
+  const first: Standing = await line.read(readLoginAnswer)
+  if (!isLoggedIn(line.heard)) return first
+  line.known = first
+  line.lastWords = terminate
+  return line.read(readSession)
+}
+
+async function logIn(line: Line, user: string, password: string, database: string): Promise<Standing> {
+  const { Client, DatabaseError } = await import('pg')
+  const stream = Object.assign(line.lend(), {
+    setNoDelay: () => undefined,
+    connect: () => queueMicrotask(() => stream.emit('connect')),
+  })
+  // For a missing or empty setting, pg would read the environment and ~/.pgpass.
+  const client = new Client({
+    ...{ user, password: () => password, database, application_name: 'lvs-checks' },
+    ...{ stream: () => stream, ssl: false, sslnegotiation: 'postgres' },
+    types: { getTypeParser: () => String },
+  })
+  client.on('error', error => line.reportInvalid(error))
+  let challenges = 0
+  // Each challenge costs up to 100,000 hashes.
+  client.connection.prependListener('authenticationSASLContinue', () => {
+    if (++challenges > 1) throw new RangeError('a second challenge for the password')
+  })
+  try {
+    await client.connect()
+    line.lastWords = terminate
+    // transaction_read_only would also be on for a role that may only read.
+    const { rows } = await client.query({ text: 'SELECT pg_is_in_recovery()', rowMode: 'array' })
+    return { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
+  } catch (error) {
+    if (error instanceof DatabaseError) return classifyPostgresql(error.code ?? '', error.message ?? '')
+    return describeError('unclear', error instanceof Error ? error.message : '')
+  }
+}

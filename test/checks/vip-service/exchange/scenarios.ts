@@ -1,0 +1,82 @@
+import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
+import type { Protocol, Standing } from '../../../../lib/parsers/exchange/standing.ts'
+import type { Scenario, Scenarios } from '../../../support/scenario.ts'
+import { greeting, status, vip } from '../attempts.ts'
+
+const ports: Readonly<Record<Protocol, number>> = { postgresql: 5432, mysql: 3306, redis: 6379, smtp: 25 }
+
+/** @param direct the answers of real servers */
+function ask(
+  protocol: Protocol,
+  through: readonly Standing[],
+  argv: readonly string[] = [],
+  direct: readonly Standing[] = [],
+): Pick<Scenario, 'argv' | 'facts'> {
+  const attempt = (host: string, standing: Standing): TcpAttempt =>
+    greeting({ endpoint: `${host}:${ports[protocol]}`, received: '', bytes: 0, found: [], standing })
+  return {
+    argv: ['--tcp', `${vip}:${ports[protocol]}`, '--protocol', protocol, ...argv],
+    facts: {
+      vip: through.map(each => attempt(vip, each)),
+      realServers: direct.map((each, at) => attempt(`192.0.2.2${at + 1}`, each)),
+    },
+  }
+}
+
+const primary: Standing = { kind: 'serves', isReadOnly: false }
+const replica: Standing = { kind: 'serves', isReadOnly: true }
+const noEntry: Standing = { kind: 'refuses us', words: 'no pg_hba.conf entry' }
+const login = ['--auth-file', 'login']
+
+function reject(protocol: Protocol, words: string, hint: string): Scenario {
+  const call = ask(protocol, [{ kind: 'rejects clients', words }])
+  return { ...call, state: 'CRITICAL', rules: ['clients-rejected'], names: [words], hints: [hint] }
+}
+
+export const exchangeScenarios: Scenarios = {
+  'a writable database': { ...ask('redis', [primary]), state: 'OK', names: ['writable'] },
+  'a full database': reject('postgresql', 'sorry, too many clients already', 'max_connections'),
+  'a blocked proxy': reject('mysql', "Host '192.0.2.1' is blocked", 'flush-hosts'),
+  'Redis cannot save': reject('redis', 'MISCONF Errors writing to the AOF file', 'disk'),
+  'Redis is protected': reject('redis', 'DENIED Redis is running in protected mode', 'protected-mode'),
+  'Redis is loading': reject('redis', 'LOADING Redis is loading the dataset in memory', 'Wait'),
+  'a mail server shuts down': reject('smtp', '421 4.3.2 Service shutting down', 'log'),
+  'a replica at the VIP': { ...ask('redis', [replica]), state: 'CRITICAL', rules: ['read-only'] },
+  'a replica at the VIP, --read-only': { ...ask('redis', [replica], ['--read-only']), state: 'OK' },
+  'a real server may be a replica': { ...ask('redis', [primary], [], [primary, replica]), state: 'OK' },
+  'the VIP leads to the replica among its real servers': {
+    ...ask('redis', [replica, replica], ['--connections', '2'], [primary, replica]),
+    state: 'CRITICAL',
+    rules: ['connections-failed'],
+    names: ['read-only'],
+    hints: ['writable server'],
+  },
+  'no line in pg_hba.conf': {
+    ...ask('postgresql', [noEntry]),
+    state: 'OK',
+    rules: ['login-refused'],
+    hints: ['host postgres lvs_checks'],
+  },
+  'a refused login': { ...ask('postgresql', [noEntry], login), state: 'UNKNOWN', rules: ['login-refused'] },
+  'an error that may concern only this host': {
+    ...ask('smtp', [{ kind: 'unclear', words: '554 Access denied' }]),
+    state: 'UNKNOWN',
+    rules: ['login-refused'],
+  },
+  'a login that may not read the role': {
+    ...ask('redis', [{ kind: 'serves' }], login),
+    state: 'UNKNOWN',
+    rules: ['login-refused'],
+  },
+  'a part of Kubernetes has failed': {
+    argv: ['-H', vip],
+    facts: {
+      vip: [status(500, 'Internal Server Error', { failedParts: '[-]etcd failed' })],
+      realServers: [],
+    },
+    state: 'CRITICAL',
+    rules: ['status'],
+    names: ['[-]etcd failed'],
+    hints: ['kubectl'],
+  },
+}
