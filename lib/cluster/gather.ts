@@ -36,7 +36,7 @@ export async function gatherCluster(
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
   if (namesCluster(options)) return (await import('./take-look.ts')).takeLook(options, context)
   const gathered = await (await import('./agent/own-host.ts')).gatherOwnHost(options, context)
-  return { ...gathered, ...findPlannedHosts(options, gathered.layout), began, ended: deadline.today() }
+  return { ...gathered, ...findPlannedHosts(options, gathered), began, ended: deadline.today() }
 }
 
 /** check_lvs_failover asks the hosts as check_lvs_cluster does. */

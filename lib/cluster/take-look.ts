@@ -21,7 +21,7 @@ export async function takeLook(options: ClusterOptions, context: Context): Promi
 /** Each service has its own downtimes, as they are now. */
 function addDowntimes(look: Look, { downtimes }: ClusterOptions): Look {
   if (look.problem !== undefined) return look
-  return { ...look, ...findPlannedHosts({ planned: look.planned ?? [], downtimes }, look.layout) }
+  return { ...look, ...findPlannedHosts({ planned: look.planned ?? [], downtimes }, look) }
 }
 
 async function readLook(

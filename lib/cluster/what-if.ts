@@ -2,7 +2,7 @@
 
 import { fix } from '../core/action.ts'
 import { advise } from '../core/nearest.ts'
-import { quote } from '../core/text.ts'
+import { joinWords, quote } from '../core/text.ts'
 import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
@@ -20,6 +20,7 @@ import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictReload } from './predict/reload/predict.ts'
 import { predictRestart } from './predict/restart.ts'
+import { predictBackEndFailure, predictBackEndStop } from './predict/services/back-ends.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
 import type { ClusterOptions } from './site/options.ts'
 import { Refusal } from './site/refusal.ts'
@@ -84,7 +85,8 @@ async function predict(
 ): Promise<Prediction[]> {
   const predictions = await answer(questions, cluster, found, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
-  if (!isWork) return predictions
+  // The maintenance mode of its proxy excuses a back end.
+  if (!isWork || findBackEnd(questions.stop ?? '', cluster) !== undefined) return predictions
   return predictions.map(each => ({
     ...each,
     steps: [scheduleDowntime([each.question.host], cluster), ...(each.steps ?? [])],
@@ -108,6 +110,19 @@ async function answer(
   }
   if (restart !== undefined)
     return [predictRestart(cluster, findHost('--restart', restart, cluster, true).name)]
+  const [failing = '', other] = fail
+  const backEnd: string | undefined = findBackEnd(
+    stop ?? reboot ?? (other === undefined ? failing : ''),
+    cluster,
+  )
+  if (backEnd !== undefined) {
+    if (reboot !== undefined)
+      throw new Refusal(`--reboot must ask the host, but a back end has no agent: use --stop ${backEnd}`)
+    return addDirectors(
+      [(stop === undefined ? predictBackEndFailure : predictBackEndStop)(cluster, backEnd)],
+      cluster,
+    )
+  }
   if (stop !== undefined) {
     const host = findHost('--stop', stop, cluster)
     return isDirector(host)
@@ -178,11 +193,24 @@ function listNames({ directors, realServers }: Cluster): Map<string, Named> {
   )
 }
 
+/** By its name, or by an address that only this one has. */
+function findBackEnd(word: string, cluster: Cluster): string | undefined {
+  if (listNames(cluster).has(word)) return undefined
+  const named = cluster.backEnds.filter(({ name }) => name === word)
+  const found =
+    named.length > 0 ? named : cluster.backEnds.filter(({ addresses }) => addresses.includes(word))
+  const names: string[] = found.map(({ name }) => name)
+  if (names.length > 1) throw new Refusal(`${word} has several back ends: name one of ${joinWords(names)}`)
+  return names[0]
+}
+
 function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
-  const { directors, realServers } = cluster
-  const names = [...directors, ...(mustBeDirector ? [] : realServers)].map(each => each.name)
+  const { directors, realServers, backEnds } = cluster
+  const names = [...directors, ...(mustBeDirector ? [] : [...realServers, ...backEnds])].map(
+    each => each.name,
+  )
   const advice = advise(name, names, 'lvs-checks status shows their names')
   throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

@@ -23,12 +23,22 @@ export interface About {
   readonly services?: readonly string[]
   /** Their addresses. */
   readonly realServers?: readonly string[]
+  /** The servers behind a proxy, by their names there. */
+  readonly backEnds?: readonly string[]
   readonly interfaces?: readonly string[]
   /** The names of tracked scripts, files and processes. */
   readonly trackers?: readonly string[]
 }
 
-const aboutLists = ['instances', 'vips', 'services', 'realServers', 'interfaces', 'trackers'] as const
+const aboutLists = [
+  'instances',
+  'vips',
+  'services',
+  'realServers',
+  'backEnds',
+  'interfaces',
+  'trackers',
+] as const
 
 /** What was measured or found. */
 export type Values = Readonly<Record<string, string | number | boolean | undefined>>

@@ -10,6 +10,16 @@ export const limits = {
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
+  /** Bytes and files of the configuration of HAProxy or nginx. */
+  proxyConfig: 4 * MB,
+  proxyFiles: 2_000,
+  /** Bytes of the statistics of HAProxy. A server has about 400. */
+  statistics: 4 * MB,
+  /** Bytes at the end of the log file of a proxy. */
+  proxyLog: 256 * 1024,
+  /** Back ends of one proxy, and those of them to which a check connects itself. */
+  backEnds: 2_000,
+  askedBackEnds: 100,
 } as const
 
 /** The most bytes that a check reads of the output of a program. */

@@ -181,6 +181,17 @@ export const sources = {
     what: 'if a port has a problem: ss -Hlntp, systemctl show, and the files in /etc of services that do not run',
     everybody: true,
   },
+  proxy: {
+    what: 'the processes of HAProxy and nginx, their configuration, and the age of the files that it names',
+    everybody: true,
+  },
+  'proxy state': {
+    what: 'the statistics of HAProxy, or else its log; the error log of nginx; the journal of any other program; a connection to each other back end',
+    everybody: false,
+    why: 'the health checks, queues and errors of a proxy',
+    who: 'The statistics: only root, unless you add a page for the agent. The logs: as for the journal.',
+  },
+  'proxy test': { what: 'haproxy -c or nginx -t, if a file is newer than the proxy', everybody: true },
   load: { what: '/proc/loadavg, /sys/devices/system/cpu/online', everybody: true },
   'packet filter': {
     what: 'nft -j list of the chains, a table or the ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; tc filter show; ip xfrm policy if IPsec has dropped packets',

@@ -34,6 +34,7 @@ export type Trait =
   | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
   | 'certificate'
   | 'script cannot run'
+  | 'of back end' // each director reports it about the same servers behind its proxy
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
 /** A problem that a check can report. Its id is stable: `--state`, the docs and the JSON use it. */

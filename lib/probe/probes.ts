@@ -1,5 +1,6 @@
 import type { Gap } from '../core/gap.ts'
 import type { ConfigFiles } from '../parsers/keepalived/sources.ts'
+import type { Statistics } from '../parsers/proxy/proxy.ts'
 import type { Deadline } from './deadline.ts'
 import type { Remembered } from './files/cache.ts'
 import type { KeptConfigs } from './files/config-files.ts'
@@ -57,12 +58,14 @@ export interface Probes {
     owner?: Owner,
     kept?: KeptConfigs,
   ): Promise<Outcome<ConfigFiles>>
-  /** Type, permissions and age of a file. */
-  describeFile(path: string): Promise<Outcome<FileFacts>>
+  /** Type, permissions and age of a file. `lvs-checks permissions` grants nothing for one that is `optional`. */
+  describeFile(path: string, need?: 'optional'): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or folder. */
   describeSpace(path: string): Promise<Outcome<Space>>
   /** Whether a program reads from a local socket such as /dev/log. Sends nothing. */
   hasReader(path: string, deadline: Deadline): Promise<Outcome<boolean>>
+  /** The statistics of HAProxy on this host, as CSV. */
+  statistics(place: Statistics, deadline: Deadline): Promise<Outcome<string>>
   /** Whether a regular expression matches. It gets so many milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
   /** Keeps a text for later runs. Returns its path. */

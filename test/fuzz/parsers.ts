@@ -51,7 +51,7 @@ export async function listParsers(): Promise<Target[]> {
     ...samples,
     ...Object.values(host),
     ...extraOpts.seeds,
-    ...readFixtures('{arp,connections,iproute,ipvs,ping,log}/**/*.{txt,json,log}'),
+    ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
   for (const path of globSync('lib/{parsers,core}/**/*.ts', { cwd: root }).sort()) {

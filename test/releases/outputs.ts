@@ -45,6 +45,7 @@ const about: Required<About> = {
   vips: [],
   services: [],
   realServers: [],
+  backEnds: [],
   interfaces: [],
   trackers: [],
 }

@@ -56,6 +56,8 @@ const readings: Readonly<Record<OpenSource, readonly string[]>> = {
     'cat /proc/net/sctp/eps',
   ],
   units: ['ss -Hlntp', 'systemctl show --all "*.service"', 'ls /etc'],
+  proxy: ['cat /proc/1/cmdline /proc/1/cgroup'],
+  'proxy test': ['haproxy -v', 'nginx -v'],
   load: ['cat /proc/loadavg /sys/devices/system/cpu/online'],
 }
 

@@ -25,6 +25,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     describeFile: act,
     describeSpace: act,
     hasReader: act,
+    statistics: act,
     match: act,
     remember: act,
     recall: act,

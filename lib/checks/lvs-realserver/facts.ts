@@ -13,6 +13,7 @@ import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
 import type { ServicePort } from './option-types.ts'
 import type { PathFacts } from './path/facts.ts'
+import type { ProgramFacts } from './proxy/facts.ts'
 import type { ScriptFacts } from './vip-script/facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */
@@ -93,6 +94,8 @@ export interface LocalFacts {
   readonly script?: ScriptFacts
   /** With --local-service: this host is a director, and serves these VIPs itself. */
   readonly ownVips?: readonly OwnVip[]
+  /** With --local-service: the programs that serve them. */
+  readonly programs?: readonly ProgramFacts[]
   /** With --local-service: why keepalived.conf is unreadable. */
   readonly ownConfig?: Failure
   /** With --local-service: the name of keepalived's own network namespace. */

@@ -9,6 +9,7 @@ import { interfaceRemedies } from './interfaces/remedies.ts'
 import { loadRemedies } from './load/remedies.ts'
 import { onDirectorRemedies } from './on-director/remedies.ts'
 import { pathRemedies } from './path/remedies.ts'
+import { proxyRemedies } from './proxy/remedies.ts'
 import type { realServerRules } from './rules.ts'
 import { serviceRemedies } from './service/remedies.ts'
 import { settingsRemedies } from './settings/remedies.ts'
@@ -27,6 +28,7 @@ export const realServerRemedies = {
   ...gatewayRemedies,
   ...alsoDirectorRemedies,
   ...onDirectorRemedies,
+  ...proxyRemedies,
   ...packetFilterRemedies,
   ...loadRemedies,
   ...expectedRemedies,

@@ -9,6 +9,7 @@ import { loadRules } from './load/rules.ts'
 import { onDirectorRules } from './on-director/rules.ts'
 import { filterRules } from './packet-filter/rules.ts'
 import { pathRules } from './path/rules.ts'
+import { proxyRules } from './proxy/rules.ts'
 import { serviceRules } from './service/rules.ts'
 import { settingsRules } from './settings/rules.ts'
 import { tunnelRules } from './tunnel/rules.ts'
@@ -26,6 +27,7 @@ export const realServerRules = {
   ...gatewayRules,
   ...alsoDirectorRules,
   ...onDirectorRules,
+  ...proxyRules,
   ...filterRules,
   ...loadRules,
   ...expectedRules,

@@ -21,11 +21,12 @@ import type { Layout, VirtualService } from '../wire/layout.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, readKernel } from './kernel.ts'
 import { describeLinks } from './links.ts'
+import { judgeUnits, listUnits } from './not-enabled.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { addConnections, findLocalCall, withoutUntested } from './own-services.ts'
 import { type Checked, type Context, findSince, type Gathered, runCheck } from './run-check.ts'
 import { findStandings } from './standing.ts'
-import { describeFailure } from './summarize.ts'
+import { describeFailure, toOwnReport } from './summarize.ts'
 
 const nothing = describeFailure(
   'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
@@ -63,13 +64,20 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
+  const programs = factsOf<RealServerFacts>('check_lvs_realserver', checked).flatMap(
+    ({ local }) => local?.programs ?? [],
+  )
+  const units = await judgeUnits(listUnits(director, programs), context)
   const mayUseSudo = checked.some(each => each.options?.firewall === true)
   // Only the clock of the monitoring host counts.
   const time = options.agent ? undefined : context.deadline.today()
   return {
     layout: { ...layout, isOneHost: true },
     ...(options['leader-script'].length > 0 && { leaderScripts: options['leader-script'] }),
-    reports: checked.map(({ report }) => ({ host, time, ...withoutUntested(report) })),
+    reports: [
+      ...checked.map(({ report }) => ({ host, time, ...withoutUntested(report) })),
+      ...units.map(each => toOwnReport(host, each, time)),
+    ],
     views: [
       {
         host,
@@ -83,6 +91,10 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         links: director && (await describeLinks(director, context.probes)),
         advertFilter: await findAdvertFilter(director, checked),
         services: services && (await addConnections(services, context)),
+        programs:
+          programs.length === 0
+            ? undefined
+            : programs.map(({ full: _f, change: _c, isScripted: _s, ...each }) => each),
         history,
       },
     ],

@@ -126,8 +126,23 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
   )
-  const isLasting = ({ rule, about: { services = [] } }: Problem) =>
-    rule !== 'table-unknown' && !(hasTrait(rule, 'of draining') && services.every(key => draining.has(key)))
+  for (const { servers, services } of cluster.directors.flatMap(each =>
+    each.programs.flatMap(({ pools }) => pools),
+  ))
+    if (
+      servers.some(
+        ({ name, state }) =>
+          state === 'maintenance' || state === 'draining' || cluster.planned.includes(name),
+      )
+    )
+      for (const key of services) draining.add(key)
+  // A back end is drained on one director after the other.
+  const isLasting = ({ rule, about: { services = [], backEnds } }: Problem) =>
+    rule !== 'table-unknown' &&
+    !(
+      (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&
+      services.every(key => draining.has(key))
+    )
   return predictFailures({ ...cluster, situation: { directors } }).map(each => ({
     ...each,
     concerns: each.concerns.filter(isLasting),

@@ -152,7 +152,11 @@ export class Graph {
   }
 
   #listServers(service: Service): string[] {
-    return [...this.#cluster.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
+    return [
+      ...this.#cluster.index.serversOf(service),
+      ...service.backEnds,
+      ...(this.#inTables.get(service.key) ?? []),
+    ]
   }
 
   #listVips({ vips }: Subjects<Service>): readonly string[] {

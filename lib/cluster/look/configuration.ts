@@ -15,6 +15,7 @@ import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Asking, Found } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
+import { reportUnmonitored } from './unmonitored.ts'
 
 /**
  * Compares the descriptions of the directors with each other, with their copies, and with the site file.
@@ -47,6 +48,7 @@ export async function checkConfiguration(
     ...own('', reportIgnoredFile(current)),
     ...own('', await reportCopies(current, asking)),
     ...own('', isKnown ? reportSite(plan) : undefined),
+    ...own('', asking.options.site === undefined ? undefined : reportUnmonitored(directors, asking.site)),
   ]
   return reports.map(each => ({ ...each, time: asking.deadline.today() }))
 }

@@ -1,8 +1,8 @@
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { describeFailure } from '../agent/summarize.ts'
+import { listBackEnds } from '../site/back-ends.ts'
 import type { ClusterOptions } from '../site/options.ts'
-import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 
 /**
@@ -11,12 +11,13 @@ import type { Look } from '../wire/look.ts'
  */
 export function findPlannedHosts(
   { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
-  layout: Layout,
+  { layout, views }: Pick<Look, 'layout' | 'views'>,
 ): Pick<Look, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
-  const hosts = [...layout.directors, ...layout.realServers]
+  const [own, backEnds] = [[...layout.directors, ...layout.realServers], listBackEnds(views)]
+  const hosts = [...own, ...backEnds]
   const names = new Map([
-    ...hosts.flatMap(({ name, addresses }) =>
+    ...own.flatMap(({ name, addresses }) =>
       addresses.flatMap(address => [
         [address, name] as const,
         [`${layout.name}-rs-${address}`, name] as const,
@@ -24,9 +25,17 @@ export function findPlannedHosts(
     ),
     ...hosts.map(({ name }) => [name, name] as const),
   ])
-  const unknown = planned.find(each => !names.has(each))
-  if (unknown === undefined)
-    return { planned: [...new Set([...planned, ...downtimes].flatMap(each => names.get(each) ?? []))] }
+  const findAll = (word: string): string[] => {
+    const addresses = [word, ...(own.find(({ name }) => name === names.get(word))?.addresses ?? [])]
+    // A monitoring system may know a back end with its domain. Several of them may run on one host.
+    const behind = backEnds.filter(
+      each =>
+        [word, word.split('.')[0]].includes(each.name) || each.addresses.some(one => addresses.includes(one)),
+    )
+    return [names.get(word) ?? [], behind.map(({ name }) => name)].flat()
+  }
+  const unknown = planned.find(each => findAll(each).length === 0)
+  if (unknown === undefined) return { planned: [...new Set([...planned, ...downtimes].flatMap(findAll))] }
   const advice = advise(
     unknown,
     hosts.map(({ name }) => name),

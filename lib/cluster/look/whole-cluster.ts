@@ -86,7 +86,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       naming: nameCluster(options),
       isLate: secondsLeft(deadline) < forPredictions || undefined,
       ...(plan.notes.length > 0 && { notes: plan.notes }),
-      ...findPlannedHosts(options, gathered.layout),
+      ...findPlannedHosts(options, gathered),
     })
     return { look, found, compared: compared.length }
   } catch (error) {

@@ -6,6 +6,7 @@ import type { Situation } from '../../simulation/situation.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { AddressIndex } from '../site/address-index.ts'
+import { listBackEnds } from '../site/back-ends.ts'
 import { emptyLayout } from '../site/layout.ts'
 import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
@@ -14,6 +15,7 @@ import { listHosts } from './hosts.ts'
 import { followOwnServers } from './own-servers.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Statement } from './problem.ts'
+import { compareBackEnds } from './problems/back-ends.ts'
 import { findFilteredAdverts } from './problems/filtered-adverts.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
@@ -24,7 +26,7 @@ import { listStatements } from './problems/statements.ts'
 import { addOwnership } from './problems/vip-ownership.ts'
 import { makeServices } from './services.ts'
 import { makeSituation } from './situation.ts'
-import { indexVips } from './vips.ts'
+import { indexVips, orderViews } from './vips.ts'
 
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
@@ -94,6 +96,7 @@ function makeParts(look: Look): Parts {
     isOneHost: layout.isOneHost === true,
     directors,
     realServers,
+    backEnds: listBackEnds(orderViews(look)),
     vips: layout.vips.map(findVip),
     services,
     instances: layout.instances ?? [],
@@ -114,7 +117,7 @@ function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, Stat
   const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
   const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
   const joined = joinFlapping(addOwnership(listStatements(all, parts, states), parts), parts)
-  return addLocalServices(joined, look, parts, states)
+  return compareBackEnds(addLocalServices(joined, look, parts, states), parts)
 }
 
 /** One host under two names would look like a split brain, or would hide that nobody watches the other director. */

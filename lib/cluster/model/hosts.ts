@@ -72,6 +72,7 @@ function readDirector(view: View | undefined, reports: readonly Report[], holdsF
   return {
     keepalived: new Observation(instances && !isStopped, 'it has not reported its roles'),
     manager: view?.manager,
+    programs: view?.programs ?? [],
     instances: new Observation(instances, 'it has not reported its roles'),
     isActive:
       holdsFloating || instances?.length === 0 || instances?.some(({ held }) => held.length > 0) === true,

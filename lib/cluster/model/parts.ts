@@ -22,6 +22,8 @@ export interface Parts {
   readonly isOneHost: boolean
   readonly directors: readonly Director[]
   readonly realServers: readonly RealServer[]
+  /** The servers behind the proxies on the directors. They have no agent. */
+  readonly backEnds: readonly NamedHost[]
   readonly vips: readonly Vip[]
   readonly services: readonly Service[]
   /** Those of all directors, as they are configured. */
@@ -64,6 +66,8 @@ export interface Director
   readonly keepalived: Observation
   /** Each with its role and its trackers. */
   readonly instances: Observation<readonly Instance[]>
+  /** Those that serve its VIPs, each with its back ends. */
+  readonly programs: NonNullable<View['programs']>
   /** It has a VIP, or it does not use VRRP. */
   readonly isActive: boolean
   /** By the keys of its virtual servers. */
@@ -101,6 +105,8 @@ export interface Service extends VirtualService {
     /** The seconds in which it has answered a direct request. */
     readonly answerSeconds: Observation<number>
   })[]
+  /** The names of its back ends, on all directors. */
+  readonly backEnds: readonly string[]
   /** A check has asked it through its VIP. After a datagram that needs no answer, it may be up or down. */
   readonly test: 'asked' | 'unconfirmed' | 'none'
   /** The request through its VIP has succeeded. */

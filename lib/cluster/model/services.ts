@@ -8,13 +8,19 @@ import type { Parts, Service } from './parts.ts'
 
 type Finders = Pick<Parts, 'findDirector' | 'findVip'>
 
-export function makeServices({ layout, reports, direct = [] }: Look, finders: Finders): Service[] {
+export function makeServices({ layout, reports, views, direct = [] }: Look, finders: Finders): Service[] {
   const index = new AddressIndex(layout)
   const requests = Map.groupBy(
     reports.filter(({ check }) => check === 'check_vip_service'),
     report => index.serviceOf(report),
   )
   const answers = Map.groupBy(direct, ({ key }) => key)
+  const backEnds = new Map<string, Set<string>>()
+  for (const { services, servers } of views.flatMap(({ programs = [] }) =>
+    programs.flatMap(each => each.pools),
+  ))
+    for (const key of services)
+      for (const { name } of servers) backEnds.getOrInsertComputed(key, () => new Set()).add(name)
   return layout.services.map(configured => {
     const own = requests.get(configured) ?? []
     const asked = own.filter(each => !isUnconfirmed(each))
@@ -28,6 +34,7 @@ export function makeServices({ layout, reports, direct = [] }: Look, finders: Fi
           'no direct request has succeeded',
         ),
       })),
+      backEnds: [...(backEnds.get(configured.key) ?? [])].toSorted(),
       test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
       answers: new Observation(judgeRequests(asked), 'no request through its VIP has a result'),
       answersOn: host => findAnswerOn(host, service, finders),

@@ -12,6 +12,7 @@ import { addDirectors, assess, combine } from './assess.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { predictBackEndFailure } from './services/back-ends.ts'
 import { listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/real-server.ts'
 import { explainStay } from './stay.ts'
@@ -22,7 +23,7 @@ export interface Failure {
   readonly tracker?: Tracked
 }
 
-/** Every single failure: each director, all that it tracks, and each real server. */
+/** Every single failure: each director, all that it tracks, each real server and each back end. */
 export function predictFailures(cluster: Cluster): Prediction[] {
   const ofDirectors = cluster.situation.directors.flatMap(director =>
     listFailures(director).map(each => predictFailure(cluster, [each])),
@@ -33,12 +34,16 @@ export function predictFailures(cluster: Cluster): Prediction[] {
   const ofServers = cluster.realServers.flatMap(each =>
     both.has(each.name) ? [] : predictServerFailure(cluster, each),
   )
+  const own = new Set([...cluster.directors, ...cluster.realServers].map(({ name }) => name))
+  const ofBackEnds = cluster.backEnds.flatMap(({ name }) =>
+    own.has(name) ? [] : predictBackEndFailure(cluster, name),
+  )
   // Each failure would end a split brain, but the cluster is not safe.
   const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
   return [
     ...(stateOf(present) === 'CRITICAL' ? [present] : []),
     ...ofDirectors,
-    ...addDirectors(ofServers, cluster),
+    ...addDirectors([...ofServers, ...ofBackEnds], cluster),
   ]
 }
 

@@ -180,6 +180,23 @@ export const clusterRemedies = {
       },
     ],
   },
+  'port-not-monitored': {
+    means:
+      'Clients can use this port, but no check asks it. If only one director serves it, it fails after a failover.',
+    confirm: [{ run: 'ss -lntp', text: 'Run this on each director, and compare the ports.' }],
+    fix: [
+      { text: 'Give each director the same ports, and add the port to services in the site file.' },
+      { text: 'If clients do not use it, add it with check: none.' },
+    ],
+  },
+  'not-enabled': {
+    means: 'Somebody has started this service by hand. After the next reboot, this director would lack it.',
+    confirm: [{ run: 'systemctl is-enabled SERVICE', text: 'It must print enabled.' }],
+    fix: [
+      { run: 'systemctl enable SERVICE', text: 'This does not restart it.' },
+      { text: 'If you start it in another way on purpose, use --state not-enabled=ok.' },
+    ],
+  },
   'cannot-store': {
     means:
       'Clients do not notice this. But each service logs in by itself, incidents are missing from the history, and a silent director is unknown.',

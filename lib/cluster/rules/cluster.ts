@@ -40,6 +40,18 @@ export const clusterRules = {
     when: 'the directors have other VIPs, services or real servers than the generated files monitor',
     breaks: [],
   },
+  'port-not-monitored': {
+    state: 'WARNING',
+    when: 'a program on a director serves a port of a VIP that the site file lacks, perhaps on only one director',
+    breaks: [],
+    traits: ['of monitoring'],
+  },
+  'not-enabled': {
+    state: 'WARNING',
+    when: 'keepalived or a program that serves a VIP runs on a director, but its unit is not enabled',
+    breaks: [],
+    traits: ['of monitoring'],
+  },
   'cannot-store': {
     state: 'WARNING',
     when: 'a generated service cannot write to its store on the monitoring host',

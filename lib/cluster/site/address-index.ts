@@ -7,7 +7,7 @@ import type { Layout, VirtualService } from '../wire/layout.ts'
 export interface Subjects<Service> {
   readonly vips?: ReadonlySet<string>
   readonly services?: ReadonlySet<Service>
-  /** Names of real servers. */
+  /** Names of real servers and back ends. */
   readonly servers?: ReadonlySet<string>
   readonly instances?: ReadonlySet<string>
   readonly interfaces?: ReadonlySet<string>
@@ -101,7 +101,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
 
   findSubjects(report: Asked, about: About): Subjects<Service> {
     const named = {
-      servers: setOf(about.realServers?.map(address => this.nameOf(address))),
+      servers: setOf(about.backEnds ?? about.realServers?.map(address => this.nameOf(address))),
       instances: setOf(about.instances),
       interfaces: setOf(about.interfaces),
       trackers: setOf(about.trackers),

@@ -1,6 +1,7 @@
 import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { isLoopbackAddress, isWildcard } from '../../parsers/host/socket.ts'
+import type { DirectorSource } from './directors.ts'
 
 /** A TCP socket of a director. */
 export interface Listener {
@@ -65,4 +66,24 @@ export function listBoundServices(vips: readonly string[], listeners: readonly L
   return listLocalPorts(vips, new Set(vips), listeners).flatMap(({ vip, port }) =>
     mayServeClients(port) && !unsure.has(port) ? formatEndpoint(vip, port) : [],
   )
+}
+
+/**
+ * The same for one director, with the ports that its proxy serves on each address.
+ * @param all the sockets of all directors
+ * @param own those that count
+ */
+export function listOwnPorts(
+  { model, description }: Pick<DirectorSource, 'model' | 'description'>,
+  all: readonly Listener[],
+  own: readonly Listener[] = all,
+): string[] {
+  const vips: string[] = model.instances.flatMap(each => each.vips.map(({ address }) => address))
+  const open = new Set(own.map(({ port }) => port))
+  const bound: string[] = listBoundServices(vips, all).filter(key => open.has(Number(key.split(':').at(-1))))
+  // Beside IPVS, a program on each address is not meant for the VIPs.
+  const proxied = new Set(model.virtualServers.length > 0 ? [] : description?.proxied)
+  const others =
+    proxied.size === 0 ? [] : listLocalPorts(vips, new Set(), own).filter(({ port }) => proxied.has(port))
+  return [...new Set([...bound, ...others.map(({ vip, port }) => formatEndpoint(vip, port))])]
 }

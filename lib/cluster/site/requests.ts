@@ -46,7 +46,8 @@ export function addRequests(
     if (isQuestion(call)) return { ...service, servers, question: describeQuestion(call) }
     const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
     const request = service.scheduler === undefined ? undefined : describeCall(call)
-    return { ...service, servers, request, sendsProxyHeader }
+    const onlyConnects = (call.mode === 'tcp' && !(call.options.expect ?? call.options.protocol)) || undefined
+    return { ...service, servers, request, sendsProxyHeader, ...(onlyConnects && { onlyConnects }) }
   })
 }
 

@@ -1,7 +1,9 @@
 /** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
 
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
+import type { Pool } from '../../parsers/proxy/proxy.ts'
+import { listPools } from '../model/back-ends.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Director, Service } from '../model/parts.ts'
 import type { VirtualService } from '../wire/layout.ts'
@@ -36,7 +38,7 @@ export interface MeasuredService {
   readonly responseSeconds?: number
   /** Whole days until the first certificate of its chains expires; negative if it has expired. */
   readonly certificateDays?: number
-  /** One for each director whose IPVS table is known. Those that get the clients come first. */
+  /** One for each director whose IPVS table or proxy is known. Those that get the clients come first. */
   readonly tables: readonly MeasuredTable[]
 }
 
@@ -145,14 +147,18 @@ function indexTable(
   // The agent omits the virtual servers without an established connection.
   const established = loads && new Map(loads.map(({ key, open }) => [key, open]))
   return ({ key, vip, scheduler, servers }) => {
-    if (rows === undefined || (scheduler === undefined && !rows.has(key))) return undefined
-    const measured = new Map<string, MeasuredServer>()
+    const pools = scheduler === undefined ? listPools(director, key) : []
+    if (pools.length === 0 && (rows === undefined || (scheduler === undefined && !rows.has(key))))
+      return undefined
+    const measured = new Map<string, MeasuredServer>(
+      pools.flatMap(measurePool).map(each => [each.name, each]),
+    )
     for (const { address, port, weight, isSorry = false } of servers) {
       const name = index.nameOf(address)
       const server = { name, address, port, isSorry, isUp: false, configuredWeight: weight }
       measured.getOrInsert(formatEndpoint(address, port), server)
     }
-    for (const [at, [address, port, , weight, connections]] of (rows.get(key)?.servers ?? []).entries()) {
+    for (const [at, [address, port, , weight, connections]] of (rows?.get(key)?.servers ?? []).entries()) {
       const endpoint = formatEndpoint(address, port)
       measured.set(endpoint, {
         ...(measured.get(endpoint) ?? { name: index.nameOf(address), address, port, isSorry: false }),
@@ -171,4 +177,15 @@ function indexTable(
       servers: [...measured.values()],
     }
   }
+}
+
+/** A backup counts as a real server that is up, because it can serve as well as the others. */
+function measurePool({ servers }: Pool): MeasuredServer[] {
+  return servers.flatMap(({ name, address, state, weight, connections }) => {
+    const { host = address, port = 0 } = parseEndpoint(address) ?? {}
+    const numbers = { weight, connections, activeConnections: connections }
+    return state === 'unknown'
+      ? []
+      : { name, address: host, port, isSorry: false, isUp: state === 'up', ...numbers }
+  })
 }

@@ -17,6 +17,7 @@ import type { Kernel, Load, Sample } from '../../simulation/ipvs/kernel.ts'
 import type { Link, TableRow } from '../../simulation/situation.ts'
 import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
+import { programSchema } from './program.ts'
 
 const { actions, amount, flag, id, measured, name, names, seconds, state, text, time } = field
 
@@ -35,6 +36,7 @@ const about = z.object({
   vips: names,
   services: names,
   realServers: names,
+  backEnds: names,
   interfaces: names,
   trackers: names,
 } satisfies KeysOf<About>)
@@ -292,6 +294,8 @@ export const sentView = z.object({
   advertFilter: advertFilter.optional().catch(undefined),
   /** The services that a director serves itself. */
   services: z.array(localService).max(2_000).optional(),
+  /** The programs behind them, with their back ends. Absent from agents before 0.11.0. */
+  programs: z.array(programSchema).max(50).optional().catch(undefined),
   /** With --since. */
   history: history.optional(),
 })

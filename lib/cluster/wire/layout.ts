@@ -51,6 +51,8 @@ const service = z.object({
   /** What it asks instead. `one-way`: a datagram that needs no answer. */
   question: z.enum(['dns', 'datagram', 'one-way']).optional(),
   sendsProxyHeader: flag,
+  /** It only connects. A proxy or a database accepts that even if it serves nobody. */
+  onlyConnects: flag,
   /** Why it sends nothing to this UDP service. `older agent`: its description has the health check, but not its question. */
   unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
 })

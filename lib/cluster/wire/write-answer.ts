@@ -27,7 +27,7 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const change = (parts: Partial<View>) => ({ ...whole, view: { ...view, ...parts } })
-  const withoutTable = change({ kernel, counters: undefined, table: undefined })
+  const withoutTable = change({ kernel, counters: undefined, table: undefined, programs: undefined })
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({

@@ -79,9 +79,9 @@ export function recordProbes(probes: Probes, asked: Asked): Probes {
       if (isThere(answer)) note(path, 'list')
       return answer
     },
-    describeFile: async path => {
+    describeFile: async (path, need) => {
       const answer = await probes.describeFile(path)
-      if (isThere(answer)) note(path, 'see')
+      if (isThere(answer) && need !== 'optional') note(path, 'see')
       return answer
     },
     configFiles: async (path, ...rest) => {

@@ -85,18 +85,15 @@ export function mentionMoment(
 
 function addOptions(look: Look, { planned, preference, 'leader-script': scripts }: ClusterOptions): Look {
   if (planned.length + preference.length + scripts.length === 0) return look
-  const found = findPlannedHosts(
-    { planned: [], downtimes: [...(look.planned ?? []), ...planned] },
-    look.layout,
-  )
+  const found = findPlannedHosts({ planned: [], downtimes: [...(look.planned ?? []), ...planned] }, look)
   const leaderScripts = [...(look.leaderScripts ?? []), ...scripts]
   return { ...look, ...found, leaderScripts, preferences: [...(look.preferences ?? []), ...preference] }
 }
 
-export function lacksHost({ problem, layout }: Look, host: string): boolean {
+export function lacksHost(look: Look, host: string): boolean {
   return (
-    problem === undefined &&
-    findPlannedHosts({ planned: [host], downtimes: [] }, layout).problem !== undefined
+    look.problem === undefined &&
+    findPlannedHosts({ planned: [host], downtimes: [] }, look).problem !== undefined
   )
 }
 

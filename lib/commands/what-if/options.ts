@@ -21,7 +21,10 @@ export const whatIfOptions = {
     help: 'This host dies, or a script, file, process or interface that it tracks fails. Repeatable for directors.',
     section,
   }),
-  stop: single(text('HOST', 'web2'), { help: 'May I take this director or real server out now?', section }),
+  stop: single(text('HOST', 'web2'), {
+    help: 'May I take this director, real server or back end out now?',
+    section,
+  }),
   reboot: single(text('HOST', 'lvs2'), { help: 'The same, and will it come back as it is?', section }),
   reload: many(reloaded, {
     help: 'What does loading this file do? Without FILE: the edited files on the director. Repeatable.',

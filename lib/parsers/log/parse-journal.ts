@@ -78,7 +78,7 @@ function readEntry(row: string): Entry | undefined {
   }
 }
 
-function readFields(row: string): Readonly<Record<string, unknown>> | undefined {
+export function readFields(row: string): Readonly<Record<string, unknown>> | undefined {
   if (!row.startsWith('{')) return undefined
   try {
     return JSON.parse(row) as Readonly<Record<string, unknown>>

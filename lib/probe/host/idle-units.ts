@@ -4,6 +4,7 @@ import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 import { unitFolders } from './systemd.ts'
 import { readTextFile } from './text-file.ts'
+import { findLastError, readUnitLog } from './unit-log.ts'
 
 type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 
@@ -11,6 +12,8 @@ type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 export interface Unit extends Pick<IdleUnit, 'unit' | 'state'> {
   /** Since its end. */
   readonly seconds?: number
+  /** Its last one before a failure, without secrets. */
+  readonly error?: string
   /** Those of the closed ports that its command line or its files in /etc name. */
   readonly ports: readonly number[]
 }
@@ -67,8 +70,12 @@ export async function findIdleUnits(
     )
     const own = ports.filter(port => namesPort(command, settings, port))
     const seconds = ended !== undefined && uptime.ok ? Math.round(uptime.value - ended) : -1
+    const hasFailed: boolean = own.length > 0 && (state === 'failed' || state === 'restarting')
+    const end: number = deadline.today() - Math.max(0, seconds) * 1000
+    const lines = hasFailed ? await readUnitLog(unit, true, probes, deadline) : []
+    const error = findLastError(lines, end - 5_000, end)?.text
     if (own.length > 0 || state === 'failed')
-      found.push({ unit, state, ...(seconds >= 0 && { seconds }), ports: own })
+      found.push({ unit, state, ...(seconds >= 0 && { seconds }), ...(error && { error }), ports: own })
   }
   return found
 }

@@ -10,7 +10,7 @@ import { healthy, reportOf, withReports } from '../support.ts'
 export function ask(facts: Look, ...words: readonly string[]) {
   const call = readCall(check, ['--site', '/etc/lvs-checks/shop.yaml', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
-  const planned = findPlannedHosts(call.values as unknown as ClusterOptions, facts.layout)
+  const planned = findPlannedHosts(call.values as unknown as ClusterOptions, facts)
   const finding = call.mode.judge({ ...facts, ...planned }, call.values)
   const output = renderText(finding, { service: check.service, verbosity: 0, colour: false })
   const [first = '', ...rest] = output.trimEnd().split('\n')

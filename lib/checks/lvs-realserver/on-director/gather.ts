@@ -1,4 +1,5 @@
 import { familyOf } from '../../../core/address.ts'
+import { formatService } from '../../../core/service.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -16,6 +17,7 @@ import { readLoad } from '../load/gather.ts'
 import type { RealServerOptions } from '../options.ts'
 import { selectPacketFilter } from '../packet-filter/gather/gather.ts'
 import { gatherPath } from '../path/gather/gather.ts'
+import { gatherPrograms } from '../proxy/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
 import { runsScriptAsMaster } from './notify.ts'
 
@@ -49,10 +51,22 @@ export async function gatherOnDirector(
   )
   const asked = gatherSockets(targets, isLocal, probes, deadline)
   const request = { targets, likely: [], gateways: [], interfaces: all, facing, isLocal, sockets: asked }
-  const [sockets, path, filter] = await Promise.all([
+  const ports = options['local-service'].flatMap(({ vip, protocol, port }) => {
+    const key: string = formatService({
+      kind: 'address',
+      family: familyOf(vip),
+      address: vip,
+      protocol,
+      port,
+    })
+    const isScripted: boolean = model === undefined || runsScriptAsMaster(vip, model)
+    return protocol === 'TCP' && !isElsewhere ? { key, vip, port, isScripted } : []
+  })
+  const [sockets, path, filter, programs] = await Promise.all([
     asked,
     gatherPath(request, probes, deadline),
     selectPacketFilter(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
+    gatherPrograms(ports, probes, deadline),
   ])
   return {
     from: 'the options',
@@ -64,6 +78,7 @@ export async function gatherOnDirector(
     sockets,
     path,
     load,
+    ...(programs.length > 0 && { programs }),
     ...filter,
     ...own,
   }

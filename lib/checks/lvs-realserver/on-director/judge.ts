@@ -14,6 +14,7 @@ import type { RealServerOptions } from '../options.ts'
 import { judgePacketFilter } from '../packet-filter/judge.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
+import { judgeProgram } from '../proxy/judge.ts'
 import { judgeBacklog, judgeClosedPorts, judgeQueues, judgeUnreadableSockets } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
 import { isUntested, listOwnServices, type OwnService, type Readiness } from './readiness.ts'
@@ -44,6 +45,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
     ...judgeServices(standing, asStandby, options)
       .filter(each => !isExcused(each))
       .map(reportAsStandby),
+    ...(facts.programs ?? []).flatMap(each => judgeProgram(each, new Set(held.map(({ key }) => key)))),
     ...unknown.map(each => ({ ...each, values: { role: 'unknown' } })),
     ...judgeUnseen(services, facts),
   ]

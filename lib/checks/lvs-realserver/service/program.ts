@@ -26,9 +26,17 @@ export function nameProgram(program: Program | undefined): string {
 export function explainClosed(
   ports: readonly ServicePort[],
   { units = [] }: SocketFacts,
-): { readonly unit?: string; readonly reason: string; readonly actions: Action[] } {
+): { readonly unit?: string; readonly error?: string; readonly reason: string; readonly actions: Action[] } {
   const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
-  if (own !== undefined) return { unit: own.unit, reason: `: ${describeUnit(own)}`, actions: adviseUnit(own) }
+  if (own !== undefined) {
+    const { unit, error } = own
+    return {
+      unit,
+      error,
+      reason: `: ${describeUnit(own)}${error ? ` (${error})` : ''}`,
+      actions: adviseUnit(own),
+    }
+  }
   const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
   const find =
     failed.length === 0

@@ -3,10 +3,12 @@
 import { elsewhere, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
-import { withVerb } from '../../../core/text.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import { listServing } from '../../../parsers/proxy/proxy.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Look } from '../../wire/look.ts'
+import { listPools } from '../back-ends.ts'
 import { listSockets, nameService } from '../names.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import type { Statement } from '../problem.ts'
@@ -86,7 +88,7 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: P
 function reportStandbys(
   statements: readonly Statement[],
   state: State,
-  { services, findVip }: Parts,
+  { services, findVip, findDirector }: Parts,
 ): Statement[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
   return answers.flatMap(({ host, key, problem, service }): Statement | Statement[] => {
@@ -94,8 +96,13 @@ function reportStandbys(
     if (vip === undefined || problem === undefined) return []
     if (!isOwnFault(host, service, statements, findVip(vip))) return []
     // Its agent knows why.
-    if (statements.some(each => each.host === host && each.values.role && each.services?.has(service)))
+    const explains = ({ values, breaks = [] }: Statement) =>
+      values.role === 'proxy' ? breaks.length > 0 : values.role
+    if (statements.some(each => each.host === host && explains(each) && each.services?.has(service)))
       return []
+    const { name: program, error } =
+      findDirector(host)?.programs.find(each => each.services.includes(key)) ?? {}
+    const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
     const action = look(
       `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
@@ -106,7 +113,7 @@ function reportStandbys(
       variant: problem.rule,
       state,
       text: problem.doesHurt
-        ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})`
+        ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})${logged}`
         : say`the standby ${thisHost} still answers for ${name}, but with a problem (${problem.symptom})`,
       host,
       check: 'check_lvs_cluster',
@@ -129,7 +136,7 @@ function linkTrackers(statement: Statement, all: readonly Statement[]): Statemen
     each.shows === 'tracker' && each.values.program !== undefined
   if (namesProgram(statement))
     return { ...statement, explains: [...explains, 'service-down', 'standby-unready:service-down'] }
-  if (values.role === undefined || statement.state === 'UNKNOWN') return statement
+  if (values.role === undefined || values.role === 'proxy' || statement.state === 'UNKNOWN') return statement
   const own = rule === 'standby-unready' ? { ...statement, variant: `${values.reason}` } : statement
   const isDead =
     hasTrait(values.reason ?? rule, 'no socket') ||
@@ -156,13 +163,26 @@ function addComparison(statement: Statement, all: readonly Statement[], parts: P
   const [service] = statement.services ?? []
   if (statement.place !== 'service' || statement.state === 'UNKNOWN' || service === undefined)
     return statement
-  const comparison = compareDirectors(statement, service, all, parts)
-  if (comparison === undefined) return statement
+  const compared = compareDirectors(statement, service, all, parts)
+  if (compared === undefined) return statement
+  const comparison: string = compared + describeProgram(statement, service, parts)
   return {
     ...statement,
     text: say`${statement.text}; ${comparison}`,
     values: { ...statement.values, comparison },
   }
+}
+
+/** What the holder knows about a failing service: the last error of its program, or else where that sends the clients. */
+function describeProgram({ rule, values }: Statement, { key, vip }: Service, parts: Parts): string {
+  if (hasTrait(values.reason ?? rule, 'certificate')) return ''
+  const holder = parts.findDirector(parts.findVip(vip).holders[0])
+  const program = holder?.programs.find(({ services }) => services.includes(key))
+  if (program?.error !== undefined)
+    return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
+  const [pool, other] = listPools(holder, key)
+  const names: string[] = listServing(pool?.servers ?? []).map(({ name }) => name)
+  return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
 }
 
 /** All directors may share a broken back end. So a standby has a fault of its own only if the holder does not have it too. */
@@ -205,7 +225,9 @@ function compareDirectors(
   if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
-  if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way`
+  const isBehind: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
+  const guess: string = isBehind ? ', so the cause probably lies behind them' : ''
+  if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${guess}`
   const unready = statements.filter(each => each.values.role === 'standby' && each.services?.has(service))
   const failing = [...new Set([...failed, ...unready].map(({ host }) => host))]
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`

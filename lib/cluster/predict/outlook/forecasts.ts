@@ -13,6 +13,12 @@ const mostNames = 3
 /** Plays every single failure from the present state, as `lvs-checks what-if` does. */
 export function listForecasts(cluster: Cluster): Forecast[] {
   const directors = new Set(cluster.situation.directors.map(({ name }) => name))
+  const kind: string =
+    cluster.backEnds.length === 0
+      ? 'real servers'
+      : cluster.realServers.length === 0
+        ? 'back ends'
+        : 'servers'
   const isOfServer = ({ question: { host } }: Prediction): boolean => host !== '' && !directors.has(host)
   const identify = (each: Prediction): string => {
     const state = stateOf(each)
@@ -25,10 +31,10 @@ export function listForecasts(cluster: Cluster): Forecast[] {
     const state = stateOf(first)
     const problems = first.concerns.filter(each => each.state !== 'OK')
     return {
-      condition: isOfServer(first) ? describeServers(same) : describeConditions(same),
+      condition: isOfServer(first) ? describeServers(same, kind) : describeConditions(same),
       failures: first.question.host === '' ? 0 : same.length,
       state,
-      result: isOfServer(first) ? describeServerResult(first, same) : describeDirectorResult(first),
+      result: isOfServer(first) ? describeServerResult(first, same, kind) : describeDirectorResult(first),
       isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
     }
   })
@@ -40,9 +46,9 @@ function describeConditions(same: readonly Prediction[]): string {
   return `${first}, or ${count(others.length, 'other failure')} there`
 }
 
-function describeServers(same: readonly Prediction[]): string {
+function describeServers(same: readonly Prediction[], kind: string): string {
   const names = same.map(({ question }) => question.host)
-  if (names.length > mostNames) return `one of ${names.length} real servers dies`
+  if (names.length > mostNames) return `one of ${names.length} ${kind} dies`
   return `${names.join(' or ')} dies`
 }
 
@@ -55,11 +61,11 @@ function describeDirectorResult(prediction: Prediction): string {
   return `${withVerb([...holders], 'takes', 'take', mostNames)} over${gap === undefined ? '' : ` within ${gap}`}`
 }
 
-function describeServerResult(first: Prediction, same: readonly Prediction[]): string {
+function describeServerResult(first: Prediction, same: readonly Prediction[], kind: string): string {
   const isSafe = stateOf(first) === 'OK'
   const text = isSafe ? first.outcome : (first.concerns[0]?.text ?? '')
   if (same.length === 1) return text
-  return isSafe ? 'the other real servers take its clients' : `for ${first.question.host}: ${text}`
+  return isSafe ? `the other ${kind} take its clients` : `for ${first.question.host}: ${text}`
 }
 
 /** What some single failures would do. They have the same result. */

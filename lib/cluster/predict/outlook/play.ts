@@ -31,7 +31,12 @@ export function playFailures(cluster: Cluster): Outlook {
   const excused = makeOutlook(present, concern => isProblem(concern) && isAffected(concern))
   const shown = new Set(excused.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)))
   // The state that the loaded configurations lead to.
-  const healthy: Cluster = { ...cluster, situation: settle(cluster.situation.directors).after, problems: [] }
+  const healthy: Cluster = {
+    ...cluster,
+    situation: settle(cluster.situation.directors).after,
+    problems: [],
+    backEnds: [],
+  }
   const lasting = makeOutlook(
     predictFailures(healthy).map(each => ({
       ...each,
@@ -58,12 +63,18 @@ function isProblem({ state, isByDesign }: Problem): boolean {
 /** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
 function matchPlanned(cluster: Cluster): ((concern: Problem) => boolean) | undefined {
   const { planned, directors, realServers, services } = cluster
-  if (planned.length === 0) return undefined
+  const paused = new Set(planned)
+  for (const { servers } of directors.flatMap(({ programs }) => programs.flatMap(({ pools }) => pools)))
+    for (const { name, state } of servers)
+      if (state === 'maintenance' || state === 'draining') paused.add(name)
+  if (paused.size === 0) return undefined
   if (directors.some(({ isPlanned }) => isPlanned)) return () => true
   const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
   const keys = new Set(
-    services.flatMap(({ key, servers }) =>
-      servers.some(({ address }) => addresses.has(address)) ? key : [],
+    services.flatMap(({ key, servers, backEnds }) =>
+      servers.some(({ address }) => addresses.has(address)) || backEnds.some(name => paused.has(name))
+        ? key
+        : [],
     ),
   )
   return ({ about: { services: own = [] } }) => own.length > 0 && own.every(each => keys.has(each))

@@ -30,7 +30,7 @@ export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Proble
 
 function isHandicap({ rule, check, place, state, breaks = [] }: Statement): boolean {
   if (place !== 'director' || state === 'UNKNOWN') return false
-  if (rule === 'standby-unready' || rule === 'standby-failed') return true
+  if (rule === 'standby-unready' || rule === 'standby-failed' || rule === 'no-back-end') return true
   // The election knows about interfaces and sync groups.
   return (
     check === 'check_lvs_director' &&

@@ -41,7 +41,8 @@ export const families = {
   lvs_virtual_server_incoming_bytes_total: 'Bytes from clients.',
   lvs_virtual_server_outgoing_bytes_total: 'Bytes to clients. With DR and TUN, they bypass the director.',
 
-  lvs_real_server_up: '1 if a real server gets new connections: it is in the table, with a weight above 0.',
+  lvs_real_server_up:
+    '1 if a real server gets new connections: it is in the table, with a weight above 0. Also for a back end that is up.',
   lvs_real_server_weight: 'Weight of a real server in the table.',
   lvs_real_server_configured_weight: 'Weight of a real server in keepalived.conf.',
   lvs_real_server_active_connections: 'Established connections of a real server.',

@@ -7,6 +7,7 @@ import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
+import { onlyConnects } from '../words/clients.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
 import { type Answer, askAboutClients, listUnproven } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
@@ -47,7 +48,11 @@ function judgeClients(answer: Answer, { cluster }: Story): Verdict {
   if (state === 'OK') {
     const isQualified = asked.length === 0 || listUnproven(cluster).length > 0
     const untested = asked.length === 0 ? 'Clients are not tested' : 'Some clients are not tested'
-    const title = isQualified ? untested : 'Clients are served'
+    const title = isQualified
+      ? untested
+      : onlyConnects(cluster)
+        ? 'Connections are accepted'
+        : 'Clients are served'
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {
@@ -118,7 +123,9 @@ function judgeReserve(
 function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(({ role }) => role)
-    const isUnready = problems.some(({ host, rule }) => host === name && hasTrait(rule, 'cannot take over'))
+    const isUnready = problems.some(
+      ({ host, rule }) => host === name && (hasTrait(rule, 'cannot take over') || rule === 'no-back-end'),
+    )
     const fails = services.some(each => each.direct.length > 0 && !each.answersOn(name).or(true))
     return roles.includes('BACKUP') && !roles.includes('FAULT') && !isPlanned && !isUnready && !fails
       ? name

@@ -2,7 +2,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { severity } from '../../../core/state.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
+import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import { type Harm, listAsked, type Target } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
@@ -67,14 +67,30 @@ function nameTarget(target: Target, isVipKnown: boolean): string {
 export function describeServed(cluster: Cluster): string {
   if (listAsked(cluster).length === 0) return 'No check shows a problem for clients'
   const active = listHolders(cluster)
+  if (onlyConnects(cluster))
+    return active.length === 0
+      ? 'The VIPs accept connections'
+      : `${withVerb(active, 'accepts', 'accept', 3)} connections`
   return active.length === 0 ? 'Clients are served' : `Clients are served by ${joinWords(active, 3)}`
+}
+
+/** No check has got more than a connection. */
+export function onlyConnects(cluster: Cluster): boolean {
+  return listAsked(cluster).every(each => each.onlyConnects)
 }
 
 /** The evidence for describeServed(). */
 export function describeAsked({ services }: Cluster): string {
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
   const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
-  const answer = asked && `${listTargets(asked)} ${plural(asked.length, 'answers', 'answer')}`
+  const { open, answering } = Object.groupBy(asked ?? [], each => (each.onlyConnects ? 'open' : 'answering'))
+  const answer: string = [
+    answering && `${listTargets(answering)} ${plural(answering.length, 'answers', 'answer')}`,
+    open &&
+      `${listTargets(open)} ${answering ? plural(open.length, 'accepts connections', 'accept connections') : plural(open.length, 'is open', 'are open')}`,
+  ]
+    .filter(Boolean)
+    .join(', and ')
   const lack = none && `${answer ? `${answer}, but no` : 'No'} check connects to ${listTargets(none)}`
   return [lack ?? answer, unconfirmed && describeUnconfirmed(unconfirmed)].filter(Boolean).join('. ')
 }

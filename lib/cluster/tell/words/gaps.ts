@@ -41,6 +41,7 @@ export function describeUnchecked(cluster: Cluster): string[] {
       directors.flatMap(({ origin }) => (origin && origin.from !== 'nothing' ? origin : [])),
     ),
     ...describeUnreadFilters(cluster),
+    ...describeUnreadProxies(cluster),
     ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
   ]
 }
@@ -51,6 +52,14 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
     const hosts: string = joinWords([...new Set(same.map(({ name }) => name))])
     return `the packet filter of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`
   })
+}
+
+function describeUnreadProxies({ directors }: Cluster): string[] {
+  const hosts: string[] = directors.flatMap(({ name, programs }) =>
+    programs.some(({ lacksStatistics, pools }) => lacksStatistics && pools.length > 0) ? name : [],
+  )
+  const text: string = `HAProxy on ${joinWords(hosts, 3)} shows its queues and limits only on a stats page`
+  return hosts.length === 0 ? [] : [`${text}. To add one for the agent, see: lvs-checks docs back-ends`]
 }
 
 /** One sentence for each reason why UDP services got no request, with the way out. */

@@ -1,9 +1,10 @@
 import { spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
+import { findProxyHost, listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
-import { describeUnconfirmed, listTargets } from './clients.ts'
+import { describeUnconfirmed, listTargets, onlyConnects } from './clients.ts'
 import { mentionUnchecked } from './gaps.ts'
 import { describeReservation } from './local-services.ts'
 import { describeLack } from './unchecked-services.ts'
@@ -44,11 +45,25 @@ function describeRunning(cluster: Cluster): string {
   return (parts.join(', and ') || `${count(results.length, 'check')} found no problem`) + rest + doubt
 }
 
-function describeAnswers(asked: readonly Service[], { directors, realServers, index }: Cluster): string[] {
+function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] {
+  const { directors, realServers, index } = cluster
   if (asked.length === 0) return []
   const used = new Set(asked.flatMap(({ servers }) => servers.map(({ address }) => index.nameOf(address))))
   const { length } = realServers.filter(({ name, isPlanned }) => used.has(name) && !isPlanned)
-  const behind = directors.length > 0 && length > 0 ? ` on ${count(length, 'real server')}` : ''
+  const backEnds = new Set(
+    asked
+      .flatMap(each => listPools(findProxyHost(each, cluster), each.key))
+      .flatMap(({ servers }) => servers.flatMap(({ name, state }) => (state === 'up' ? name : []))),
+  )
+  const hosts = [
+    length > 0 ? count(length, 'real server') : [],
+    backEnds.size > 0 ? count(backEnds.size, 'back end') : [],
+  ].flat()
+  const behind = directors.length > 0 && hosts.length > 0 ? ` on ${hosts.join(' and ')}` : ''
+  if (onlyConnects(cluster))
+    return [
+      `${count(asked.length, 'service')} ${plural(asked.length, 'accepts', 'accept')} connections${behind}`,
+    ]
   return [`${count(asked.length, 'service')} ${plural(asked.length, 'runs', 'run')}${behind}`]
 }
 

@@ -11,7 +11,7 @@ import { hasTrait } from '../../rules/rule-index.ts'
 import { describeStay } from './stay.ts'
 
 /** The short form of a frequent cause. It fits any number of hosts. */
-function describeBriefly({ cause, alike, stay }: Fault): string | undefined {
+function describeBriefly({ cause, alike, consequences, stay }: Fault): string | undefined {
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
@@ -21,7 +21,8 @@ function describeBriefly({ cause, alike, stay }: Fault): string | undefined {
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
     const isStuck = alike.length === 1 && holder === 'this host' && stay?.reason === undefined
     const stays = isStuck ? ', but no other director has taken over' : ''
-    return `${program} is not running on ${hosts}${stays}`
+    const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
+    return `${program} is not running on ${hosts}${error ? ` (${error})` : ''}${stays}`
   }
   const scripts = [...cause.trackers]
   // A long list of VIPs would push the reason why they stay out of a mail.
@@ -108,7 +109,11 @@ function describeCause({ cause, alike }: Incident, cluster: Cluster, isShort: bo
   const all = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Statement) => JSON.stringify([about, { ...values, seconds: 0 }])
   const isSame = alike.every(each => factsOf(each) === factsOf(cause))
-  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, cluster)))
+  const isShared = ({ values }: Statement) =>
+    values.cause === cause.values.cause && values.unit === cause.values.unit
+  const isOfAll: boolean =
+    (hasTrait(cause.rule, 'of back end') || cause.rule === 'not-enabled') && alike.every(isShared)
+  if (cause.rule === 'agent-silent' || isOfAll || (isSame && !namesHost(cause, cluster)))
     return describeStatement(all, cluster, isShort)
   return `${text} (and the same on ${joinWords(hosts.slice(1), 3)})`
 }

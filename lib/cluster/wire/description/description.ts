@@ -52,6 +52,8 @@ export const sentSchema = z.object({
   addresses: list(address, mostListed.addresses),
   /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
   listening: list(z.object({ address, port }), mostListed.listening),
+  /** Those ports on each address that HAProxy or nginx leads to back ends. Absent before 0.11.0. */
+  proxied: list(port, mostListed.listening).optional(),
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
   /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */

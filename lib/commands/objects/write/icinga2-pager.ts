@@ -34,11 +34,12 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
 }
 
 /** The value of `--downtimes`. A satellite may not know a host of another zone. */
-export function renderDowntimes({ hosts }: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
+export function renderDowntimes({ hosts, cluster }: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
   const names = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
   return [
     `vars.${command}_downtimes = {{`,
     `  var hosts = ${literal(names)}.map(get_host).filter(each => each && each.downtime_depth > 0)`,
+    `  hosts += get_objects(Host).filter(each => each.downtime_depth > 0 && each.vars.lvs_back_end_of == ${literal(cluster)})`,
     '  if (hosts) { return hosts.map(each => "1").join(",") + " " + hosts.map(each => each.name).join(",") }',
     '}}',
   ]

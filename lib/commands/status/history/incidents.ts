@@ -100,8 +100,8 @@ async function listSightings(history: History, period: Period): Promise<Sighting
 }
 
 function toSighting({ cause: { rule }, alike, about, state, isPlanned, sentence }: Cause): Sighting {
-  const subjects = [hostsOf(alike), about.realServers ?? [], about.trackers ?? []].map(each =>
-    each.toSorted(),
+  const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
+    each => each.toSorted(),
   )
   return { key: JSON.stringify([rule, isPlanned, subjects]), state, isPlanned, rule, sentence }
 }

@@ -180,7 +180,10 @@ function describePool({ services }: Picture, { services: shown, status: { cluste
     shown.length === services.length ? [] : `${shown.length} shown`,
   ]
   const ofServers = [
-    count(all.size, 'real server'),
+    count(
+      all.size,
+      cluster.backEnds.length === 0 ? 'real server' : configured.length === 0 ? 'back end' : 'server',
+    ),
     broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, most.names)}`,
     cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]

@@ -1,3 +1,4 @@
+import { findProxyHost, listPools } from '../../../cluster/model/back-ends.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
@@ -6,6 +7,7 @@ import type { Story } from '../../../cluster/tell/story.ts'
 import type { Server, VirtualService } from '../../../cluster/wire/layout.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
+import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
 
 /** A cluster as operators sketch it, from the clients to the real servers. */
@@ -58,8 +60,8 @@ export interface ServiceRow extends Marked {
 export interface ServerRow extends Marked {
   readonly name: string
   readonly weight: number | undefined
-  /** In the IPVS table. `unused`: its weight is 0. `standby`: a sorry server that is not needed. */
-  readonly state: 'up' | 'unused' | 'missing' | 'standby' | 'sorry server' | 'stray' | 'unknown'
+  /** In the IPVS table, or in a proxy. `unused`: its weight is 0. `standby`: a sorry server or a backup that is not needed. */
+  readonly state: BackEnd['state'] | 'unused' | 'missing' | 'sorry server' | 'stray'
   /** Percent of the connections of its service; undefined without any. */
   readonly share: number | undefined
 }
@@ -75,7 +77,14 @@ export function drawPicture(story: Story): Picture {
     const [table] = directors
       .toSorted((one, other) => rankOf(one) - rankOf(other))
       .flatMap(each => each.table.or([]))
-    return drawService(service, table, service.test === 'asked' || directors.length === 0, marks, cluster)
+    const row = drawService(
+      service,
+      table,
+      service.test === 'asked' || directors.length === 0,
+      marks,
+      cluster,
+    )
+    return addBackEnds(row, findProxyHost(service, cluster), marks)
   })
   return {
     vips: groupVips(cluster, marks),
@@ -113,7 +122,17 @@ function placeMarks({ causes }: Story): Marks {
 }
 
 function listPlaces(
-  { place, host, peer, check, vips = new Set(), services = new Set(), servers = new Set() }: Statement,
+  {
+    about,
+    values,
+    place,
+    host,
+    peer,
+    check,
+    vips = new Set(),
+    services = new Set(),
+    servers = new Set(),
+  }: Statement,
   isCause: boolean,
 ): string[] {
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
@@ -126,6 +145,7 @@ function listPlaces(
   if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
   // A director that reports the fault of another host is not broken.
   if (!isCause) return []
+  if (about.backEnds !== undefined && values.witnesses === undefined) return ofServers
   const hosts = [host, peer ?? []].flat().map(name => `host ${name}`)
   return [...hosts, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
 }
@@ -208,6 +228,25 @@ function drawService(
     servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
     mark,
   }
+}
+
+/** Clients use the pools of the director that has the VIP. */
+function addBackEnds(row: ServiceRow, director: Director | undefined, marks: Marks): ServiceRow {
+  const pools = listPools(director, row.key)
+  if (pools.length === 0) return row
+  const serving = new Set(pools.flatMap(({ servers }) => listServing(servers)))
+  const all = [...new Map(pools.flatMap(({ servers }) => servers.map(each => [each.name, each]))).values()]
+  const total: number = all.reduce((sum, { connections = 0 }) => sum + connections, 0)
+  const servers = all.map((server): ServerRow => {
+    const { name, weight, state, connections } = server
+    return {
+      ...{ name, weight, state: state === 'up' && !serving.has(server) ? 'standby' : state },
+      share: total === 0 || connections === undefined ? undefined : Math.round((100 * connections) / total),
+      mark: marks.get(`server ${name} ${row.key}`),
+    }
+  })
+  const settings: string = director?.programs.find(({ services }) => services.includes(row.key))?.name ?? ''
+  return { ...row, settings, servers, health: servers.some(isNoteworthy) ? 'troubled' : row.health }
 }
 
 type Drawn = Omit<Server, 'method'> & { readonly isStray?: boolean }

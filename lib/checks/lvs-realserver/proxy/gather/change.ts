@@ -1,0 +1,102 @@
+/** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
+
+import { look } from '../../../../core/action.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { findConfigError } from '../../../../parsers/proxy/errors.ts'
+import type { ProxyConfig } from '../../../../parsers/proxy/proxy.ts'
+import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
+import { noteGap } from '../../../../probe/gaps.ts'
+import { findProxies, type RunningProxy } from '../../../../probe/host/proxy/running.ts'
+import { readLastReload } from '../../../../probe/host/systemd.ts'
+import { findLastError, readUnitLog } from '../../../../probe/host/unit-log.ts'
+import { failure } from '../../../../probe/outcome.ts'
+import { pause } from '../../../../probe/pause.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { FailedChange } from '../facts.ts'
+
+const mostNeeds: number = 100
+/** Milliseconds. The start of a process is only known so exactly. */
+const tolerance: number = 300
+/** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
+const reloadMs: number = 3_000
+
+/** The last change since the start of the worker. Its time is 0 if a file is missing. */
+export async function findEdit(
+  { loaded }: RunningProxy,
+  { files, needs }: ProxyConfig & { readonly files: readonly string[] },
+  probes: Probes,
+): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
+  const listTimes = async (paths: readonly string[]): Promise<number[]> =>
+    (await Promise.all(paths.map(each => probes.describeFile(each, 'optional')))).flatMap(each => {
+      if (!each.ok) return each.kind === 'missing' ? 0 : []
+      return each.value.modified > loaded + tolerance ? each.value.modified : []
+    })
+  const [own, others] = [await listTimes(files), await listTimes(needs.slice(0, mostNeeds))]
+  return own.length + others.length === 0
+    ? undefined
+    : { time: Math.max(...own, ...others), isOfConfig: own.length > 0 }
+}
+
+export async function testChange(
+  proxy: RunningProxy,
+  edited: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FailedChange | undefined> {
+  const { program, paths, words } = proxy
+  const name: string = program.toLowerCase()
+  const argv: string[] =
+    name === 'nginx' ? ['-t', '-c', ...paths] : ['-c', ...paths.flatMap(each => ['-f', each])]
+  const test: string = [words[0]?.startsWith('/') ? words[0] : name, ...argv].map(quoteWord).join(' ')
+  const [error, reload] = await Promise.all([
+    runTest(proxy, name === 'nginx' ? [...argv, '-e', 'stderr'] : argv, test, probes, deadline),
+    findFailedReload(proxy, edited, probes, deadline),
+  ])
+  return error === undefined && reload === undefined ? undefined : { test, error, reload }
+}
+
+/** A file of HAProxy can run code, so the check only tests those that root has chosen. */
+async function runTest(
+  { program, words: [path = ''], isStartedByRoot }: RunningProxy,
+  argv: readonly string[],
+  test: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  const file: string = path.startsWith('/') && isStartedByRoot ? path : program.toLowerCase()
+  const run = await probes.command(file, argv, withinSeconds(5, deadline))
+  if (run.ok && run.value.exitCode === 0) return undefined
+  const output: string = run.ok ? `${run.value.stderr}\n${run.value.stdout}` : ''
+  // Only the pid file has failed, which belongs to root.
+  if (output.includes('syntax is ok') && output.includes('Permission denied')) return undefined
+  const error: string | undefined = findConfigError(output, process.getuid?.() === 0)
+  const text: string = run.ok ? 'its test fails for this user' : run.text
+  if (error === undefined)
+    noteGap(`the changed files of ${program}`, failure('denied', text, [look('Run as root', test)]), probes)
+  return error
+}
+
+/** systemd reports a reload as done, even if the proxy has then kept its old workers. */
+async function findFailedReload(
+  { unit, loaded, worker }: RunningProxy,
+  edited: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FailedChange['reload']> {
+  const last = unit === undefined ? undefined : await readLastReload(unit, probes, deadline)
+  // systemd shows whole seconds.
+  if (
+    unit === undefined ||
+    !last?.ok ||
+    last.value === null ||
+    last.value < loaded ||
+    last.value + 1_000 < edited
+  )
+    return undefined
+  await pause(Math.min(reloadMs, Math.max(0, last.value + reloadMs - deadline.today())), deadline)
+  const running = await findProxies({ ...probes, share: undefined }, deadline)
+  if (deadline.signal.aborted || !running.some(each => each.worker === worker)) return undefined
+  const [lines, now] = [await readUnitLog(unit, true, probes, deadline), deadline.today()]
+  const seconds: number = Math.max(0, Math.round((now - last.value) / 1000))
+  return { seconds, error: findLastError(lines, last.value, now)?.text }
+}

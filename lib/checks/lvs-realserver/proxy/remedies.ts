@@ -1,0 +1,67 @@
+import type { Remedies } from '../../../core/remedy.ts'
+import type { proxyRules } from './rules.ts'
+
+const confirm = [
+  { run: 'lvs-checks status', text: 'Its picture shows each back end with its state.' },
+  { run: 'journalctl -n 30 _TRANSPORT=stdout -u haproxy', text: 'HAProxy logs each change with its reason.' },
+  { run: 'ss -lntp', text: 'Run this on the back end. A program must listen on its port.' },
+] as const
+
+const test = [
+  { run: 'haproxy -c -f /etc/haproxy/haproxy.cfg', text: 'Run this as root. It tests the file of HAProxy.' },
+  { run: 'nginx -t', text: 'The same for nginx.' },
+] as const
+
+export const proxyRemedies = {
+  'back-end-down': {
+    means: 'A server behind the proxy does not work. The other back ends of its pool get its clients.',
+    confirm,
+    fix: [
+      { text: 'Start the service on the back end. The proxy uses it again by itself.' },
+      {
+        text: 'If only one director reports it, compare the routes and the packet filters of the directors.',
+      },
+      {
+        run: 'lvs-checks what-if --stop NAME',
+        text: 'If it is planned, this shows how to switch it to maintenance.',
+      },
+    ],
+  },
+  'no-back-end': {
+    means:
+      'The proxy accepts clients, but has no server for them. They get an error, or their connection ends at once.',
+    confirm,
+    fix: [
+      {
+        text: 'Bring one back end back. If all have failed at once, look at what they share, such as a database.',
+      },
+      { text: 'If they run, compare the health check of the proxy with what they answer.' },
+    ],
+    never: 'Do not move the VIP if both directors report this: they have the same back ends.',
+  },
+  'proxy-full': {
+    means:
+      'HAProxy has reached a limit of connections. New clients wait, and get an error after timeout queue.',
+    confirm: [{ run: 'ss -Htn state established sport = :PORT', text: 'It shows who has the connections.' }],
+    fix: [
+      { text: 'If the back ends are slow, fix that first: a higher limit would slow them down more.' },
+      { text: 'Otherwise raise maxconn of the frontend or of the servers, and reload HAProxy.' },
+    ],
+  },
+  'proxy-would-not-start': {
+    means:
+      'The proxy still runs with its earlier files. After a restart or a reboot, it would not come back.',
+    confirm: test,
+    fix: [{ run: 'systemctl reload SERVICE', text: 'Correct the file first, or restore the missing one.' }],
+    never: 'Do not restart the proxy before the test passes.',
+  },
+  'proxy-reload-failed': {
+    means: 'The proxy has not accepted its new files, although systemctl may have reported success.',
+    confirm: [
+      ...test,
+      { run: 'journalctl -n 30 -u SERVICE', text: 'It shows the reason, such as a port that is in use.' },
+    ],
+    fix: [{ run: 'systemctl reload SERVICE', text: 'Remove that reason first.' }],
+    never: 'Do not restart the proxy instead: it may not come back.',
+  },
+} as const satisfies Remedies<typeof proxyRules>

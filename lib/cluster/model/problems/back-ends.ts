@@ -1,0 +1,77 @@
+/** Compares what the directors report about the same back ends. */
+import { type Action, look } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import { say } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords, plural, withVerb } from '../../../core/text.ts'
+import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
+import type { BackEnd } from '../../../parsers/proxy/proxy.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Director, Parts } from '../parts.ts'
+import type { Statement } from '../problem.ts'
+
+export function compareBackEnds(statements: readonly Statement[], parts: Parts): Statement[] {
+  const own: Statement[] = statements.filter(({ rule }) => hasTrait(rule, 'of back end'))
+  if (own.length === 0) return [...statements]
+  const dead = new Set(parts.directors.flatMap(({ isUp, addresses }) => (isUp.or(true) ? [] : addresses)))
+  const isOnDeadHost = (name: string): boolean =>
+    parts.backEnds.some(each => each.name === name && each.addresses.some(address => dead.has(address)))
+  const keyOf = ({ rule, servers = new Set(), values }: Statement): string =>
+    `${rule} ${[...servers]} ${values.cause}`
+  const ofHolder = new Map(own.flatMap(each => (each.values.isHeld ? [[keyOf(each), each.text]] : [])))
+  return statements.flatMap(statement => {
+    if (!own.includes(statement)) return statement
+    // The death of a director is one fault, with the back ends that run there.
+    if (statement.rule === 'back-end-down' && statement.servers?.values().every(isOnDeadHost)) return []
+    // Only the holder knows who serves the clients.
+    return addWitnesses({ ...statement, text: ofHolder.get(keyOf(statement)) ?? statement.text }, parts)
+  })
+}
+
+/** If another director has these back ends, they work, and the fault lies on the way to them. */
+function addWitnesses(statement: Statement, { directors, findDirector }: Parts): Statement {
+  const { host, servers = new Set(), about, values, rule } = statement
+  const select = (director: Director | undefined): BackEnd[] =>
+    (director?.programs ?? [])
+      .flatMap(({ pools }) =>
+        pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
+      )
+      .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
+  const here: BackEnd | undefined = select(findDirector(host)).find(({ state }) => state === 'down')
+  const witnesses: Director[] = directors.filter(each => {
+    const seen: BackEnd[] = each.name === host ? [] : select(each)
+    return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](({ state }) => state === 'up')
+  })
+  if (witnesses.length === 0) return statement
+  const names: string[] = witnesses.map(({ name }) => name)
+  const loss: string = values.isHeld
+    ? ''
+    : rule === 'no-back-end'
+      ? `, but ${host} would not serve after a failover`
+      : `, but a failover to ${host} would lose ${plural(servers.size, 'it', 'them')}`
+  const there: BackEnd | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
+  const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
+  // Each director has its own loopback.
+  if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))
+    return {
+      ...statement,
+      text: say`${statement.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,
+    }
+  const isSame: boolean = there.address === here.address
+  const evidence: string = isSame
+    ? `${withVerb(names, 'still reaches', 'still reach', 3)} ${plural(servers.size, 'it', 'them')}`
+    : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
+  const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
+  const action: Action = isSame
+    ? look(
+        `Compare the routes, the packet filter and the health check with those of ${names[0]}. Test the way`,
+        test,
+      )
+    : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
+  return {
+    ...statement,
+    text: say`${statement.text}. ${evidence}${loss}`,
+    values: { ...values, witnesses: names.join(' ') },
+    actions: [action],
+  }
+}

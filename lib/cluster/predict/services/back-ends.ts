@@ -1,0 +1,260 @@
+/** A back end of a proxy dies or is stopped, or a failover brings its clients to a director that lacks it. */
+import type { OwnProgram, ServedPool } from '../../../checks/lvs-realserver/proxy/facts.ts'
+import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { shortenKey } from '../../../core/service.ts'
+import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
+import { findProxyHost, listPools } from '../../model/back-ends.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import { hasMoved, type Move } from '../moves.ts'
+import { addUp, makePrediction, type Prediction, type Step } from '../prediction.ts'
+import { harms } from './outcomes.ts'
+
+/** A back end in one pool of one director. */
+interface Place {
+  readonly host: string
+  readonly program: OwnProgram
+  readonly pool: ServedPool
+  readonly server: BackEnd
+  /** Clients use this pool. */
+  readonly isActive: boolean
+}
+
+/** Each failure asks for them. */
+const known = new WeakMap<Cluster['directors'], ReadonlyMap<string, readonly Place[]>>()
+
+function listPlaces(cluster: Cluster, name: string): readonly Place[] {
+  const index = known.getOrInsertComputed(cluster.directors, directors => {
+    const hosts = new Map(cluster.services.map(each => [each.key, findProxyHost(each, cluster)]))
+    const all = directors.flatMap(director =>
+      director.programs.flatMap(program =>
+        program.pools.flatMap(pool => {
+          const isActive = pool.services.some(key =>
+            hosts.has(key) ? hosts.get(key) === director : director.isActive,
+          )
+          return pool.servers.map(server => ({ host: director.name, program, pool, server, isActive }))
+        }),
+      ),
+    )
+    return Map.groupBy(all, ({ server }) => server.name)
+  })
+  return index.get(name) ?? []
+}
+
+const isServing = ({ pool, server }: Place): boolean => listServing(pool.servers).includes(server)
+const listLeft = ({ pool, server }: Place): BackEnd[] =>
+  listServing(pool.servers.filter(each => each !== server))
+const listKeys = (places: readonly Place[]): string[] => [
+  ...new Set(places.flatMap(({ pool }) => pool.services)),
+]
+const nameServices = (places: readonly Place[]): string => joinWords(listKeys(places).map(shortenKey), 3)
+const listHosts = (places: readonly Place[]): string =>
+  joinWords([...new Set(places.map(({ host }) => host))], 3)
+
+export function predictBackEndFailure(cluster: Cluster, name: string): Prediction {
+  const used: Place[] = listPlaces(cluster, name).filter(each => each.isActive && isServing(each))
+  const left: string[] = [...new Set(used.flatMap(listLeft).map(each => each.name))]
+  const outcome: string =
+    used.length === 0
+      ? `${name} gets no new clients anyway`
+      : left.length === 0
+        ? 'no back end remains'
+        : `${used[0]?.program.name} sends its clients to ${joinWords(left, 3)}`
+  const concerns = groupAlike(used, findLoss).flatMap(same => judgeLoss(same, name, cluster))
+  return makePrediction({ kind: 'fail', host: name }, { outcome, concerns })
+}
+
+function findLoss(place: Place): 'only' | 'last' | 'role' | 'unproven' | 'unnoticed' | undefined {
+  const [{ pool, server }, left] = [place, listLeft(place)]
+  if (left.length === 0 && !pool.isPartial) {
+    if (pool.servers.some(({ state }) => state === 'standby')) return 'role'
+    return pool.servers.length === 1 ? 'only' : 'last'
+  }
+  if (server.isUnchecked) return 'unnoticed'
+  return left.some(({ state }) => state === 'up') ? undefined : 'unproven'
+}
+
+function judgeLoss(same: readonly Place[], name: string, { isVouched, index }: Cluster): Problem | [] {
+  const [first] = same
+  const loss = first && findLoss(first)
+  if (first === undefined || loss === undefined) return []
+  const [services, about] = [nameServices(same), { services: listKeys(same), backEnds: [name] }]
+  const edit = (text: string): Action[] => [elsewhere(fix(text))]
+  if (loss === 'unnoticed')
+    return {
+      ...{
+        rule: 'failure-would-go-unnoticed',
+        state: 'CRITICAL',
+        about,
+        values: { cause: 'no health check' },
+      },
+      text: `${first.host} keeps sending clients of ${services} to ${name}, where they get no answer`,
+      because: `${name} has no health check there`,
+      actions: edit('Add check to its line server on all directors'),
+    }
+  if (loss === 'role' || loss === 'unproven') {
+    if (about.services.every(key => isVouched(index.findServices(key)[0]))) return []
+    const list: string = about.services
+      .slice(0, 4)
+      .map(key => `"${shortenKey(key)}"`)
+      .join(', ')
+    return {
+      ...{
+        rule: 'cannot-predict',
+        state: 'UNKNOWN',
+        about,
+        values: { reason: `back end ${loss}` },
+        isByDesign: true,
+      },
+      text: `it is unknown whether another back end serves ${services}`,
+      because:
+        loss === 'role'
+          ? 'the database must first give its role to another one'
+          : 'no check shows that another one answers',
+      actions: edit(`Test that once. If it works, write into the site file: failover-tested: [${list}]`),
+    }
+  }
+  const isOnly: boolean = loss === 'only'
+  return {
+    ...{ rule: harms['no server'].rule, state: 'CRITICAL', about, values: { outcome: 'no server' } },
+    text: harms['no server'].tell(services),
+    because: `${name} is the ${isOnly ? 'only' : 'last working'} back end of ${first.pool.name}`,
+    actions: edit(isOnly ? 'Add a second back end on all directors' : 'Bring another back end back first'),
+    isByDesign: isOnly || undefined,
+  }
+}
+
+/** Whether the service of a back end may be stopped now, and the steps that lead there. */
+export function predictBackEndStop(cluster: Cluster, name: string): Prediction {
+  const places: readonly Place[] = listPlaces(cluster, name)
+  const { concerns } = predictBackEndFailure(cluster, name)
+  const open: Place[] = places.filter(
+    ({ server }) => server.state !== 'maintenance' && server.state !== 'draining',
+  )
+  const active: Place[] = places.filter(({ isActive }) => isActive)
+  const gets: Place[] = open.filter(isServing)
+  const isCounted: boolean = active.every(
+    ({ server }) => server.connections !== undefined || server.state === 'down',
+  )
+  const left: number | undefined = isCounted ? addUp(active, ({ server }) => server.connections) : undefined
+  const about = { services: listKeys(places), backEnds: [name] }
+  const own: Problem[] = []
+  if (gets.length > 0)
+    own.push({
+      ...{
+        rule: gets.some(({ isActive }) => isActive) ? 'server-not-drained' : 'standby-not-drained',
+        state: 'WARNING',
+        about,
+      },
+      text: `some requests to ${nameServices(gets)} may fail`,
+      because: `${name} is not drained on ${listHosts(gets)}`,
+      actions: [elsewhere(fix(`Drain ${name} first`))],
+    })
+  else if (left !== 0)
+    own.push({
+      ...{
+        rule: left ? 'connections-would-break' : 'cannot-predict',
+        state: left ? 'WARNING' : 'UNKNOWN',
+        about: { ...about, vips: [] },
+      },
+      text: left
+        ? `${count(left, 'open connection')} ${plural(left, 'breaks', 'break')}`
+        : 'open connections may break',
+      because: left
+        ? `${listHosts(active)} still uses ${name}`
+        : `${active[0]?.program.name} does not show the agent its connections`,
+      actions: [elsewhere(fix('Wait until they have ended', countCommand(active)))],
+    })
+  const isNeeded: boolean = concerns.some(({ rule }) => rule === harms['no server'].rule)
+  const drafts: readonly (readonly [isDone: boolean | undefined, action: Action])[] = [
+    ...(isNeeded ? [[false, fix('Make sure that the other back ends can serve all clients')] as const] : []),
+    [open.length === 0, switchOff(open.length > 0 ? open : places, 'drain')],
+    [
+      open.length > 0 ? false : left === undefined ? undefined : left === 0,
+      fix(`Wait until its connections on ${listHosts(active)} have ended`, countCommand(active)),
+    ],
+    ...(places[0]?.program.name === 'nginx'
+      ? []
+      : [
+          [places.every(({ server }) => server.state === 'maintenance'), switchOff(places, 'maint')] as const,
+        ]),
+    [false, fix(`Do your work on ${name}`)],
+    [false, switchOff(places, 'ready')],
+  ]
+  const next: number = drafts.findIndex(([isDone]) => isDone !== true)
+  const steps = drafts.map(
+    ([isDone, action], at): Step => ({
+      action: elsewhere(action),
+      status: isDone ? 'done' : at > next ? 'later' : isDone === undefined ? 'unknown' : 'next',
+    }),
+  )
+  const outcome: string =
+    gets.length > 0
+      ? `${name} still gets new clients`
+      : `${name} gets no new clients${left === 0 ? ', and has no open connections' : ''}`
+  const lasting: Problem[] = concerns.filter(({ rule }) => rule !== 'failure-would-go-unnoticed')
+  return makePrediction(
+    { kind: 'stop', host: name },
+    { outcome, concerns: [...lasting, ...own], steps, broken: left },
+  )
+}
+
+function countCommand([first]: readonly Place[]): string | undefined {
+  const address: string = first?.server.address ?? ''
+  return /^[\w.:[\]-]+$/.test(address) ? `ss -Htn state established dst ${address}` : undefined
+}
+
+function switchOff(places: readonly Place[], state: 'drain' | 'maint' | 'ready'): Action {
+  const [hosts, { program, server } = places[0] as Place] = [listHosts(places), places[0]]
+  const purpose: string = { drain: 'drain', maint: 'switch off', ready: 'bring back' }[state]
+  if (program.name === 'nginx')
+    return fix(
+      `On ${hosts}, ${state === 'ready' ? 'remove down from' : 'add down to'} the line server ${server.address}, then run`,
+      'systemctl reload nginx',
+    )
+  const names = new Set(
+    places.map(({ pool, server: { name } }) => (name.includes('/') ? name : `${pool.name}/${name}`)),
+  )
+  const command: string = [...names].map(each => `set server ${each} state ${state}`).join('; ')
+  if (program.socket === undefined || !/^[\w./:; -]+$/.test(command + program.socket))
+    return fix(
+      `On ${hosts}, ${state === 'ready' ? `restore the line server ${server.name}` : `add ${state === 'drain' ? 'weight 0' : 'disabled'} to the line server ${server.name}`}, then run`,
+      'systemctl reload haproxy',
+    )
+  return fix(
+    `On ${hosts}, ${purpose} ${server.name} as root`,
+    `echo '${command}' | socat - ${program.socket}`,
+  )
+}
+
+/** The back ends that get clients now, but none from the director that takes over. judgeHandicaps() reports an empty pool. */
+export function judgeLostBackEnds(moves: readonly Move[], cluster: Cluster): Problem[] {
+  if (cluster.backEnds.length === 0) return []
+  const moved = new Map(
+    moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
+  )
+  const listNames = (host: string | undefined, key: string): Set<string> =>
+    new Set(
+      listPools(cluster.findDirector(host), key).flatMap(({ servers }) =>
+        listServing(servers).map(({ name }) => name),
+      ),
+    )
+  const losses = cluster.services.flatMap(({ key, vip = '' }) => {
+    const { before: [from] = [], after: [host] = [] } = moved.get(vip) ?? {}
+    const [before, after] = [listNames(from, key), listNames(host, key)]
+    const lost: string[] = after.size > 0 && after.size < before.size ? [...before.difference(after)] : []
+    return lost.length === 0 ? [] : { key, from, host, lost }
+  })
+  return groupAlike(losses, ({ host, lost }) => `${host} ${lost}`).map(same => {
+    const [{ from, host, lost }] = same
+    const services: string[] = same.map(({ key }) => key)
+    return {
+      ...{ rule: 'fewer-servers-would-remain', state: 'WARNING', about: { host, services, backEnds: lost } },
+      text: `fewer back ends remain for ${joinWords(services.map(shortenKey), 3)}`,
+      because: `${withVerb(lost, 'gets', 'get', 3)} clients from ${from}, but none from ${host}`,
+      actions: [elsewhere(fix(`Compare the back ends of ${host} with those of ${from}`))],
+    }
+  })
+}

@@ -1,0 +1,60 @@
+/** The last lines of a unit in the journal. */
+import { readJournalValue } from '../../parsers/log/formats/fields.ts'
+import { readFields } from '../../parsers/log/parse-journal.ts'
+import { looksLikeError, trimError } from '../../parsers/proxy/errors.ts'
+import type { Deadline } from '../deadline.ts'
+import type { Probes } from '../probes.ts'
+
+export interface UnitLine {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly text: string
+  /** `journal`: journald reports that it has dropped lines of the unit. */
+  readonly from: 'program' | 'systemd' | 'journal'
+  readonly isError: boolean
+}
+
+/** An error of a program, without secrets. */
+export interface LoggedError {
+  readonly text: string
+  /** Its age. */
+  readonly seconds: number
+}
+
+/**
+ * Newest first. Empty if this user may not read the journal.
+ * @param isPrinted only what the program has printed: a proxy sends each request to syslog
+ */
+export async function readUnitLog(
+  unit: string,
+  isPrinted: boolean,
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<UnitLine[]> {
+  const argv: string[] = [
+    ...['--no-pager', `_SYSTEMD_UNIT=${unit}`, ...(isPrinted ? ['_TRANSPORT=stdout'] : [])],
+    ...['+', `UNIT=${unit}`, '_PID=1', '+', `OBJECT_SYSTEMD_UNIT=${unit}`, '_TRANSPORT=driver'],
+    ...['--output=json', '--reverse', '--lines=300', '--output-fields=MESSAGE,PRIORITY,_PID,_TRANSPORT'],
+  ]
+  const answer = await probes.command('journalctl', argv, deadline)
+  return (answer.ok ? answer.value.stdout.split('\n') : []).flatMap((row): UnitLine | [] => {
+    const fields = readFields(row)
+    const [text, time] = [readJournalValue(fields?.MESSAGE), Number(fields?.__REALTIME_TIMESTAMP) / 1000]
+    if (fields === undefined || text === undefined || Number.isNaN(time)) return []
+    const from = fields._TRANSPORT === 'driver' ? 'journal' : fields._PID === '1' ? 'systemd' : 'program'
+    const isError: boolean = Number(fields.PRIORITY) <= 3 || looksLikeError(text.slice(0, 1_000))
+    return { time, text, from, isError: isError && from === 'program' }
+  })
+}
+
+/** The last error since a time. A proxy that fails to start begins with the reason, and ends with a summary. */
+export function findLastError(
+  lines: readonly UnitLine[],
+  since: number,
+  now: number,
+): LoggedError | undefined {
+  const isSummary =
+    /Error\(s\) found|Fatal errors|Some protocols failed|test failed|still could not|Loading failure|exit-on-failure|Failed to load worker/
+  const line = lines.find(({ isError, time, text }) => isError && time >= since && !isSummary.test(text))
+  return line && { text: trimError(line.text), seconds: Math.max(0, Math.round((now - line.time) / 1000)) }
+}
