@@ -35,6 +35,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'checks/lvs-realserver/expected/targets targetLimit',
     limits.followedServices,
   ],
+  ['files of a proxy', limits.proxyConfig, limits.proxyFiles],
+  ['back ends', limits.backEnds, limits.askedBackEnds, limits.statistics],
   ['trackers', 'checks/keepalived-config/pair/gather/trials mostWork'],
   ['output of nft', outputLimits.nft],
   ['output of iptables-save', outputLimits.iptables],

@@ -1,6 +1,7 @@
 import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { worst } from '../../core/state.ts'
+import { listProxiedPorts } from '../../probe/host/proxy/running.ts'
 import { countConnections, readSockets } from '../../probe/host/sockets.ts'
 import { agentCommands } from '../site/agent-commands.ts'
 import { listBoundServices } from '../site/listeners.ts'
@@ -22,7 +23,11 @@ export async function findLocalCall(
   const idle = vips.filter(vip => services.every(each => each.vip !== vip))
   const read = idle.length === 0 ? undefined : await readSockets(probes, deadline)
   const listeners = read?.ok ? read.value.sockets.filter(({ protocol }) => protocol === 'TCP') : []
-  const keys = listBoundServices(idle, listeners)
+  const keys = listBoundServices(
+    idle,
+    listeners,
+    services.length === 0 ? await listProxiedPorts(probes, deadline) : [],
+  )
   return keys.length === 0 ? undefined : ['check_lvs_realserver', '--local-service', keys.join(',')]
 }
 

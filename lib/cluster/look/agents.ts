@@ -140,7 +140,7 @@ async function askAboutServices(
   call: readonly string[],
   sent: string | undefined,
   asking: Asking,
-): Promise<Pick<Heard, 'reports'> & Pick<View, 'services' | 'whyNoServices'>> {
+): Promise<Pick<Heard, 'reports'> & Pick<View, 'services' | 'programs' | 'whyNoServices'>> {
   const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
   const known = sent && readAnswer(sent)
   const run = known ? success(known) : await callAgent(director, request, readAnswer, asking)
@@ -148,7 +148,11 @@ async function askAboutServices(
   const { reports, view, problem } = run.value
   const time = asking.deadline.today()
   if (view?.services !== undefined)
-    return { reports: reports.map(each => ({ ...each, host: director.name, time })), services: view.services }
+    return {
+      reports: reports.map(each => ({ ...each, host: director.name, time })),
+      services: view.services,
+      ...(view.programs && { programs: view.programs }),
+    }
   const { text = 'its answer is empty' } = reports[0]?.problems[0] ?? problem ?? {}
   return { reports: [], whyNoServices: text }
 }

@@ -3,8 +3,8 @@ import { parseEndpoint } from '../../core/endpoint.ts'
 import type { Finding } from '../../core/finding.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import { report } from '../rules/cluster.ts'
-import type { Director } from '../site/directors.ts'
-import { listOwnPorts } from '../site/listeners.ts'
+import { type Director, listVirtualServices } from '../site/directors.ts'
+import { listBoundPorts } from '../site/local-calls.ts'
 import type { Site } from '../site/site.ts'
 
 /** A port that the directors serve on a VIP, although the site file lacks it. Somebody may have added it on only one of them. */
@@ -12,27 +12,35 @@ export function reportUnmonitored(directors: readonly Director[], site: Site): F
   const current: Director[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )
-  const named: ReadonlySet<string> = new Set(Object.keys(site.services))
+  const named: ReadonlySet<string> = new Set([
+    ...Object.keys(site.services),
+    ...listVirtualServices(directors).map(({ key }) => key),
+  ])
   const ports = new Set([...named].map(key => parseEndpoint(key)?.port))
   const all = current.flatMap(({ description }) => description?.listening ?? [])
-  const served = current.map(
-    director => new Set(listOwnPorts(director, all, director.description?.listening)),
-  )
   // A proxy on each address need not be meant for each VIP.
   const isBound = (key: string): boolean =>
     all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
   const isNamed = (key: string): boolean =>
     named.has(key) || (!isBound(key) && ports.has(parseEndpoint(key)?.port))
-  const [first, ...others] = new Set(served.flatMap(keys => [...keys].filter(key => !isNamed(key))))
+  const [first, ...others] = new Set(
+    listBoundPorts(current)
+      .flat()
+      .filter(key => !isNamed(key)),
+  )
   if (first === undefined) return undefined
   const { host: vip, port } = parseEndpoint(first) ?? {}
-  const { serving = [], lacking = [] } = Object.groupBy(
-    current.filter(({ model }) =>
-      model.instances.some(({ vips }) => vips.some(({ address }) => address === vip)),
-    ),
-    ({ description }) => (description?.listening.some(each => each.port === port) ? 'serving' : 'lacking'),
-  )
-  const [hosts, rest] = [serving, lacking].map(each => each.map(({ name }) => name)) as [string[], string[]]
+  const listHosts = (test: (open: ReadonlySet<number | undefined>) => boolean): string[] =>
+    current.flatMap(({ name, model, description }) => {
+      const mayHold: boolean = model.instances.some(({ vips }) => vips.some(({ address }) => address === vip))
+      return mayHold && test(new Set(description?.listening.map(each => each.port))) ? name : []
+    })
+  // A standby without any of the ports may start its proxy at the failover.
+  const [hosts, rest] = [
+    listHosts(open => open.has(port)),
+    listHosts(open => !open.has(port) && !open.isDisjointFrom(ports)),
+  ]
+  if (hosts.length === 0) return undefined
   const more: string = others.length === 0 ? '' : `. The site file also lacks ${joinWords(others, 3)}`
   const text: string =
     rest.length === 0

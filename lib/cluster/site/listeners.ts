@@ -1,7 +1,6 @@
 import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { isLoopbackAddress, isWildcard } from '../../parsers/host/socket.ts'
-import type { DirectorSource } from './directors.ts'
 
 /** A TCP socket of a director. */
 export interface Listener {
@@ -58,32 +57,19 @@ function mayServeClients(port: number): boolean {
 /**
  * The services that certainly belong to a VIP, each as `192.0.2.10:80`: a program listens on the VIP, and on no other single address.
  * Name servers, and programs that listen on each address, open their sockets when the VIP arrives.
+ * @param proxied these ports count on each address too, because a proxy leads them to back ends
  */
-export function listBoundServices(vips: readonly string[], listeners: readonly Listener[]): string[] {
+export function listBoundServices(
+  vips: readonly string[],
+  listeners: readonly Listener[],
+  proxied: readonly number[] = [],
+): string[] {
   const isOwn = ({ address }: Listener): boolean =>
     !vips.includes(address) && !isWildcard({ address }) && !isLoopbackAddress(address)
   const unsure: ReadonlySet<number> = new Set([53, ...listeners.filter(isOwn).map(({ port }) => port)])
-  return listLocalPorts(vips, new Set(vips), listeners).flatMap(({ vip, port }) =>
-    mayServeClients(port) && !unsure.has(port) ? formatEndpoint(vip, port) : [],
+  return listLocalPorts(vips, new Set(), listeners).flatMap(({ vip, port, isBound }) =>
+    (isBound ? mayServeClients(port) && !unsure.has(port) : proxied.includes(port))
+      ? formatEndpoint(vip, port)
+      : [],
   )
-}
-
-/**
- * The same for one director, with the ports that its proxy serves on each address.
- * @param all the sockets of all directors
- * @param own those that count
- */
-export function listOwnPorts(
-  { model, description }: Pick<DirectorSource, 'model' | 'description'>,
-  all: readonly Listener[],
-  own: readonly Listener[] = all,
-): string[] {
-  const vips: string[] = model.instances.flatMap(each => each.vips.map(({ address }) => address))
-  const open = new Set(own.map(({ port }) => port))
-  const bound: string[] = listBoundServices(vips, all).filter(key => open.has(Number(key.split(':').at(-1))))
-  // Beside IPVS, a program on each address is not meant for the VIPs.
-  const proxied = new Set(model.virtualServers.length > 0 ? [] : description?.proxied)
-  const others =
-    proxied.size === 0 ? [] : listLocalPorts(vips, new Set(), own).filter(({ port }) => proxied.has(port))
-  return [...new Set([...bound, ...others.map(({ vip, port }) => formatEndpoint(vip, port))])]
 }

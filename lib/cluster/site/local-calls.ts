@@ -10,7 +10,7 @@ import {
   vipsOf,
 } from './directors.ts'
 import { withFirewall } from './firewall.ts'
-import { listOwnPorts } from './listeners.ts'
+import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
 import { isQuestion, keyOfCall } from './questions.ts'
 import { toSiteKey } from './service-key.ts'
@@ -84,7 +84,11 @@ export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const listeners = sources.flatMap(
     ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
   )
-  return sources.map(each => listOwnPorts(each, listeners))
+  // Beside IPVS, a program on each address is not meant for the VIPs.
+  const proxied = sources.flatMap(
+    ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
+  )
+  return sources.map(({ model }) => listBoundServices(model.instances.flatMap(vipsOf), listeners, proxied))
 }
 
 /** Lets the agents check these services. No request is sent, because its form is unknown. */

@@ -79,7 +79,9 @@ function readServer(read: (column: string) => string): Report {
 function explainCheck(result: string, code: string, info: string): Report {
   const detail: string = shorten(info.replace(/ at (?:initial connection )?step .*/, ''), 60)
   const down = (reason: string, hasAnswered = false): Report => ({ state: 'down', reason, hasAnswered })
-  if (result === 'Layer4 connection problem') return down(detail.toLowerCase() || 'no connection')
+  // Later versions write `ECONNREFUSED returned by OS (Connection refused)`.
+  if (result === 'Layer4 connection problem')
+    return down((/\(([^()]+)\)$/.exec(detail)?.[1] ?? detail).toLowerCase() || 'no connection')
   if (result === 'Layer4 timeout') return down('connection timed out')
   if (result.startsWith('Layer6')) return down('the TLS handshake fails')
   if (result === 'Layer7 timeout')

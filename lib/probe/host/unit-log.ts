@@ -9,8 +9,8 @@ export interface UnitLine {
   /** Milliseconds since the epoch. */
   readonly time: number
   readonly text: string
-  /** `journal`: journald reports that it has dropped lines of the unit. */
-  readonly from: 'program' | 'systemd' | 'journal'
+  /** journald reports that it has dropped lines of the unit. */
+  readonly isLoss: boolean
   readonly isError: boolean
 }
 
@@ -33,17 +33,17 @@ export async function readUnitLog(
 ): Promise<UnitLine[]> {
   const argv: string[] = [
     ...['--no-pager', `_SYSTEMD_UNIT=${unit}`, ...(isPrinted ? ['_TRANSPORT=stdout'] : [])],
-    ...['+', `UNIT=${unit}`, '_PID=1', '+', `OBJECT_SYSTEMD_UNIT=${unit}`, '_TRANSPORT=driver'],
-    ...['--output=json', '--reverse', '--lines=300', '--output-fields=MESSAGE,PRIORITY,_PID,_TRANSPORT'],
+    ...['+', `OBJECT_SYSTEMD_UNIT=${unit}`, '_TRANSPORT=driver'],
+    ...['--output=json', '--reverse', '--lines=300', '--output-fields=MESSAGE,PRIORITY,_TRANSPORT'],
   ]
   const answer = await probes.command('journalctl', argv, deadline)
   return (answer.ok ? answer.value.stdout.split('\n') : []).flatMap((row): UnitLine | [] => {
     const fields = readFields(row)
     const [text, time] = [readJournalValue(fields?.MESSAGE), Number(fields?.__REALTIME_TIMESTAMP) / 1000]
     if (fields === undefined || text === undefined || Number.isNaN(time)) return []
-    const from = fields._TRANSPORT === 'driver' ? 'journal' : fields._PID === '1' ? 'systemd' : 'program'
+    const isLoss: boolean = fields._TRANSPORT === 'driver'
     const isError: boolean = Number(fields.PRIORITY) <= 3 || looksLikeError(text.slice(0, 1_000))
-    return { time, text, from, isError: isError && from === 'program' }
+    return { time, text, isLoss, isError: isError && !isLoss }
   })
 }
 

@@ -14,6 +14,7 @@ import { loadScenarios } from './load-scenarios.ts'
 import { onDirectorScenarios } from './on-director-scenarios.ts'
 import { packetFilterScenarios } from './packet-filter-scenarios.ts'
 import { pathScenarios } from './path-scenarios.ts'
+import { proxyScenarios } from './proxy-scenarios.ts'
 import { serviceScenarios } from './service-scenarios.ts'
 import { settingsScenarios } from './settings-scenarios.ts'
 import { tunnelScenarios } from './tunnel-scenarios.ts'
@@ -27,6 +28,7 @@ testScenarios(check, import.meta.dirname, {
   ...arpScenarios,
   ...alsoDirectorScenarios,
   ...onDirectorScenarios,
+  ...proxyScenarios,
   ...tunnelScenarios,
   ...packetFilterScenarios,
   ...gatewayScenarios,

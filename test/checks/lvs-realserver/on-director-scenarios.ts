@@ -6,7 +6,7 @@ import { type Edit, expectOnly, filterWith, known, listenOn, replace, scene, vip
 const argv = ['--local-service', `${vip}:80`]
 
 /** A director that serves port 80 of the VIP itself. */
-function director(role: OwnVip['role'], ...edits: readonly Edit[]) {
+export function director(role: OwnVip['role'], ...edits: readonly Edit[]) {
   const withoutRip: Edit = ({ expected }) => {
     for (const target of known(expected).targets) target.rip = undefined
   }

@@ -81,7 +81,7 @@ function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>): Fin
         actions: [
           advise(first),
           getsClients
-            ? fix(`Add check to the line server of ${joinWords(names, 3)} on all directors`)
+            ? fix(`Add the word check to the server line of ${joinWords(names, 3)} on all directors`)
             : orElse(
                 elsewhere(
                   look(

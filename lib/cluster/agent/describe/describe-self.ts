@@ -27,7 +27,7 @@ import { readLogOf } from '../../../probe/host/keepalived-log.ts'
 import type { Manager } from '../../../probe/host/keepalived-manager.ts'
 import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
 import { readUptime } from '../../../probe/host/processes.ts'
-import { findProxies } from '../../../probe/host/proxy/running.ts'
+import { listProxiedPorts } from '../../../probe/host/proxy/running.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
 import { readLastReload } from '../../../probe/host/systemd.ts'
 import { readTextFile } from '../../../probe/host/text-file.ts'
@@ -81,6 +81,7 @@ export async function describeSelf(
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
   const interfaces =
     devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
+  const proxied: number[] = await listProxiedPorts(probes, deadline)
   const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
   return success({
     file,
@@ -95,24 +96,12 @@ export async function describeSelf(
       .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
       .map(({ address, port }) => ({ address, port }))
       .slice(0, mostListed.listening),
-    proxied: await listProxied(probes, deadline),
+    proxied: proxied.length === 0 ? undefined : proxied.slice(0, mostListed.listening),
     model: withoutSecrets(model),
     interfaces,
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
     lines: makeOutline(parsed.trees),
   })
-}
-
-async function listProxied(probes: Probes, deadline: Deadline): Promise<number[] | undefined> {
-  const entrances = (await findProxies(probes, deadline)).flatMap(({ config }) =>
-    config.ok ? config.value.entrances : [],
-  )
-  const ports = new Set(
-    entrances.flatMap(each => (each.address || each.pools.length === 0 ? [] : each.ports[0])),
-  )
-  return ports.size === 0
-    ? undefined
-    : [...ports].filter(each => each < 65_536).slice(0, mostListed.listening)
 }
 
 /** The monitoring host must not forget a part of the cluster because this user cannot read it. */

@@ -92,7 +92,7 @@ function judgeLoss(same: readonly Place[], name: string, { isVouched, index }: C
       },
       text: `${first.host} keeps sending clients of ${services} to ${name}, where they get no answer`,
       because: `${name} has no health check there`,
-      actions: edit('Add check to its line server on all directors'),
+      actions: edit('Add the word check to its server line on all directors'),
     }
   if (loss === 'role' || loss === 'unproven') {
     if (about.services.every(key => isVouched(index.findServices(key)[0]))) return []

@@ -1,7 +1,7 @@
 /** Finds the running HAProxy and nginx, and reads their files. */
 import { posix } from 'node:path'
 import { fix } from '../../../core/action.ts'
-import { formatCount, limits } from '../../../core/limits.ts'
+import { formatCount, formatSize, limits } from '../../../core/limits.ts'
 import { parseContainerName, parseStarter } from '../../../parsers/host/cgroup.ts'
 import { isAlive, type Process } from '../../../parsers/host/processes.ts'
 import type { Directive } from '../../../parsers/proxy/nginx-config.ts'
@@ -35,6 +35,20 @@ const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacema
 /** Those of this network namespace, without those in containers. Checks that run together share the result. */
 export function findProxies(probes: Probes, deadline: Deadline): Promise<RunningProxy[]> {
   return readShared('proxies', () => readProxies(probes, deadline), probes)
+}
+
+/** The ports on each address that lead to back ends. */
+export async function listProxiedPorts(probes: Probes, deadline: Deadline): Promise<number[]> {
+  const all = (await findProxies(probes, deadline)).flatMap(({ config }) =>
+    config.ok ? config.value.entrances : [],
+  )
+  return [
+    ...new Set(
+      all.flatMap(({ address, pools, ports: [port] }) =>
+        address || pools.length === 0 || port > 65_535 ? [] : port,
+      ),
+    ),
+  ]
 }
 
 async function readProxies(probes: Probes, deadline: Deadline): Promise<RunningProxy[]> {
@@ -129,10 +143,7 @@ class Reader {
     this.#left -= text.ok ? text.value.length : 0
     if (!text.ok) this.problem = text
     else if (this.#left < 0)
-      this.problem = failure(
-        'malformed',
-        `its files exceed the limit of ${formatCount(limits.proxyConfig)} bytes`,
-      )
+      this.problem = failure('malformed', `its files exceed the limit of ${formatSize(limits.proxyConfig)}`)
     return text.ok ? text.value : ''
   }
 

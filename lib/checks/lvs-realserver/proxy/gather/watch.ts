@@ -106,9 +106,13 @@ async function readHaproxyLog(
   if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
   const { unit, loaded, words } = proxy
   const all = unit === undefined ? [] : await readUnitLog(unit, true, probes, deadline)
-  const since: number = Math.max(loaded - 100, all.find(({ from }) => from === 'journal')?.time ?? 0)
+  const since: number = Math.max(loaded - 100, all.find(({ isLoss }) => isLoss)?.time ?? 0)
   const isPrinted: boolean = !config.isQuiet && words.some(each => each === '-Ws' || each === '-db')
-  const isComplete: boolean = isPrinted && since < loaded && all.some(({ time }) => time < loaded + 1_500)
+  // The workers of 1.8 may print nothing.
+  const hasStart: boolean = all.some(
+    ({ time, text }) => Math.abs(time - loaded) < 5_000 && /new worker/i.test(text),
+  )
+  const isComplete: boolean = isPrinted && since < loaded && hasStart
   const lines: readonly { readonly text: string; readonly time?: number }[] =
     all.length > 0 && isPrinted ? all.filter(({ time }) => time >= since) : await readLogFile(proxy, probes)
   const reports = new Map<string, Report>()
