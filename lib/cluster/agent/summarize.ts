@@ -18,13 +18,15 @@ const longestText = 1_000
 /** The part of a result that matters for the whole cluster. */
 export function summarize(
   finding: Finding,
-): Pick<Report, 'state' | 'problems' | 'metrics' | 'filterGrant' | 'shares' | 'unchecked'> {
+): Pick<Report, 'state' | 'problems' | 'metrics' | 'filterGrant' | 'shares' | 'stoppers' | 'unchecked'> {
   const statements: Finding[] = statementsOf(finding)
   const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
   const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
   const shares = statements.filter(({ rule = '', advice }) => advice && rule in shareRules)
+  const stoppers = statements.filter(({ rule }) => rule === 'script-stops-keepalived')
   return {
     ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
+    ...(stoppers.length > 0 && { stoppers: stoppers.slice(0, 3).map(toProblem) }),
     ...(excused && { filterGrant: excused.actions?.[0]?.command ?? '' }),
     ...(finding.unchecked && { unchecked: finding.unchecked.map(shortenGap) }),
     state: finding.state,

@@ -23,6 +23,7 @@ import { addStandbys, findLeaderships, followLeaders, type Leadership } from './
 import { addLocalServices } from './problems/local-services.ts'
 import { judgeMovedAddresses } from './problems/moved-addresses.ts'
 import { listStatements } from './problems/statements.ts'
+import { addStoppers } from './problems/stoppers.ts'
 import { addOwnership } from './problems/vip-ownership.ts'
 import { makeServices } from './services.ts'
 import { makeSituation } from './situation.ts'
@@ -117,7 +118,7 @@ function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, Stat
   const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
   const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
   const joined = joinFlapping(addOwnership(listStatements(all, parts, states), parts), parts)
-  return compareBackEnds(addLocalServices(joined, look, parts, states), parts)
+  return compareBackEnds(addLocalServices(addStoppers(joined, look.reports), look, parts, states), parts)
 }
 
 /** One host under two names would look like a split brain, or would hide that nobody watches the other director. */

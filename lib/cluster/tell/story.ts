@@ -102,10 +102,15 @@ function explain(fault: Fault, cluster: Cluster): Cause {
   const [result, guess] = [certain, possible].map(all =>
     all.find(({ isHeadline }) => isHeadline && cause.place !== 'service'),
   )
+  // A port without a back end obviously fails.
+  const isObvious: boolean =
+    cause.rule === 'no-back-end' &&
+    cause.clients === 'all fail' &&
+    result?.statements.every(({ services }) => services?.isSubsetOf(cause.services ?? new Set())) === true
   return {
     ...fault,
     sentence:
-      describeIncident(fault, result?.text, guess?.text, cluster) +
+      describeIncident(fault, isObvious ? undefined : result?.text, guess?.text, cluster) +
       describeVacancy(fault, cluster) +
       (disagreement ? `. ${describeDisagreement(disagreement)}` : ''),
     reason: describeCauseAlone(fault, cluster),

@@ -86,6 +86,8 @@ export const sentReport = z
     filterGrant: name.optional().catch(undefined),
     /** Its advice about the shares of connections. */
     shares: z.array(problemSchema).max(3).optional().catch(undefined),
+    /** Its advice about tracked scripts that stop keepalived. */
+    stoppers: z.array(problemSchema).max(3).optional().catch(undefined),
     /** What it could not check. Agents before 0.8.0 do not send this. */
     unchecked: z.array(field.gap).max(100).optional(),
     /** When the first certificate of a service expires, or one of its issuers. That may be long ago, or in the year 9999. */

@@ -94,11 +94,12 @@ function readPool(section: Section): Pool<ConfiguredServer> | [] {
   const redispatch = lines.findLast(line => line.includes('option') && line.includes('redispatch'))
   const triesOthers: boolean = redispatch !== undefined && redispatch[0] !== 'no' && redispatch[2] !== '0'
   const hasSource: boolean = select(lines, 'source').length > 0
+  const isRedis: boolean = select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? ''))
   const servers: ConfiguredServer[] = []
   let usual: Line = []
   for (const [key, ...words] of lines) {
     if (key === 'default-server') usual = [...usual, ...words].slice(-200)
-    if (key === 'server') servers.push(readServer(words, usual, { triesOthers, hasSource }))
+    if (key === 'server') servers.push(readServer(words, usual, { triesOthers, hasSource, isRedis }))
   }
   const isPartial: boolean = lines.some(
     ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
@@ -124,7 +125,7 @@ function findValue(words: Line, key: string): string | undefined {
 function readServer(
   [name = '', address = '', ...own]: Line,
   usual: Line,
-  pool: { readonly triesOthers: boolean; readonly hasSource: boolean },
+  pool: Readonly<Record<'triesOthers' | 'hasSource' | 'isRedis', boolean>>,
 ): ConfiguredServer {
   const words: Line = [...usual, ...own]
   const has = (word: string, opposite = `no-${word}`): true | undefined =>
@@ -140,6 +141,7 @@ function readServer(
     isUnchecked: (!hasHealthCheck && !pool.triesOthers) || undefined,
     hasHealthCheck,
     isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
+    isRedis: pool.isRedis || undefined,
     usesTls: has('ssl'),
     proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
   }

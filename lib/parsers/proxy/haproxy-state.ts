@@ -16,6 +16,7 @@ export interface HaproxyState {
 }
 
 export const unresolved = 'its name has no address'
+export const timedOut = 'the health check times out'
 
 /** The CSV of `show stat` or of the stats page, perhaps after `show info`. undefined for any other text. */
 export function parseStatistics(text: string): HaproxyState | undefined {
@@ -84,11 +85,7 @@ function explainCheck(result: string, code: string, info: string): Report {
     return down((/\(([^()]+)\)$/.exec(detail)?.[1] ?? detail).toLowerCase() || 'no connection')
   if (result === 'Layer4 timeout') return down('connection timed out')
   if (result.startsWith('Layer6')) return down('the TLS handshake fails')
-  if (result === 'Layer7 timeout')
-    // A wrong answer looks like this if the health check waits for a text.
-    return /expect string 'role/.test(info)
-      ? down('it has another role', true)
-      : down('the health check times out')
+  if (result === 'Layer7 timeout') return down(timedOut)
   if (result === 'Layer7 wrong status' && Number(code) >= 100)
     return down(`the health check gets status ${Number(code)}`, true)
   if (/^Layer7 (?:wrong|invalid)/.test(result))

@@ -42,6 +42,8 @@ export interface ConfiguredServer extends BackEnd {
   readonly hasHealthCheck?: true | undefined
   /** A connection of the check would differ from that of the proxy, for example in its source. */
   readonly isUntestable?: true | undefined
+  /** Its health check waits for the role of Redis, so a replica looks like a server that hangs. */
+  readonly isRedis?: true | undefined
   readonly usesTls?: true | undefined
   readonly proxyProtocol?: 1 | 2 | undefined
 }

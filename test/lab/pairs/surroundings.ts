@@ -89,7 +89,9 @@ export async function passMinutes(pair: Pair, minutes: number): Promise<void> {
     await host.shell(`cd /var/log/journal/$(cat /etc/machine-id); rm *.journal
       /lib/systemd/systemd-journal-remote -o past.journal /run/lines
       journalctl --flush
-      for file in /etc/keepalived/* /run/*.pid; do touch -d @$(($(stat -c %Y $file) - ${seconds})) $file; done
+      for file in $(find /etc/keepalived /etc/haproxy /etc/nginx -type f 2>/dev/null) /run/*.pid; do
+        touch -d @$(($(stat -c %Y $file) - ${seconds})) $file
+      done
       mkdir /run/proc; mount -t proc proc /run/proc
       systemd-run -q sh /run/count-uptime
       until [ -s /run/uptime ]; do sleep 0.1; done

@@ -15,7 +15,8 @@ function describeBriefly({ cause, alike, consequences, stay }: Fault): string | 
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
-  if (cause.rule === 'keepalived-not-running') return `keepalived on ${hosts} ${describeEnd(alike)}`
+  if (cause.rule === 'keepalived-not-running')
+    return `keepalived on ${hosts} ${describeEnd(alike)}${describeStopper(cause)}`
   if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   const { program, holder } = cause.values
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
@@ -30,6 +31,12 @@ function describeBriefly({ cause, alike, consequences, stay }: Fault): string | 
   return alike.every(({ rule }) => rule === cause.rule) && !isLong
     ? undefined
     : `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
+}
+
+function describeStopper({ values: { stopper, ending } }: Statement): string {
+  if (stopper === undefined) return ''
+  const script: string = `its tracked script ${stopper}`.trim()
+  return ending === 'stopped' ? `, perhaps by ${script}` : `, and ${script} may have stopped it`
 }
 
 function describeEnd(alike: readonly Statement[]): string {

@@ -125,8 +125,18 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
   const isLocal = service !== undefined && service.scheduler === undefined
   const serving = isLocal ? directors : servers
   const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
+  const { name, unit } =
+    cluster
+      .findDirector(directors[0])
+      ?.programs.find(each => service && each.services.includes(service.key)) ?? {}
   const program: Place[] =
-    sockets && serving.length > 0 ? [[on(serving), sockets, 'Find the program, and read its log']] : []
+    name === 'nginx'
+      ? [[on(serving), 'tail /var/log/nginx/error.log', 'Read the log of nginx']]
+      : unit !== undefined
+        ? [[on(serving), `journalctl -n 30 -u ${quoteWord(unit)}`, `Read the log of ${name}`]]
+        : sockets && serving.length > 0
+          ? [[on(serving), sockets, 'Find the program, and read its log']]
+          : []
   // The packets of a wrong answer have made their way.
   if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
   const examine = isLocal

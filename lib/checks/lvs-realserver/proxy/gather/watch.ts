@@ -9,6 +9,7 @@ import {
   parseStateLine,
   parseStatistics,
   type Report,
+  timedOut,
   unresolved,
 } from '../../../../parsers/proxy/haproxy-state.ts'
 import type { BackEnd, ConfiguredServer, Pool, ProxyConfig } from '../../../../parsers/proxy/proxy.ts'
@@ -93,7 +94,8 @@ async function readStatistics(
 
 function apply(server: ConfiguredServer, { hasAnswered, ...report }: Report, pool: Pool): ConfiguredServer {
   const address: string = report.address && report.address !== 'unix' ? report.address : server.address
-  const state = hasAnswered && pool.choosesRole ? 'standby' : report.state
+  const mayHaveOtherRole = hasAnswered || (server.isRedis && report.reason === timedOut)
+  const state = mayHaveOtherRole && pool.choosesRole ? 'standby' : report.state
   return { ...server, ...report, address, state }
 }
 
@@ -194,7 +196,8 @@ async function connect(
   const ask = async (server: ConfiguredServer): Promise<Partial<BackEnd>> => {
     // The log does not show that a server with another role has ended too.
     const isOpen: boolean =
-      server.state === 'unknown' || (server.state === 'standby' && server.connections === undefined)
+      server.state === 'unknown' ||
+      (server.state === 'standby' && (server.isRedis ?? server.connections === undefined))
     if (!isOpen || server.isUntestable) return {}
     if (isEdited || (asked.size >= limits.askedBackEnds && !asked.has(server.address))) {
       const problem = isEdited
@@ -207,7 +210,14 @@ async function connect(
     return server.state === 'standby' && found.state !== 'down' ? {} : found
   }
   const complete = async (server: ConfiguredServer): Promise<BackEnd> => {
-    const { hasHealthCheck: _h, isUntestable: _u, usesTls: _t, proxyProtocol: _p, ...known } = server
+    const {
+      hasHealthCheck: _h,
+      isUntestable: _u,
+      isRedis: _r,
+      usesTls: _t,
+      proxyProtocol: _p,
+      ...known
+    } = server
     return { ...known, ...(await ask(server)) }
   }
   return Promise.all(
@@ -216,7 +226,7 @@ async function connect(
 }
 
 async function tryServer(
-  { address, usesTls, proxyProtocol }: ConfiguredServer,
+  { address, usesTls, proxyProtocol, isRedis }: ConfiguredServer,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Partial<BackEnd>> {
@@ -230,7 +240,10 @@ async function tryServer(
   const { host, port } = parseEndpoint(address) ?? {}
   if (host === undefined || port === undefined) return {}
   const tls = usesTls && { serverName: host, verify: false }
-  const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol } }, soon)
+  const exchange = isRedis && ({ protocol: 'redis' } as const)
+  const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol }, exchange }, soon)
+  if (isRedis && !reply.ok && reply.kind === 'timeout' && reply.connection && !deadline.signal.aborted)
+    return { state: 'down', reason: timedOut }
   if (reply.ok || reply.connection !== undefined) return { state: 'up', seconds: undefined }
   if (reply.kind === 'refused') return down('connection refused')
   if (reply.kind === 'unreachable') return down('no route to host')
