@@ -15,7 +15,7 @@ import { listHosts } from './hosts.ts'
 import { followOwnServers } from './own-servers.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Statement } from './problem.ts'
-import { compareBackEnds } from './problems/back-ends.ts'
+import { blameRefusedProxy, compareBackEnds } from './problems/back-ends.ts'
 import { findFilteredAdverts } from './problems/filtered-adverts.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
@@ -118,7 +118,8 @@ function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, Stat
   const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
   const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
   const joined = joinFlapping(addOwnership(listStatements(all, parts, states), parts), parts)
-  return compareBackEnds(addLocalServices(addStoppers(joined, look.reports), look, parts, states), parts)
+  const explained = addStoppers(joined, look.reports).map(each => blameRefusedProxy(each, parts))
+  return compareBackEnds(addLocalServices(explained, look, parts, states), parts)
 }
 
 /** One host under two names would look like a split brain, or would hide that nobody watches the other director. */

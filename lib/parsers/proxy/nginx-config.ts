@@ -70,6 +70,7 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
           servers: lines.map(words => ({
             ...readServer(words, usual),
             isUntestable,
+            isHttp: (scheme === 'http' && !usesTls) || undefined,
             usesTls,
             proxyProtocol,
           })),

@@ -20,7 +20,7 @@ export interface BackEnd {
   readonly weight?: number | undefined
   /** It only gets clients if no other back end can. */
   readonly isBackup?: true | undefined
-  /** The proxy keeps sending clients there after its death. */
+  /** The proxy keeps sending clients there after its death, or while it hangs. */
   readonly isUnchecked?: true | undefined
   readonly connections?: number | undefined
   readonly limit?: number | undefined
@@ -44,6 +44,8 @@ export interface ConfiguredServer extends BackEnd {
   readonly isUntestable?: true | undefined
   /** Its health check waits for the role of Redis, so a replica looks like a server that hangs. */
   readonly isRedis?: true | undefined
+  /** It speaks HTTP without TLS, so it expects no goodbye. */
+  readonly isHttp?: true | undefined
   readonly usesTls?: true | undefined
   readonly proxyProtocol?: 1 | 2 | undefined
 }

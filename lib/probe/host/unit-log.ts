@@ -55,6 +55,10 @@ export function findLastError(
 ): LoggedError | undefined {
   const isSummary =
     /Error\(s\) found|Fatal errors|Some protocols failed|test failed|still could not|Loading failure|exit-on-failure|Failed to load worker/
-  const line = lines.find(({ isError, time, text }) => isError && time >= since && !isSummary.test(text))
+  // MariaDB logs this for each connection of a check.
+  const isOurs = /Access denied for user ''@/
+  const line = lines.find(
+    ({ isError, time, text }) => isError && time >= since && !isSummary.test(text) && !isOurs.test(text),
+  )
   return line && { text: trimError(line.text), seconds: Math.max(0, Math.round((now - line.time) / 1000)) }
 }

@@ -24,6 +24,8 @@ export interface TcpRequest {
   readonly all?: boolean
   /** Reads until the server closes the connection, and returns the first bytes as `content`. */
   readonly toEnd?: boolean
+  /** Closes its own side at once. A server that has accepted the connection then closes the other one. */
+  readonly endsAtOnce?: boolean
   /** Gets each part of the answer, and must not keep it. */
   readonly watch?: (part: Buffer) => void
   /** Reading ends as soon as this is true. It is asked after `watch`. */
@@ -116,6 +118,7 @@ async function talk(
 ): Promise<Outcome<Heard>> {
   const { socket } = connection
   if (request.send !== undefined) socket.write(request.send)
+  if (request.endsAtOnce) socket.end()
   if (request.delay) await pause(request.delay * 1000, deadline)
   if (request.turns !== undefined) {
     const { takeTurns } = await import('./tcp-dialogue.ts')

@@ -7,6 +7,8 @@ import { playScene } from './scene.ts'
 
 /** A quick scene of each kind. All scenes take minutes: `npm run lab -- pairs`. */
 const played: readonly string[] = [
+  'upstream-hangs',
+  'standby-cannot-reach-back-end',
   'firewall-reload-closes-port',
   'standby-certificate-expired',
   'nopreempt-ignores-weight',

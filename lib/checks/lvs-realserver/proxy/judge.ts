@@ -21,7 +21,7 @@ export function judgeProgram(program: ProgramFacts, held: ReadonlySet<string>): 
       judgeEmpty(same, pools, held),
     ),
     ...judgeLimits(program, held),
-    ...judgeDown(working, held),
+    ...judgeDown(working, held, program.name),
     ...[judgeChange(program)].flat(),
   ]
 }
@@ -56,7 +56,7 @@ function describeReason(servers: readonly BackEnd[]): string {
   return `${servers[0]?.reason ?? 'no reason is known'}${ages.length === 0 ? '' : ` for ${describeAge(Math.min(...ages))}`}`
 }
 
-function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>): Finding[] {
+function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>, program: string): Finding[] {
   const down = pools.flatMap(pool =>
     pool.servers.flatMap(server => (server.state === 'down' ? { pool, server } : [])),
   )
@@ -80,7 +80,7 @@ function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>): Fin
         values: { role: 'proxy', cause: first.reason, seconds: first.seconds, isHeld },
         actions: [
           advise(first),
-          getsClients
+          getsClients && program !== 'nginx'
             ? fix(`Add the word check to the server line of ${joinWords(names, 3)} on all directors`)
             : orElse(
                 elsewhere(

@@ -41,6 +41,7 @@ export function judgeStanding(
     const isHarmless: boolean = kind === 'refuses us' && !usesLogin(options)
     return judge('login-refused', `${subject} answers, but refuses the check: ${error}`, {
       case: isHarmless ? 'without --auth-file, if the error only concerns the check' : undefined,
+      values: kind === 'unclear' ? { error } : {},
       actions: [adviseOnLogin(protocol, options)],
     })
   }

@@ -178,7 +178,7 @@ function describeProgram({ rule, values }: Statement, { key, vip }: Service, par
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
   const program = holder?.programs.find(({ services }) => services.includes(key))
-  if (program?.error !== undefined)
+  if (program?.error !== undefined && !values.namesCause)
     return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
   const [pool, other] = listPools(holder, key)
   const names: string[] = listServing(pool?.servers ?? []).map(({ name }) => name)

@@ -193,7 +193,9 @@ export function predictBackEndStop(cluster: Cluster, name: string): Prediction {
   const outcome: string =
     gets.length > 0
       ? `${name} still gets new clients`
-      : `${name} gets no new clients${left === 0 ? ', and has no open connections' : ''}`
+      : left === 0
+        ? 'no client notices it'
+        : `${name} gets no new clients`
   const lasting: Problem[] = concerns.filter(({ rule }) => rule !== 'failure-would-go-unnoticed')
   return makePrediction(
     { kind: 'stop', host: name },

@@ -120,7 +120,7 @@ function renderChanges({ changes = [], question }: Prediction, style: Style): st
 
 function renderSteps(steps: readonly Step[]): string[] {
   const rows = steps.flatMap(({ status, action, detail }, at) => [
-    [`${at + 1}.`, status, clean(spellAction(action))],
+    [`${at + 1}.`, status, spellStep(action)],
     ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),
   ])
   return alignColumns(['', '', ''], rows).slice(1)
@@ -134,4 +134,9 @@ function renderGaps(predictions: readonly Prediction[], style: Style): string[] 
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]
+}
+
+/** Only a terminal shows this text, so a command keeps its pipe. */
+function spellStep(action: Action): string {
+  return spellAction(action).split(' | ').map(clean).join(' | ')
 }

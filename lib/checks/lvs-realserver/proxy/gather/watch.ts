@@ -42,6 +42,8 @@ export const recentMs: number = 120_000
 const secondLookMs: number = 1_500
 /** The kernel repeats a lost packet after one second. */
 const connectSeconds: number = 2.5
+/** A busy program may need a while to accept a connection. */
+const reactSeconds: number = 5
 /** So many errors of one upstream within a minute are no accident, if the others have none. */
 const manyErrors: number = 3
 
@@ -173,7 +175,12 @@ export async function watchNginx(request: Request, probes: Probes, deadline: Dea
       const isLate: boolean = own.some(each => each.text.includes('timed out'))
       return { ...server, state: 'down', reason: `requests ${isLate ? 'time out' : 'get no valid answer'}` }
     })
-    return { ...pool, servers }
+    // nginx only tries the next server after its timeout, and soon tries this one again.
+    const isSlow = ({ state, reason = '' }: BackEnd): boolean => state === 'down' && /time|hangs/.test(reason)
+    return {
+      ...pool,
+      servers: servers.map(each => (isSlow(each) ? { ...each, isUnchecked: true as const } : each)),
+    }
   })
   // Each client can cause errors about files, certificates and sizes.
   const last = errors.findLast(
@@ -214,6 +221,7 @@ async function connect(
       hasHealthCheck: _h,
       isUntestable: _u,
       isRedis: _r,
+      isHttp: _w,
       usesTls: _t,
       proxyProtocol: _p,
       ...known
@@ -226,11 +234,11 @@ async function connect(
 }
 
 async function tryServer(
-  { address, usesTls, proxyProtocol, isRedis }: ConfiguredServer,
+  { address, usesTls, proxyProtocol, isRedis, isHttp }: ConfiguredServer,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Partial<BackEnd>> {
-  const soon: Deadline = withinSeconds(connectSeconds, deadline)
+  const soon: Deadline = withinSeconds(isHttp ? reactSeconds : connectSeconds, deadline)
   const down = (reason: string): Partial<BackEnd> => ({ state: 'down', reason, seconds: undefined })
   if (address.startsWith('/')) {
     // HAProxy may look for it below its chroot.
@@ -241,9 +249,11 @@ async function tryServer(
   if (host === undefined || port === undefined) return {}
   const tls = usesTls && { serverName: host, verify: false }
   const exchange = isRedis && ({ protocol: 'redis' } as const)
-  const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol }, exchange }, soon)
-  if (isRedis && !reply.ok && reply.kind === 'timeout' && reply.connection && !deadline.signal.aborted)
-    return { state: 'down', reason: timedOut }
+  // The kernel completes the handshake for a program that hangs, too.
+  const ask = { exchange, toEnd: isHttp, endsAtOnce: isHttp }
+  const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol, isHttp }, ...ask }, soon)
+  if ((isRedis ?? isHttp) && !reply.ok && reply.kind === 'timeout' && reply.connection)
+    return deadline.signal.aborted ? {} : down('its program hangs or is overloaded')
   if (reply.ok || reply.connection !== undefined) return { state: 'up', seconds: undefined }
   if (reply.kind === 'refused') return down('connection refused')
   if (reply.kind === 'unreachable') return down('no route to host')
