@@ -22,7 +22,7 @@ test.each([
   ['app2-down', ['--planned', '192.0.2.32'], 'OK', 'OK'],
   ['app2-down', ['--planned', 'app1'], 'OK', 'WARNING'],
   ['both-down', [], 'CRITICAL', 'OK'],
-  ['both-down', ['--planned', 'app1,app2'], 'CRITICAL', 'OK'],
+  ['both-down', ['--planned', 'app1', '--planned', 'app2'], 'CRITICAL', 'OK'],
 ])('at most one service notifies: %s %j', (name, words, ...states) => {
   const saved = readSavedLook(readFileSync(pathOf(name), 'utf8'))
   if (!saved.ok) throw new Error(saved.text)

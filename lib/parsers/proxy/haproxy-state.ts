@@ -1,5 +1,6 @@
 /** Reads what HAProxy reports about its servers: in its statistics (management.txt, chapter 9), or in its log. */
 import { shorten } from '../../core/text.ts'
+import { hideSecrets } from './errors.ts'
 import type { BackEnd } from './proxy.ts'
 
 /** The state of one server. `hasAnswered`: it is down, although it answers the health check. */
@@ -78,7 +79,7 @@ function readServer(read: (column: string) => string): Report {
 
 /** The log and the statistics have the same words for the result of a health check. */
 function explainCheck(result: string, code: string, info: string): Report {
-  const detail: string = shorten(info.replace(/ at (?:initial connection )?step .*/, ''), 60)
+  const detail: string = shorten(hideSecrets(info.replace(/ at (?:initial connection )?step .*/, '')), 70)
   const down = (reason: string, hasAnswered = false): Report => ({ state: 'down', reason, hasAnswered })
   // Later versions write `ECONNREFUSED returned by OS (Connection refused)`.
   if (result === 'Layer4 connection problem')
@@ -86,6 +87,9 @@ function explainCheck(result: string, code: string, info: string): Report {
   if (result === 'Layer4 timeout') return down('connection timed out')
   if (result.startsWith('Layer6')) return down('the TLS handshake fails')
   if (result === 'Layer7 timeout') return down(timedOut)
+  // A database or a mail server explains its code. HTTP only has the name of the status.
+  if (result === 'Layer7 wrong status' && Number(code) >= 100 && !/^(?:HTTP |[A-Za-z -]{0,31}$)/.test(detail))
+    return down(`the health check gets error ${Number(code)}, ${detail}`, true)
   if (result === 'Layer7 wrong status' && Number(code) >= 100)
     return down(`the health check gets status ${Number(code)}`, true)
   if (/^Layer7 (?:wrong|invalid)/.test(result))
@@ -121,4 +125,11 @@ function readChange(text: string): Report | undefined {
     each => each.exec(text)?.[1],
   )
   return explainCheck(result, code, info)
+}
+
+/** Where the reason of a failed health check lies. Some reasons are the words of the kernel. */
+export function locateFailure(reason: string): 'name' | 'port' | 'way' | 'program' {
+  if (reason === unresolved) return 'name'
+  if (reason === 'connection refused') return 'port'
+  return /^(?!the health check).*(?:connection|route|reachable|permi)/.test(reason) ? 'way' : 'program'
 }

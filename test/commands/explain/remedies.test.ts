@@ -68,6 +68,7 @@ describe('a command that confirms an alarm', () => {
     /^systemctl (status|show|cat|is-enabled|is-active|list-timers|--failed)/,
     /^journalctl /,
     /^keepalived (-t|-v|--version)/,
+    /^(haproxy -c -f \S+|nginx -t)$/,
     /^conntrack -[LC]/,
     /^sudo -n -l/,
     /^lvs-checks what-if /,

@@ -7,7 +7,7 @@ import { playScene } from './scene.ts'
 
 /** A quick scene of each kind. All scenes take minutes: `npm run lab -- pairs`. */
 const played: readonly string[] = [
-  'upstream-hangs',
+  'upstream-hangs-for-a-minute',
   'standby-cannot-reach-back-end',
   'firewall-reload-closes-port',
   'standby-certificate-expired',

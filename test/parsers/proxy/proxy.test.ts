@@ -42,6 +42,12 @@ test.each(['1.8', '2.2', '2.6', '3.4'])('HAProxy %s reports the same states in e
   )
 })
 
+test('the words of a database explain its code', () => {
+  const info = "Host '192.0.2.2' is blocked because of many connection errors"
+  const line = `Server db/db1 is DOWN, reason: Layer7 wrong status, code: 1129, info: "${info}"`
+  expect(parseStateLine(line)?.report.reason).toBe(`the health check gets error 1129, ${info}`)
+})
+
 test('a client cannot write a change of state into the log', () => {
   expect(parseStateLine('192.0.2.100:4711 "GET /Server web/up is DOWN, reason: x HTTP/1.1"')).toBeUndefined()
 })
@@ -102,7 +108,12 @@ test('nginx.conf shows the pools behind each port', () => {
       '192.0.2.23:80 maintenance',
       '[2001:db8::24]:80 unknown',
     ],
-    ...['/run/php.sock unknown', 'pay.example.com:443 unknown', '192.0.2.31:5432 unknown', '192.0.2.32:53 unknown'],
+    ...[
+      '/run/php.sock unknown',
+      'pay.example.com:443 unknown',
+      '192.0.2.31:5432 unknown',
+      '192.0.2.32:53 unknown',
+    ],
   ])
   expect([needs, errorLog]).toEqual([['/etc/ssl/shop.pem'], '/var/log/nginx/shop.log'])
   expect(['http {', 'a; }', 'a {'.repeat(100) + '}'.repeat(100)].map(parseNginxFile)).toEqual([

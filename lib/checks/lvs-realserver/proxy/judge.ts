@@ -8,6 +8,7 @@ import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
+import { locateFailure } from '../../../parsers/proxy/haproxy-state.ts'
 import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
 import type { ProgramFacts, ServedPool } from './facts.ts'
 import { report } from './rules.ts'
@@ -114,10 +115,11 @@ function advise({ address, reason = '' }: BackEnd): Action {
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
   const service: string = `the service ${port === undefined ? `for ${address}` : `for port ${port}`}${isHere ? '' : ` on ${host}`}`
-  if (reason.includes('no address')) return look('Look up its name', `getent hosts ${quoteWord(host)}`)
-  if (reason === 'connection refused')
+  const failure = locateFailure(reason)
+  if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
+  if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
-  if (!/connection|route|reachable|permi/.test(reason)) return place(look(`Read the log of ${service}`))
+  if (failure === 'program') return place(look(`Read the log of ${service}`))
   return look(
     `Check whether ${host} runs, and whether a firewall blocks port ${port}`,
     `ping -c 3 ${quoteWord(host)}`,

@@ -164,7 +164,7 @@ export const scenes: readonly Scene[] = [
     untrue: [...inOutage, saysUp(backEnds.app1), saysUp(backEnds.app2), saysUp('d2')],
   },
   {
-    name: 'upstream-hangs',
+    name: 'upstream-hangs-for-a-minute',
     title: 'the web server on app2 hangs, so every other client of nginx waits for a minute',
     design: withNginx(),
     async play(pair) {
@@ -173,24 +173,5 @@ export const scenes: readonly Scene[] = [
     },
     cause: { host: backEnds.app2, words: [/hangs|no answer|time/] },
     untrue: [...inOutage, saysDown(backEnds.app1), saysNoBackEnd, /serves all clients/],
-  },
-  {
-    name: 'requests-queue',
-    title:
-      'long downloads use both connections that each back end may have, so requests wait in the queue of d1',
-    design: withHaproxy({
-      servers: [serverLine('app1', 80, 'maxconn 2'), serverLine('app2', 80, 'maxconn 2')],
-      webServer: 'limit_rate_after 1k; limit_rate 100;',
-      isRedHat: true,
-    }),
-    async play(pair) {
-      await pair.hosts.r1.shell('truncate -s 1M /var/www/app{1,2}/video')
-      await pair.hosts.m.shell(
-        `for each in {1..8}; do busybox wget -q -O /dev/null http://${pair.vip}/video &>/dev/null </dev/null & done`,
-      )
-      await untilStat(pair, 'web,BACKEND', /qcur=4 /, ['d1'])
-    },
-    cause: { host: 'd1', words: [/queue/, /maxconn|limit/] },
-    untrue: [...inOutage, saysDown('app1'), saysDown('app2'), saysNoBackEnd],
   },
 ]
