@@ -6,9 +6,16 @@ import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { parts } from '../../plugins/parts.ts'
 import { ask } from './pager/support.ts'
+import { withReports } from './support.ts'
 
 /** `status --save` wrote these looks at a pair with a real HAProxy. */
 const pathOf = (name: string) => `${import.meta.dirname}/../fixtures/proxy/look-${name}.json`
+
+function readLook(name: string) {
+  const saved = readSavedLook(readFileSync(pathOf(name), 'utf8'))
+  if (!saved.ok) throw new Error(saved.text)
+  return saved.value.look
+}
 
 async function run(command: typeof runStatus, name: string, ...words: string[]): Promise<string> {
   const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
@@ -24,9 +31,7 @@ test.each([
   ['both-down', [], 'CRITICAL', 'OK'],
   ['both-down', ['--planned', 'app1', '--planned', 'app2'], 'CRITICAL', 'OK'],
 ])('at most one service notifies: %s %j', (name, words, ...states) => {
-  const saved = readSavedLook(readFileSync(pathOf(name), 'utf8'))
-  if (!saved.ok) throw new Error(saved.text)
-  const { look } = saved.value
+  const look = readLook(name)
   expect(['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state)).toEqual(states)
 })
 
@@ -57,4 +62,14 @@ test('what-if --stop prints commands that a shell accepts', async () => {
     /next +On d1 and d2, .*: echo 'set server web\/app2 state drain' \| socat - \/run\/haproxy\/admin.sock\n/,
   )
   expect(await run(runWhatIf, 'app2-down', '--stop', 'app1')).toMatch(/not safe: if you stop app1/)
+})
+
+test('a back end that leaves one pool empty and another one smaller is one alarm', () => {
+  const [one, both] = [readLook('app2-down'), readLook('both-down')]
+  const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:443'], backEnds: ['app2'] }
+  const empty = both.reports
+    .filter(({ check }) => check === 'check_lvs_realserver')
+    .map(report => ({ ...report, problems: report.problems.map(each => ({ ...each, about })) }))
+  const look = withReports(one, ...empty)
+  expect(['clients', 'redundancy'].map(each => ask(look, '--about', each).state)).toEqual(['CRITICAL', 'OK'])
 })

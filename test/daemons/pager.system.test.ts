@@ -84,6 +84,7 @@ need(
       settings: { use_timezone: 'UTC' },
     })
     const own = `object TimePeriod "morning" { ranges = { ${hours.map(([day, time]) => `${day} = "${time}"`).join(', ')} } }
+object Host "app9" { check_command = "dummy"; vars.lvs_back_end_of = "shop" }
 template Notification "mail" { command = "alarm-service"; interval = 0 }
 apply Notification "usual" to Service {
   import "mail"
@@ -99,7 +100,8 @@ apply Notification "usual" to Service {
     const now = Math.floor(Date.now() / 1000)
     nagios.command(`SCHEDULE_HOST_DOWNTIME;${realServer};${now};${now + 900};1;0;900;test;work`)
     const downtime = { start_time: now, end_time: now + 900, author: 'test', comment: 'work' }
-    await icinga.act('schedule-downtime', { type: 'Host', host: realServer, ...downtime })
+    for (const host of [realServer, 'app9'])
+      await icinga.act('schedule-downtime', { type: 'Host', host, ...downtime })
 
     const problemsOf = (alarms: readonly Alarm[], host: string) =>
       alarms.flatMap(each =>
@@ -115,6 +117,8 @@ apply Notification "usual" to Service {
     await Promise.all([nagios, icinga].map(watch))
     const planned = `Planned: NRPE gets no results from ${hosts.r1[6]}`
     expect((await nagios.force('shop-cluster', 'Redundancy')).more).toContain(planned)
-    expect((await icinga.force('shop-cluster', 'Redundancy')).output).toContain(planned)
+    const { output, command } = await icinga.force('shop-cluster', 'Redundancy')
+    expect(output).toContain(planned)
+    expect(`${command}`).toContain(`1,1 ${realServer},app9`)
   }, 400_000)
 })

@@ -18,13 +18,17 @@ export function compareBackEnds(statements: readonly Statement[], parts: Parts):
   const dead = new Set(parts.directors.flatMap(({ isUp, addresses }) => (isUp.or(true) ? [] : addresses)))
   const isOnDeadHost = (name: string): boolean =>
     parts.backEnds.some(each => each.name === name && each.addresses.some(address => dead.has(address)))
+  const isInEmptyPool = (name: string, host: string): boolean =>
+    own.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
   const keyOf = ({ rule, servers = new Set(), values }: Statement): string =>
     `${rule} ${[...servers]} ${values.cause}`
   const ofHolder = new Map(own.flatMap(each => (each.values.isHeld ? [[keyOf(each), each.text]] : [])))
   return statements.flatMap(statement => {
     if (!own.includes(statement)) return statement
-    // The death of a director is one fault, with the back ends that run there.
-    if (statement.rule === 'back-end-down' && statement.servers?.values().every(isOnDeadHost)) return []
+    const { rule, variant, host, servers } = statement
+    // The death of a director is one fault, with the back ends that run there. So is that of a back end in several pools.
+    const isTold = (name: string): boolean => isOnDeadHost(name) || (!variant && isInEmptyPool(name, host))
+    if (rule === 'back-end-down' && servers?.values().every(isTold)) return []
     // Only the holder knows who serves the clients.
     return addWitnesses({ ...statement, text: ofHolder.get(keyOf(statement)) ?? statement.text }, parts)
   })
