@@ -21,6 +21,7 @@ firewall: false
 directors: ${JSON.stringify(directors.map(name => ({ name, address: addressOf(name) })))}
 services:
   "${vip}:80": { options: { string: [${shopText}] } }
+  "${vip}:443": { check: none }
 `
 
 const install = (name: string): string => `dpkg --install /var/cache/apt/archives/${name}_*.deb`
@@ -69,7 +70,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
       ask('m', ...directors.map(addressOf), '--ssh'),
       ask('d2'),
     ])
-    expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs\n/)
+    expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs on 2 back ends/)
     expect(bare).toMatch(/^lvs is OK: .*, but no service was checked\n[\s\S]*"192.0.2.10:80"/)
     // The commands of NRPE name the service.
     expect(own).toMatch(/^d2 is OK: it is BACKUP, and 192.0.2.10:80 is open, but no request was sent\n/)
@@ -87,13 +88,16 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await editBoth(/(?<=bind .*)$/gm, ' accept-proxy')
     const [named, unnamed] = await Promise.all([ask('m', '--site', '/run/proxy.yaml'), askByNrpe()])
     await editBoth(' accept-proxy', '')
-    expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run\n/)
+    expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run on 2 back ends\n/)
     expect(unnamed).toMatch(/^shop is CRITICAL: .*\nor: If its clients send the PROXY protocol/s)
   }, 300_000)
 
   test('behind that firewall, the agent finds the error of the standby', async () => {
     await edit('d2', ':808', ':908')
-    expect(await askByNrpe()).toMatch(/^shop is WARNING: d2 would not serve .*503/)
+    await pair.untilPrinted('d2', 'journalctl -u haproxy -o cat', /has no server available/)
+    expect(await askByNrpe()).toMatch(
+      /^shop is WARNING: .* no back end on d2: .*d2 would not serve after a failover/,
+    )
   }, 300_000)
 
   test('a socket on the VIP of the standby shows the service that is dead on the MASTER', async () => {

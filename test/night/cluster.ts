@@ -108,7 +108,7 @@ defaults
   timeout connect 10s
   timeout client 30s
   timeout server 30s
-${ports.map(port => `listen port-${port}\n  bind :${port}\n  server web ${hosts.r1[4]}:${port}\n`).join('')}`
+${ports.map(port => `listen port-${port}\n  bind :${port}\n  server web-${port} ${hosts.r1[4]}:${port}\n`).join('')}`
 
 async function switchHaproxy(host: Host, isOn: boolean): Promise<void> {
   if (isOn) await host.shell('haproxy -D -f /run/haproxy.cfg -p /run/haproxy.pid')

@@ -107,6 +107,13 @@ need(...sceneNeeds)('a healthy pair', () => {
     const pair = await startPair(lan)
     await pair.d1.reload(vrrpConfig({ state: 'MASTER', priority: 150, addresses: bothVips }))
     await untilBound(true, Object.values(vips), d2)
+    // This comes first: the adverts of d2 may keep d1 from sending for seconds, and then d2 logs nothing.
+    const other = await see('vip-on-one', d2, 'check_lvs_director', [], {
+      state: 'CRITICAL',
+      rule: 'log-errors',
+    })
+    expectProblem(other, 'log-errors', 'VI_1')
+
     const directors = [hosts.d1.mac, hosts.d2.mac]
     expect(await answersForBoth(m)).toEqual({ 4: directors, 6: directors })
 
@@ -116,10 +123,5 @@ need(...sceneNeeds)('a healthy pair', () => {
       names: [vips[4], 'd1', hosts.d1.mac, 'd2', hosts.d2.mac],
     })
     expectProblem(verdict, 'split-brain', vips[6], 'd1', 'd2')
-    const other = await see('vip-on-one', d2, 'check_lvs_director', [], {
-      state: 'CRITICAL',
-      rule: 'log-errors',
-    })
-    expectProblem(other, 'log-errors', 'VI_1')
   })
 })

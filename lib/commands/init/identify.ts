@@ -89,11 +89,15 @@ async function requestPage(
   if (secure?.ok === true) {
     const verified = door.hostname === undefined ? undefined : await ask(true)
     const isUntrusted: boolean = verified?.ok === false && verified.kind === 'untrusted'
-    const isApi: boolean = secure.value.headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name))
+    const { headers, status } = secure.value
+    // A proxy that ends TLS may remove the headers.
+    const isApi: boolean =
+      headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name)) ||
+      (door.port % 10_000 === 6443 && (status === 401 || status === 403))
     const ready = isApi ? await ask(false, '/readyz') : undefined
     if (ready?.ok && [200, 401, 500].includes(ready.value.status))
       return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
-    return { kind: 'https', status: secure.value.status, isUntrusted }
+    return { kind: 'https', status, isUntrusted }
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
   if (proxyProtocol === undefined && (await isRedis(door, probes, deadline))) {

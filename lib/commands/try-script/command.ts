@@ -97,6 +97,7 @@ async function tryScript(
     version,
     probes,
     readText,
+    async () => launch.value.user.name,
   )
   // An argument may be a script for an interpreter, or its commands.
   const texts: string[] = await Promise.all(

@@ -85,6 +85,11 @@ export const hostRemedies = completeRemedies(hostRules, {
       onBoth,
     ],
   },
+  'script-may-not-signal': {
+    means:
+      'The script fails although the service runs. Only root and the owner of a process may send it a signal, and the script runs as another user.',
+    fix: ['Search for the process instead: script "/usr/bin/pgrep -x haproxy".', tryScript, onBoth],
+  },
   'script-needs-shell': {
     means:
       'The script always fails, although the same line works by hand. keepalived uses no shell, so the program gets a pipe, && or a redirection as arguments. Only bash knows /dev/tcp.',

@@ -80,7 +80,7 @@ function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>, prog
         ...(getsClients && { variant: 'gets-clients', clients: isHeld ? 'some fail' : undefined }),
         values: { role: 'proxy', cause: first.reason, seconds: first.seconds, isHeld },
         actions: [
-          advise(first),
+          advise(first, servers),
           getsClients && program !== 'nginx'
             ? fix(`Add the word check to the server line of ${joinWords(names, 3)} on all directors`)
             : orElse(
@@ -110,18 +110,24 @@ function describeRest(pools: readonly ServedPool[]): string {
   return `. ${withVerb(listNames(left), 'serves', 'serve', 2)} all clients`
 }
 
-function advise({ address, reason = '' }: BackEnd): Action {
-  const { host = '', port } = (address.startsWith('/') ? undefined : parseEndpoint(address)) ?? {}
+/** @param all its host may have several ports among these */
+function advise({ address, reason = '' }: BackEnd, all: readonly BackEnd[]): Action {
+  const locate = (text: string) =>
+    (text.startsWith('/') ? undefined : parseEndpoint(text)) ?? { host: '', port: undefined }
+  const { host, port } = locate(address)
+  const alike = all.flatMap(each => ((each.reason ?? '') === reason ? locate(each.address) : []))
+  const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
+  const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
-  const service: string = `the service ${port === undefined ? `for ${address}` : `for port ${port}`}${isHere ? '' : ` on ${host}`}`
+  const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${host}`}`
   const failure = locateFailure(reason)
   if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
   if (failure === 'program') return place(look(`Read the log of ${service}`))
   return look(
-    `Check whether ${host} runs, and whether a firewall blocks port ${port}`,
+    `Check whether ${host} runs, and whether a firewall blocks ${where}`,
     `ping -c 3 ${quoteWord(host)}`,
   )
 }
@@ -157,7 +163,10 @@ function judgeEmpty(
   const dead = failing.find(({ state }) => state === 'down')
   const action: Action =
     dead !== undefined
-      ? advise(dead)
+      ? advise(
+          dead,
+          same.flatMap(pool => pool.servers),
+        )
       : failing.length > 0
         ? elsewhere(look('Ask the database which host is its leader'))
         : fix(`End the maintenance of a back end of ${name}, or give it a weight`)

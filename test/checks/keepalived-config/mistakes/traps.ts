@@ -15,6 +15,7 @@ const files: World['files'] = {
   '/usr/bin/env': binary,
   '/usr/bin/pgrep': binary,
   '/usr/bin/ssh': binary,
+  '/usr/bin/killall': binary,
   '/usr/bin/systemctl': binary,
   '/usr/bin/pidof': { ...binary, target: '/usr/sbin/killall5' },
   '/usr/bin/python3': { ...binary, target: '/usr/bin/python3.11' },
@@ -28,11 +29,12 @@ interface Setting {
   readonly version?: string
   readonly track?: string
   readonly libraries?: string
+  readonly user?: string
 }
 
 function tracking(line: string, setting: Setting = {}): Pick<Scenario, 'argv' | 'probes'> {
   const { text = '', mode = 0o755, version = '2.2.7', track = 'track_script {\nchk\n}' } = setting
-  const config = `vrrp_script chk {\nscript "${line}"\nuser root\n}\n${inInstance(track)}`
+  const config = `vrrp_script chk {\nscript "${line}"\nuser ${setting.user ?? 'root'}\n}\n${inInstance(track)}`
   const probes = probesOf({
     configs: { [mainPath]: success(configFiles(config)) },
     files: { ...files, [check]: { mode, firstLine: /^.*\n/.exec(text)?.[0] } },
@@ -59,6 +61,12 @@ export const trapMistakes: Scenarios = {
     state: 'WARNING',
     rules: ['script-unused'],
   },
+  'the signal 0 from keepalived_script': {
+    ...tracking('/usr/bin/killall -0 haproxy', { user: 'keepalived_script' }),
+    state: 'CRITICAL',
+    rules: ['script-may-not-signal'],
+  },
+  'the signal 0 from root': { ...tracking('/usr/bin/killall -0 haproxy'), state: 'OK' },
   'a link whose name does not matter': { ...tracking('/usr/bin/python3 -m check'), state: 'OK' },
   'a link whose name is beside its target too': { ...tracking('/usr/bin/wget -q localhost'), state: 'OK' },
   'a redirection for pgrep': {

@@ -86,7 +86,7 @@ async function lintWith(model: Model, probes: Probes, deadline: Deadline): Promi
   return [
     ...(await lintKeyFiles(model, describeFile)),
     ...(await lintScripts(model, describeFile, powers.runsAsRoot)),
-    ...(await lintTraps(model, { ...probes, describeFile })),
+    ...(await lintTraps(model, { ...probes, describeFile }, powers.runsAsRoot)),
     ...(await lintSecurity(model, describeFile, powers)),
     ...(await lintAccounts(model, has)),
   ]

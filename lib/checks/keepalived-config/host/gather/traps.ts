@@ -9,6 +9,7 @@ import type { FileFacts } from '../../../../probe/files/file-facts.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { installedPrograms } from '../../../../probe/programs/keepalived-version.ts'
 import type { HostDiagnostic } from '../rules.ts'
+import { accountOf } from './accounts.ts'
 import { atScripts, type DescribeFile, searchProgram } from './scripts.ts'
 
 type Asking = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
@@ -23,7 +24,11 @@ const shells = /^(?:ba|da|a|k)?sh$/
 const useFile = fix('Move the commands into a file that begins with #!/bin/bash, and write its path')
 
 /** Checking scripts that work by hand, but not under keepalived. Nothing is run. */
-export async function lintTraps(model: Model, probes: Asking): Promise<HostDiagnostic[]> {
+export async function lintTraps(
+  model: Model,
+  probes: Asking,
+  runsAsRoot: (script: Script) => Promise<boolean>,
+): Promise<HostDiagnostic[]> {
   const tracked = new Set(
     [...model.instances, ...model.syncGroups].flatMap(each => each.trackScripts.map(({ value }) => value)),
   )
@@ -36,10 +41,16 @@ export async function lintTraps(model: Model, probes: Asking): Promise<HostDiagn
     return file?.ok ? file.value.toString('latin1') : ''
   }
   const found: { trap: HostDiagnostic; script: Script }[] = []
-  const alike = groupAlike(checking, ({ keyword, words }) => [keyword, ...words].join('\0'))
-  for (const scripts of alike.slice(0, mostScripts))
-    for (const trap of await findTraps(scripts[0], model.global.version, probes, readPublic))
+  const alike = groupAlike(checking, ({ keyword, words, account }) =>
+    [keyword, account?.user, ...words].join('\0'),
+  )
+  for (const scripts of alike.slice(0, mostScripts)) {
+    const [first] = scripts
+    const findUser = async (): Promise<string> =>
+      (await runsAsRoot(first)) ? 'root' : accountOf(first, model).user
+    for (const trap of await findTraps(first, model.global.version, probes, readPublic, findUser))
       for (const script of scripts) found.push({ trap, script })
+  }
   return groupAlike(found, ({ trap }) => JSON.stringify(trap.text)).map(same =>
     atScripts(
       same[0].trap,
@@ -54,6 +65,7 @@ export async function findTraps(
   version: string,
   probes: Asking,
   readText: ReadText,
+  findUser: () => Promise<string>,
 ): Promise<HostDiagnostic[]> {
   const [written = ''] = script.words
   if (/^<\/dev\/(?:tcp|udp)\//.test(written)) return lintSocket(probes.describeFile)
@@ -68,6 +80,7 @@ export async function findTraps(
     ...lintLink(path, await findStartedPath(path, version, probes.describeFile)),
     ...(await lintFirstLine(path, found.value, probes)),
     ...lintOperators(script.words, found.value, source.text),
+    ...(await lintSignal(source.text || script.words.join(' '), findUser)),
     ...(script.keyword === 'script' ? await lintSource(script.words, source) : []),
   ]
 }
@@ -125,6 +138,18 @@ async function lintFirstLine(path: string, facts: FileFacts, probes: Asking): Pr
   if (starts.length === 0 || !starts.every(lacksMagic)) return []
   const text = `script ${quote(path)} cannot run: it does not begin with #!`
   return [{ rule: 'script-interpreter', text, hint: [fix('Write #!/bin/sh into its first line')] }]
+}
+
+/** Only a script that ends with the signal fails for certain. These users own no service. */
+async function lintSignal(commands: string, findUser: () => Promise<string>): Promise<HostDiagnostic[]> {
+  const [only = '', more] = commands.split('\n').filter(line => !/^\s*(?:#|$)/.test(line))
+  if (more !== undefined || !/^\s*(?:\S*\/)?(?:kill|killall|pkill) -0 [^|;&]*(?:&1)?$/.test(only)) return []
+  const user: string = await findUser()
+  if (user !== 'keepalived_script' && user !== 'nobody') return []
+  const text = `the script always fails: its user ${user} may not send a signal to the processes of other users`
+  return [
+    { rule: 'script-may-not-signal', text, hint: [fix('Use /usr/bin/pgrep -x instead of the signal 0')] },
+  ]
 }
 
 /** These programs have such operators themselves, or give their arguments to a shell. */
