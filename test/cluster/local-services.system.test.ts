@@ -71,10 +71,12 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
       ask('d2'),
     ])
     expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs on 2 back ends/)
-    expect(bare).toMatch(/^lvs is OK: .*, but no service was checked\n[\s\S]*"192.0.2.10:80"/)
+    expect(bare).toMatch(/^lvs is OK: .* are open, but no request was sent\n[\s\S]*"192.0.2.10:80"/)
     // The commands of NRPE name the service.
     expect(own).toMatch(/^d2 is OK: it is BACKUP, and 192.0.2.10:80 is open, but no request was sent\n/)
-    expect(withoutNrpe).toMatch(/^d2 is OK: it is BACKUP, but no service was checked\n[\s\S]*--local-service/)
+    expect(withoutNrpe).toMatch(
+      /^d2 is OK: it is BACKUP, and \S+:80 and \S+:443 are open, but no request was sent\n/,
+    )
   }, 300_000)
 
   test('a proxy that demands the PROXY protocol raises no alarm if the site file names it', async () => {

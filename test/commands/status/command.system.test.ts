@@ -65,7 +65,9 @@ need(
       },
     )
     const first = read()
-    expect(first).toMatch(/Connections are accepted.*d1 holds 2 VIPs, and 2 services run on 1 real server/s)
+    expect(first).toMatch(
+      /Connections are accepted.*d1 holds 2 VIPs, and 2 services accept connections on 1 real server/s,
+    )
     expect(first).toMatch(/If one thing fails.*d1 dies.*The last \d.*class="master" style.*d1 took the VIPs/s)
     await until('the next page', () => read()?.includes(' runs since ') || undefined, 20)
     daemon.signal('SIGTERM')
