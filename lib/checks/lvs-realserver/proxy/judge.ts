@@ -112,8 +112,8 @@ function describeRest(pools: readonly ServedPool[]): string {
 
 /** @param all its host may have several ports among these */
 function advise({ address, reason = '' }: BackEnd, all: readonly BackEnd[]): Action {
-  const locate = (text: string) =>
-    (text.startsWith('/') ? undefined : parseEndpoint(text)) ?? { host: '', port: undefined }
+  const locate = (target: string) =>
+    (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)
   const alike = all.flatMap(each => ((each.reason ?? '') === reason ? locate(each.address) : []))
   const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
