@@ -12,12 +12,16 @@ export function reportUnmonitored(directors: readonly Director[], site: Site): F
   const current: Director[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )
-  const named: ReadonlySet<string> = new Set([
-    ...Object.keys(site.services),
-    ...listVirtualServices(directors).map(({ key }) => key),
-  ])
+  const balanced: ReadonlySet<string> = new Set(listVirtualServices(directors).map(({ key }) => key))
+  const named: ReadonlySet<string> = new Set([...Object.keys(site.services), ...balanced])
   const ports = new Set([...named].map(key => parseEndpoint(key)?.port))
   const all = current.flatMap(({ description }) => description?.listening ?? [])
+  // The packet filter may redirect a monitored port without a socket to any other one.
+  const mayBeRedirected: boolean = Object.entries(site.services).some(([key, service]) => {
+    const port = balanced.has(key) || service?.check === 'none' ? undefined : parseEndpoint(key)?.port
+    return port !== undefined && all.every(each => each.port !== port)
+  })
+  if (mayBeRedirected) return undefined
   // A proxy on each address need not be meant for each VIP.
   const isBound = (key: string): boolean =>
     all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))

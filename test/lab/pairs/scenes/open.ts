@@ -92,7 +92,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilAnswer(pair.vip, 80, / 503 /)
       await pair.untilServed(addressOf('d2'))
     },
-    cause: { host: 'd1', words: [/\b503\b/] },
+    cause: { host: 'd1', words: [/\b503\b|no back end/] },
     untrue: [
       saysFiltered(),
       saysSplitBrain,
@@ -140,7 +140,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilAnswer(addressOf('d2'), 80, / 502 /)
       await pair.untilServed()
     },
-    cause: { host: 'd2', words: [/\b502\b/] },
+    cause: { host: 'd2', words: [/\b502\b|no back end/] },
     untrue: [saysFiltered(), saysSplitBrain, saysNotListening('d2'), /^shop is CRITICAL/],
   },
   {
