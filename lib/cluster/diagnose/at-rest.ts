@@ -3,6 +3,7 @@
 import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
+import { isPaused } from '../../parsers/proxy/proxy.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { type Cluster, hasConfiguration } from '../model/cluster.ts'
 import type { Director } from '../model/parts.ts'
@@ -129,12 +130,7 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
   for (const { servers, services } of cluster.directors.flatMap(each =>
     each.programs.flatMap(({ pools }) => pools),
   ))
-    if (
-      servers.some(
-        ({ name, state }) =>
-          state === 'maintenance' || state === 'draining' || cluster.planned.includes(name),
-      )
-    )
+    if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
       for (const key of services) draining.add(key)
   // A back end is drained on one director after the other.
   const isLasting = ({ rule, about: { services = [], backEnds } }: Problem) =>

@@ -94,6 +94,11 @@ export function parseListening(text: string): Pick<Entrance, 'address' | 'ports'
   }
 }
 
+/** The operator has taken it out, or is doing so. */
+export function isPaused({ state }: BackEnd): boolean {
+  return state === 'maintenance' || state === 'draining'
+}
+
 /** The back ends that get new clients. A backup only does if no other one is left. */
 export function listServing<Server extends BackEnd>(servers: readonly Server[]): Server[] {
   const able: Server[] = servers.filter(({ state }) => state === 'up' || state === 'unknown')

@@ -26,7 +26,7 @@ const fileLimit = 65_536
 
 /**
  * Reads the unit, its drop-in files, and its environment files, such as /etc/default/keepalived. This needs no running systemd.
- * undefined if there is no unit, or if this user cannot read all of it.
+ * Returns undefined if the unit is missing, or if this user cannot read all its files.
  */
 export async function readService(
   probes: Asking,
@@ -45,7 +45,7 @@ export async function readService(
   return { command, environment: variables, folder }
 }
 
-/** undefined if there is no unit, or if this user cannot know its options. */
+/** Returns undefined if the unit is missing, or if this user cannot read its options. */
 export async function readServiceOptions(probes: Asking): Promise<ServiceOptions | undefined> {
   const service = await readService(probes)
   if (service === undefined) return undefined

@@ -50,7 +50,7 @@ export function judgeStanding(
   if (isReadOnly)
     return judge('read-only', `${subject} is read-only, so writes fail`, {
       values,
-      actions: [fix('Lead the VIP to the writable server, or promote this one if there is no other'), allow],
+      actions: [fix('Move the VIP to the writable server. If all servers are read-only, promote one'), allow],
     })
   if (isReadOnly === false || !usesLogin(options)) return undefined
   return judge('login-refused', `${subject} does not show the check whether it is writable`, {

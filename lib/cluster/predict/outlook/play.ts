@@ -1,3 +1,4 @@
+import { isPaused } from '../../../parsers/proxy/proxy.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
@@ -65,8 +66,7 @@ function matchPlanned(cluster: Cluster): ((concern: Problem) => boolean) | undef
   const { planned, directors, realServers, services } = cluster
   const paused = new Set(planned)
   for (const { servers } of directors.flatMap(({ programs }) => programs.flatMap(({ pools }) => pools)))
-    for (const { name, state } of servers)
-      if (state === 'maintenance' || state === 'draining') paused.add(name)
+    for (const { name } of servers.filter(isPaused)) paused.add(name)
   if (paused.size === 0) return undefined
   if (directors.some(({ isPlanned }) => isPlanned)) return () => true
   const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))

@@ -257,7 +257,7 @@ async function tryServer(
   if (reply.ok || reply.connection !== undefined) return { state: 'up', seconds: undefined }
   if (reply.kind === 'refused') return down('connection refused')
   if (reply.kind === 'unreachable') return down('no route to host')
-  // The end of the whole check is no evidence.
+  // If the whole check has run out of time, the back end may still work.
   return reply.kind === 'timeout' && !reply.cause && !deadline.signal.aborted
     ? down('connection timed out')
     : {}

@@ -1,5 +1,6 @@
 import { type Action, elsewhere, fix } from '../../../../core/action.ts'
 import { count, plural } from '../../../../core/text.ts'
+import { isPaused } from '../../../../parsers/proxy/proxy.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Problem } from '../../../model/problem.ts'
 import { addUp, makePrediction, type Prediction, type Step } from '../../prediction.ts'
@@ -18,9 +19,7 @@ import { harms } from '../outcomes.ts'
 export function predictBackEndStop(cluster: Cluster, name: string): Prediction {
   const places: readonly Place[] = listPlaces(cluster, name)
   const { concerns } = predictBackEndFailure(cluster, name)
-  const open: Place[] = places.filter(
-    ({ server }) => server.state !== 'maintenance' && server.state !== 'draining',
-  )
+  const open: Place[] = places.filter(({ server }) => !isPaused(server))
   const active: Place[] = places.filter(({ isActive }) => isActive)
   const gets: Place[] = open.filter(isServing)
   const isCounted: boolean = active.every(
