@@ -1,8 +1,10 @@
+import { ignoreExpiring } from '../lib/cluster/model/certificates.ts'
 import { makeCluster } from '../lib/cluster/model/cluster.ts'
 import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
 import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
 import { clusterRules } from '../lib/cluster/rules/cluster.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options.ts'
+import { judgeCertificates } from '../lib/cluster/tell/certificates.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
 import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
 import type { Look } from '../lib/cluster/wire/look.ts'
@@ -35,11 +37,13 @@ export const check: Check = {
       gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherCluster(parts, ...given),
       isLight: ({ alarm }) => alarm !== undefined,
       judge: (look, options) => {
-        const { alarm, previous, state } = options
+        const { alarm, previous, state, certificates } = options
         if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
         // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
         if (options.agent && options.with.length > 0) return judgeReports(look)
-        return judgeCluster(makeCluster(look, new Map(state.map(each => [each.rule, each.state]))), options)
+        const states = new Map(state.map(each => [each.rule, each.state]))
+        const cluster = makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
+        return certificates === 'only' ? judgeCertificates(cluster) : judgeCluster(cluster, options)
       },
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
     }),

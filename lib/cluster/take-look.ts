@@ -13,6 +13,8 @@ const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 export async function takeLook(options: ClusterOptions, context: Context): Promise<Look> {
   const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
   const look = (await readLook(place, options, context)) ?? (await lookAndStore(place, options, context))
+  if (options.certificates === 'only')
+    return (await import('./recall-certificates.ts')).recallCertificates(look, options, context.probes)
   if (options.generated === undefined || look.problem !== undefined) return look
   const { checkGenerated } = await import('./look/generated.ts')
   return { ...look, reports: [...look.reports, ...(await checkGenerated(look, options, context.probes))] }

@@ -4,13 +4,14 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --leader-script --configuration --standby --generated --shared --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --leader-script --generated --shared --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
+        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --leader-script --configuration --standby --certificates --generated --shared --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --leader-script --certificates --generated --shared --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored port-not-monitored not-enabled cannot-store standby-failed floating-misplaced vip-not-routed no-leader two-leaders vip-not-on-leader cluster-unreadable'
         operands=
         case $2 in
         --about) choices='clients redundancy' ;;
+        --certificates) choices='only ignore' ;;
         --output) choices='text json prometheus' ;;
         esac
         ;;
@@ -146,12 +147,13 @@ _lvs_checks_about() {
         esac
         ;;
     'status')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --planned --preference --leader-script --max-hosts --call --since -t --timeout --html --save --from --at --history --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --leader-script --max-hosts --call --since -t --timeout --html --save --from --at --every --output '
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --history --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --every --output '
         files=' --site --check-nrpe --html --save --from '
         rules=''
         operands=files
         case $2 in
+        --certificates) choices='ignore' ;;
         --output) choices='text json prometheus' ;;
         esac
         ;;

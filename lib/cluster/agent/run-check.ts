@@ -17,7 +17,8 @@ import {
 import { report } from '../rules/cluster.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
-import { summarize, summarizeFacts } from './summarize.ts'
+import { summarizeCertificates } from './certificates.ts'
+import { summarize } from './summarize.ts'
 
 /** The checks by name. */
 export type Loaders = Readonly<Record<string, () => Promise<Check>>>
@@ -102,7 +103,7 @@ export async function runCheck(
     })
     if (facts !== undefined) context.onResult?.([name, ...words], present(call, { finding, facts }))
     return {
-      report: { check: name, target, ...summarize(finding), ...summarizeFacts(name, facts) },
+      report: { check: name, target, ...summarize(finding), ...summarizeCertificates(call, facts) },
       options: values,
       facts,
     }

@@ -1,6 +1,4 @@
 import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
-import type { Conversation, ServiceFacts } from '../../checks/vip-service/facts.ts'
-import { endOf } from '../../checks/vip-service/tls/judge/certificate.ts'
 import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
@@ -42,17 +40,6 @@ export function summarize(
 /** A problem that check_lvs_cluster itself has found. `host` is empty for the monitoring host. */
 export function toOwnReport(host: string, finding: Finding, time?: number): Report {
   return { host, check: 'check_lvs_cluster', target: '', ...summarize(finding), time }
-}
-
-/** What a result lacks, but the facts of its check contain. */
-export function summarizeFacts(check: string, facts: unknown): Pick<Report, 'certificateEnd'> {
-  if (check !== 'check_vip_service' || facts === undefined) return {}
-  const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
-  const ends = [...vip, ...realServers, ...certificates]
-    .flatMap(({ connection, firstConnection = connection }) => firstConnection?.tls ?? [])
-    .map(tls => Date.parse(endOf(tls).validTo))
-    .filter(Number.isFinite)
-  return ends.length === 0 ? {} : { certificateEnd: Math.min(...ends) }
 }
 
 function shortenGap({ subject, reason, actions }: Gap): Gap {

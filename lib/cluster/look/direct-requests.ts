@@ -113,12 +113,14 @@ function targetOf(call: Call, checks: Checks): string | undefined {
 
 function toAnswer(
   { host, key }: Subject,
-  { state, problems: [problem] }: Pick<Report, 'state' | 'problems'>,
+  { state, problems, certificateEnd }: Pick<Report, 'state' | 'problems' | 'certificateEnd'>,
   from: DirectAnswer['from'],
   { deadline }: Asking,
 ): DirectAnswer | undefined {
   if (state === 'UNKNOWN') return undefined
-  const heard = { host, key, from, time: deadline.today() }
+  const heard = { host, key, from, time: deadline.today(), ...(certificateEnd && { certificateEnd }) }
+  // A certificate that is about to expire must not hide a wrong answer.
+  const problem = problems.find(({ clients }) => clients !== 'nothing yet') ?? problems[0]
   if (problem === undefined) return heard
   const { rule, values, text, clients } = problem
   return {

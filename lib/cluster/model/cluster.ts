@@ -10,7 +10,9 @@ import { listBackEnds } from '../site/back-ends.ts'
 import { emptyLayout } from '../site/layout.ts'
 import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
+import type { Certificate } from '../wire/certificate.ts'
 import type { Look, Source } from '../wire/look.ts'
+import { listCertificates } from './certificates.ts'
 import { listHosts } from './hosts.ts'
 import { followOwnServers } from './own-servers.ts'
 import type { Parts, Service } from './parts.ts'
@@ -40,6 +42,7 @@ export interface Cluster
   readonly problems: readonly Statement[]
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
+  readonly certificates: readonly Certificate[]
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string })[]
   /** The site file lists this service or its VIP under `failover-tested`. */
@@ -74,6 +77,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     failure: look.problem,
     problems,
     results: reports,
+    certificates: listCertificates(look, chosen.get('certificate-expires')),
     gaps: reports.flatMap(({ host, unchecked = [] }) => unchecked.map(gap => ({ ...gap, host }))),
     isVouched: target =>
       vouched.size > 0 &&

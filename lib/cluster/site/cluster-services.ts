@@ -1,18 +1,33 @@
 import { alarmCount } from '../wire/memory.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
-import type { PlanHost, PlanQuestion, PlanService } from './plan.ts'
+import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from './plan.ts'
 import type { Site } from './site.ts'
 
 const names = { clients: 'Clients', redundancy: 'Redundancy' } as const
+
+/** @param services those of the single checks */
+export function planAlarms(
+  whole: PlanService | undefined,
+  services: readonly PlanService[],
+  site: Site,
+): Pick<Plan, 'questions' | 'certificates'> {
+  if (whole === undefined) return { questions: [] }
+  // The output returns in the next command line, so it must be plain.
+  const { output: _, verbose: _verbose, ...options } = whole.call?.options ?? {}
+  if (!services.some(({ call }) => call?.options.certificate !== undefined))
+    return { questions: planQuestions(whole, options, site) }
+  return {
+    questions: planQuestions(whole, { ...options, certificates: 'ignore' }, site),
+    certificates: planCertificates(whole, options, site),
+  }
+}
 
 /**
  * The services that notify about the whole cluster. Those about clients always do: the single checks depend on hosts and
  * acknowledgements that may hide an outage.
  */
-export function planQuestions(whole: PlanService, site: Site): PlanQuestion[] {
+function planQuestions(whole: PlanService, options: Call['options'], site: Site): PlanQuestion[] {
   const asked = site.alarms === 'cluster' ? (['clients', 'redundancy'] as const) : (['clients'] as const)
-  // The output returns in the next command line, so it must be plain.
-  const { output: _, verbose: _verbose, ...options } = whole.call?.options ?? {}
   return asked.map(about => {
     const { contacts, period, check: pace } = site.notify[about] ?? {}
     const check = { ...site.check, ...pace }
@@ -37,8 +52,27 @@ export function planQuestions(whole: PlanService, site: Site): PlanQuestion[] {
   })
 }
 
-/** Each run asks all agents, but a weakness comes with a change and lasts. */
+/** Each run asks all agents, but a weakness comes with a change and lasts. So does an old certificate. */
 const slowdown = 10
+
+/** Its name is in the subject of a mail. Nobody is hurt yet, so it notifies the contacts of `Redundancy`. */
+function planCertificates(
+  whole: PlanService,
+  options: Call['options'],
+  { check, notify }: Site,
+): PlanReminder {
+  const { contacts, period } = notify.redundancy ?? {}
+  return {
+    ...whole,
+    name: 'Certificates',
+    call: { check: 'check_lvs_cluster', options: { ...options, certificates: 'only' } },
+    interval: check.interval * slowdown,
+    retry: Math.max(check.interval, check.retry),
+    repeat: 86_400,
+    contacts,
+    period,
+  }
+}
 
 /**
  * The service that plays every single failure. One director has no failover.

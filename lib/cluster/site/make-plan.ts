@@ -3,7 +3,7 @@ import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
-import { planFailover, planQuestions } from './cluster-services.ts'
+import { planAlarms, planFailover } from './cluster-services.ts'
 import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import {
   type Director,
@@ -131,7 +131,7 @@ export function makePlan(
     whole,
     standby: whole && planStandby(whole, serving, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
-    questions: whole === undefined ? [] : planQuestions(whole, site),
+    ...planAlarms(whole, complete, site),
     mismatches,
     notes: [
       ...(site.notes ?? []),

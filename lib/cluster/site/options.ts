@@ -76,6 +76,11 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.7.0',
   }),
+  certificates: single(choice('only', 'ignore'), {
+    help: 'Only report the certificates that are about to expire, or ignore them because another service reports them.',
+    section: 'Alarms',
+    since: '0.11.0',
+  }),
   generated: single(generatedFiles, {
     help: 'What the generated files monitor. The generated services use this option.',
     section: 'Alarms',
@@ -145,7 +150,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
       ...families,
       ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
-      'leader-script',
+      ...(['leader-script', 'certificates'] as const),
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,
@@ -173,9 +178,14 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
     when: 'without --about redundancy',
     applies: options => options.about !== 'redundancy' && isBrief(options),
   },
+  {
+    options: ['cluster', 'planned', 'downtimes', 'generated', 'since'],
+    when: 'with --certificates only',
+    applies: ({ certificates }) => certificates === 'only',
+  },
   { options: ['max-hosts'], when: 'with --standby', applies: ({ standby }) => standby },
   {
-    options: ['max-hosts', 'call'],
+    options: ['max-hosts', 'call', 'certificates'],
     when: 'with --configuration',
     applies: ({ configuration }) => configuration,
   },
@@ -205,9 +215,13 @@ export function validateCluster(options: ClusterOptions): string | undefined {
     return 'use only one of --about and --configuration'
   if (options.standby && (options.configuration || options.about !== undefined))
     return `use only one of --standby and --${options.configuration ? 'configuration' : 'about'}`
+  const other = (['about', 'configuration', 'standby'] as const).find(name => options[name])
+  if (options.certificates === 'only' && other) return `use only one of --certificates only and --${other}`
   if (namesCluster(options))
     return options.agent ? '--agent only checks this host: remove the files' : undefined
-  const needy = (['ssh', 'configuration', 'standby', 'generated'] as const).find(name => options[name])
+  const needy = (['ssh', 'configuration', 'standby', 'certificates', 'generated'] as const).find(
+    name => options[name],
+  )
   return needy && `--${needy} requires --site FILE, or the names of the directors`
 }
 
@@ -217,6 +231,11 @@ export const statusOptions = {
   planned: clusterOptions.planned,
   preference: clusterOptions.preference,
   'leader-script': clusterOptions['leader-script'],
+  certificates: single(choice('ignore'), {
+    help: 'A certificate that is about to expire is not a fault. The generated timer uses this option: Prometheus has an alert for it.',
+    section: 'Alarms',
+    since: '0.11.0',
+  }),
   'max-hosts': clusterOptions['max-hosts'],
   call: clusterOptions.call,
   since: clusterOptions.since,

@@ -26,6 +26,8 @@ export interface Plan {
   readonly standby?: PlanService
   /** The service on that host that plays every single failure. */
   readonly failover?: PlanService
+  /** The service on that host that reminds of the certificates that are about to expire. */
+  readonly certificates?: PlanReminder
   readonly mismatches: readonly Mismatch[]
   /** Advice about the site file. It changes no state. */
   readonly notes: readonly string[]
@@ -46,6 +48,12 @@ export interface Mismatch {
 export interface PlanQuestion extends Pick<SiteQuestion, 'contacts' | 'period'> {
   /** The main one, then those with a number. */
   readonly services: readonly PlanService[]
+}
+
+/** A service that repeats its notification. */
+export interface PlanReminder extends PlanService, Pick<SiteQuestion, 'contacts' | 'period'> {
+  /** Seconds between two notifications. */
+  readonly repeat: number
 }
 
 /** Lines that the site file lacks, because keepalived.conf does not say what belongs there. */

@@ -15,6 +15,7 @@ import type { Cause } from '../../parsers/log/event.ts'
 import { refusals } from '../../parsers/log/tracking.ts'
 import type { Kernel, Load, Sample } from '../../simulation/ipvs/kernel.ts'
 import type { Link, TableRow } from '../../simulation/situation.ts'
+import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
 import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
 import { programSchema } from './program.ts'
@@ -90,8 +91,8 @@ export const sentReport = z
     stoppers: z.array(problemSchema).max(3).optional().catch(undefined),
     /** What it could not check. Agents before 0.8.0 do not send this. */
     unchecked: z.array(field.gap).max(100).optional(),
-    /** When the first certificate of a service expires, or one of its issuers. That may be long ago, or in the year 9999. */
-    certificateEnd: z.number().min(-1e15).max(1e15).optional().catch(undefined),
+    /** When the first certificate of a service expires, or one of its issuers. */
+    certificateEnd: certificateEnd.optional().catch(undefined),
   })
   // The diagnosis only looks at problems.
   .refine(each => each.state === 'OK' || each.problems.some(one => one.state !== 'OK'))
@@ -107,6 +108,16 @@ export const reportSchema = sentReport.safeExtend({
   protocol: z.literal('UDP').optional(),
   /** When the monitoring host got it. */
   time: time.optional(),
+  /** Only for a request with thresholds for its certificates. A chain is absent if the request has not seen it. */
+  certificates: z
+    .object({
+      limits: limitsSchema,
+      vip: chainSchema.optional(),
+      realServers: z.array(z.object({ address: name, chain: chainSchema.optional() })),
+      /** Its result if only an expired certificate counted. Absent while none is about to expire. */
+      withoutWarning: z.object({ state, problems: z.array(problemSchema).max(50) }).optional(),
+    })
+    .optional(),
 })
 /** The result of one check, with what the monitoring host adds to it. */
 export type Report = TypeOf<typeof reportSchema>

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { configurationSchema } from '../../parsers/keepalived/configuration.ts'
 import { problemSchema, reportSchema, viewSchema } from './answer.ts'
+import { type Certificate, certificateEnd } from './certificate.ts'
 import { descriptionSchema } from './description/description.ts'
 import { actions, flag, id, name, names, port, rule, state, type TypeOf, text, time } from './fields.ts'
 import { layoutSchema } from './layout.ts'
@@ -33,6 +34,7 @@ const directAnswer = z.object({
   time: time.optional(),
   /** A rule of check_vip_service. */
   problem: z.object({ rule, symptom: text, doesHurt: z.boolean() }).optional(),
+  certificateEnd: certificateEnd.optional(),
 })
 /** The answer of one director for a service that it serves itself. */
 export type DirectAnswer = TypeOf<typeof directAnswer>
@@ -104,4 +106,6 @@ export interface Look extends TypeOf<typeof lookSchema> {
   readonly description?: string
   /** Only in the look of another service: its age in seconds. */
   readonly age?: number
+  /** With --certificates only: those that earlier runs have seen. */
+  readonly lastCertificates?: readonly Certificate[]
 }

@@ -1,5 +1,6 @@
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { ignoreExpiring } from '../../cluster/model/certificates.ts'
 import { joinMoment } from '../../cluster/site/moment.ts'
 import {
   type ClusterOptions,
@@ -73,7 +74,11 @@ export async function runStatus(
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
     const { looks, failure } = values.save === undefined ? { looks: taken } : await save(values.save, taken)
-    const answer = makeAnswer(looks)
+    const answer = makeAnswer(
+      values.certificates === undefined
+        ? looks
+        : { ...looks, look: ignoreExpiring(looks.look), others: looks.others?.map(ignoreExpiring) },
+    )
     const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
     const result = addFailure(
       mentionMoment(

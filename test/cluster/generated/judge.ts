@@ -1,4 +1,5 @@
-import { summarize, summarizeFacts } from '../../../lib/cluster/agent/summarize.ts'
+import { summarizeCertificates } from '../../../lib/cluster/agent/certificates.ts'
+import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
@@ -44,6 +45,6 @@ function judge({ words: [name = '', ...words], facts, byAgent: _, ...about }: Ma
     check: name,
     target: describeTarget(call),
     ...summarize(finding),
-    ...summarizeFacts(name, facts),
+    ...summarizeCertificates(call, facts),
   }
 }

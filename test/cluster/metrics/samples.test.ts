@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { summarizeFacts } from '../../../lib/cluster/agent/summarize.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { measureCluster } from '../../../lib/cluster/tell/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
@@ -125,13 +124,6 @@ describe('TCP and UDP on one port', () => {
     const text = render(ask(0.25))
     expect(read(text, 'lvs_service_state', 'TCP 192.0.2.10:53')).toEqual([0])
     expect(read(text, 'lvs_service_state', 'UDP 192.0.2.10:53')).toEqual([])
-  })
-})
-
-test('a certificate ends with its issuer', () => {
-  const tls = { validTo: '2031-01-01T00:00:00Z', expiringIssuer: { validTo: '2030-01-01T00:00:00Z' } }
-  expect(summarizeFacts('check_vip_service', { vip: [{ connection: { tls } }], realServers: [] })).toEqual({
-    certificateEnd: Date.UTC(2030, 0, 1),
   })
 })
 

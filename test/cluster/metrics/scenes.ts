@@ -12,6 +12,7 @@ import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { tracking, vip } from '../../checks/lvs-failover/cluster.ts'
+import { withCertificates } from '../certificates.ts'
 import { describeConfig } from '../description/support.ts'
 import { lookOf } from '../model.ts'
 import { healthy, recorded } from '../support.ts'
@@ -79,7 +80,10 @@ export const weak: Look = lookOf(pair, {
   ],
 })
 
+export const expiring: Look = withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 })
+
 export const withRareSeries: readonly Look[] = [
+  expiring,
   planned,
   unreadable,
   weak,

@@ -29,6 +29,8 @@ export const families = {
   lvs_service_state: `Do clients get this service? ${stateNumbers}.`,
   lvs_service_response_time_seconds: 'Time of a request through the VIP.',
   lvs_service_certificate_expiry_timestamp_seconds: 'When the first certificate of the chain expires.',
+  lvs_certificate_state: `A certificate on a host, or at the VIP, compared with the thresholds of its service: ${stateNumbers}.`,
+  lvs_certificate_expiry_timestamp_seconds: 'When this certificate or one of its issuers expires.',
 
   lvs_virtual_server_active: '1 if this director has the VIP, so that it gets the clients.',
   lvs_virtual_server_real_servers: 'Number of real servers, without the sorry server.',

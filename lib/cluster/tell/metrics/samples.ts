@@ -6,6 +6,7 @@ import { exitCodes } from '../../../core/state.ts'
 import { shorten } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { TrackerState } from '../../wire/answer.ts'
+import { rateCertificates } from '../certificates.ts'
 import {
   type MeasuredServer,
   type MeasuredTable,
@@ -34,6 +35,15 @@ export function listClusterSamples(story: Story): ClusterSample[] {
     ...listVerdictSamples(story),
     ...listVrrpSamples(cluster, measurements),
     ...listServiceSamples(story),
+    ...rateCertificates(cluster).flatMap(({ service, host = '', state, chain }) =>
+      listKnown(
+        { service, host },
+        {
+          lvs_certificate_state: exitCodes[state],
+          lvs_certificate_expiry_timestamp_seconds: chain.end / 1000,
+        },
+      ),
+    ),
     ...listIpvsSamples(cluster, measurements),
     ...cluster.results.flatMap(report => {
       const { host, check, target, protocol } = report

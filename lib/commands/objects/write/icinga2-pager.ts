@@ -1,4 +1,4 @@
-import type { Plan, PlanQuestion } from '../../../cluster/site/plan.ts'
+import type { Plan, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 import { memoryLabel } from '../../../cluster/wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
@@ -53,16 +53,34 @@ export function hasOwnNotifications({ questions }: Plan): boolean {
 /** Notifications for the services of each question, if the site file gives one its own contacts or hours. */
 export function renderNotifications(plan: Plan, site: Site): string[] {
   if (!hasOwnNotifications(plan)) return []
-  return plan.questions.flatMap(({ services, contacts = site.contacts, period }) =>
-    services.map(({ host, name }) =>
-      object('Notification', `lvs-${site.cluster}`, [
-        `import ${literal(site.notify.template)}`,
-        assign('host_name', host),
-        assign('service_name', name),
-        assign('users', contacts?.users ?? []),
-        assign('user_groups', contacts?.groups ?? ['icingaadmins']),
-        ...(period === undefined ? [] : [assign('period', period)]),
-      ]),
-    ),
-  )
+  const { questions, certificates } = plan
+  const render = (
+    { host, name }: PlanService,
+    { contacts = site.contacts, period }: PlanQuestion | PlanReminder,
+    more: readonly string[] = [],
+  ): string =>
+    object('Notification', `lvs-${site.cluster}`, [
+      `import ${literal(site.notify.template)}`,
+      assign('host_name', host),
+      assign('service_name', name),
+      assign('users', contacts?.users ?? []),
+      assign('user_groups', contacts?.groups ?? ['icingaadmins']),
+      ...(period === undefined ? [] : [assign('period', period)]),
+      ...more,
+    ])
+  // If it cannot tell, another service notifies about the reason.
+  const remind = (service: PlanReminder): string =>
+    render(service, service, [`interval = ${service.repeat}s`, 'states = [ OK, Warning, Critical ]'])
+  return [
+    ...questions.flatMap(question => question.services.map(service => render(service, question))),
+    ...(certificates === undefined ? [] : [remind(certificates)]),
+  ]
+}
+
+/** The user's own rules notify. Icinga imports a default template before their lines, so an interval of their own stays. */
+export function renderRepeat({ host, name, repeat }: PlanReminder, { cluster }: Site): string {
+  return `template Notification ${literal(`lvs-${cluster}-reminder`)} default {
+  if (host_name == ${literal(host)} && service_name == ${literal(name)}) { interval = ${repeat}s }
+}
+`
 }

@@ -5,7 +5,13 @@ import type { Site } from '../../../cluster/site/site.ts'
 import { familyOf } from '../../../core/address.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
-import { hasOwnNotifications, renderDowntimes, renderNotifications, renderPrevious } from './icinga2-pager.ts'
+import {
+  hasOwnNotifications,
+  renderDowntimes,
+  renderNotifications,
+  renderPrevious,
+  renderRepeat,
+} from './icinga2-pager.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
 import { chooseCalls } from './relay.ts'
 
@@ -62,6 +68,12 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
       ? []
       : [renderService(plan.failover, site, checks, renderDowntimes(plan, 'lvs_failover'))]),
     ...asking,
+    ...(plan.certificates === undefined
+      ? []
+      : [
+          renderService(plan.certificates, site, checks, ['enable_notifications = true', ...withoutRule]),
+          ...(hasOwnNotifications(plan) ? [] : [renderRepeat(plan.certificates, site)]),
+        ]),
   ]
 }
 

@@ -1,5 +1,5 @@
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/call.ts'
-import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
+import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan.ts'
 import { writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 import { noNews } from '../../../cluster/tell/pager/numbered.ts'
@@ -76,7 +76,17 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
       ? []
       : [renderService(plan.failover, site, checks, { notification_options: 'w,r' }, [downtimes])]),
     ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
+    ...(plan.certificates === undefined ? [] : [renderReminder(plan.certificates, site, checks)]),
   ]
+}
+
+/** If it cannot tell, another service notifies about the reason. */
+function renderReminder(service: PlanReminder, site: Site, checks: Checks): string {
+  return renderService(service, site, checks, {
+    ...listNotifying(service, site),
+    notification_interval: minutes(service.repeat),
+    notification_options: 'w,c,r',
+  })
 }
 
 /**
@@ -102,7 +112,7 @@ function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, c
   ]
 }
 
-function listNotifying({ contacts, period }: PlanQuestion, site: Site): Directives {
+function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: Site): Directives {
   // An empty list would inherit that of the template.
   const list = (names: readonly string[] | undefined) => names && (names.map(nagiosText).join(',') || 'null')
   const hours = period && nagiosText(period)

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml'
+import { rememberedDays } from '../../../cluster/model/certificates.ts'
 import type { Pace, Question } from './prometheus-pace.ts'
 
 interface Alert {
@@ -66,6 +67,10 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
   const has = (name: string, states: string): string =>
     `max(${select(`lvs_cluster_${name}_state`)} ${states})`
   const lastRun = 'lvs_cluster_last_run_timestamp_seconds'
+  // An outage hides a certificate, but must not end its alert.
+  const recall = (name: string): string =>
+    select(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${rememberedDays}d])`)
+  const expiring = `${recall('expiry_timestamp_seconds')}\nand ${recall('state')} > 0`
   return [
     {
       alert: 'LvsClientsNotServed',
@@ -108,6 +113,14 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       expr: `${redundancy} > 0\nunless on () ${firing('LvsReserveReduced')}`,
       summary: `${cluster}: a part of the cluster was not checked`,
       description: errors + causes + advice,
+    },
+    {
+      alert: 'LvsCertificateExpires',
+      question: 'redundancy',
+      severity: 'warning',
+      expr: `floor((min by (service) (${restore('service', expiring)}) - time()) / 86400)`,
+      summary: `${cluster}: the certificate of {{ $labels.service }} {{ if lt $value 0.0 }}has expired{{ else if lt $value 2.0 }}expires within 2 days{{ else }}expires in {{ $value }} days{{ end }}`,
+      description: `Renew it, and reload the service. ${advice}`,
     },
     {
       alert: 'LvsMetricsStale',

@@ -23,7 +23,7 @@ export function renderPrometheusFiles(
   const [pace, unit] = [findPace(site), nameUnit(cluster)]
   const status = ['lvs-checks', 'status', ...writeWords(options)].map(quoteWord).join(' ')
   // The metrics must keep their label if the site file becomes unreadable.
-  const words = writeWords({ ...options, cluster })
+  const words = writeWords({ ...options, cluster, certificates: 'ignore' })
   return [
     { path: nameRules(cluster), text: renderRules(cluster, status, unit, pace) },
     { path: `${unit}.service`, text: renderService(cluster, words, folder, pace) },

@@ -8,7 +8,7 @@ type Pace = Site['check']
  * `Cluster` does too if it runs more often.
  */
 export function shareLook(plan: Plan, { check, share, transport }: Site): Plan {
-  const { whole, questions, services, configuration, standby, failover } = plan
+  const { whole, questions, services, configuration, standby, failover, certificates } = plan
   const paceOf = ({ interval, retry, attempts }: PlanService): Pace => ({
     interval: interval ?? check.interval,
     retry: retry ?? check.retry,
@@ -34,6 +34,7 @@ export function shareLook(plan: Plan, { check, share, transport }: Site): Plan {
     configuration: configuration && follow(configuration),
     standby: standby && follow(standby),
     failover: failover && follow(failover),
+    certificates: certificates && { ...certificates, ...follow(certificates) },
     services: services.map(each => (asksAgent(each) ? follow(each) : each)),
     questions: questions.map(question => ({
       ...question,

@@ -2,13 +2,15 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
+import { ignoreExpiring } from '../../../../lib/cluster/model/certificates.ts'
 import { families } from '../../../../lib/cluster/tell/metrics/families.ts'
 import type { Look } from '../../../../lib/cluster/wire/look.ts'
 import { renderGrafanaFiles } from '../../../../lib/commands/objects/write/grafana.ts'
 import { renderPrometheusFiles } from '../../../../lib/commands/objects/write/prometheus.ts'
 import { splitWords } from '../../../../lib/core/shell-word.ts'
+import { withCertificates } from '../../../cluster/certificates.ts'
 import { measured, planned, renderMetrics, unreadable, weak } from '../../../cluster/metrics/scenes.ts'
-import { recorded } from '../../../cluster/support.ts'
+import { healthy, recorded } from '../../../cluster/support.ts'
 import { freePort, startDaemon } from '../../../daemons/daemon.ts'
 import { runBinary, runProgram } from '../../../support/binary.ts'
 import { until } from '../../../support/host.ts'
@@ -26,6 +28,10 @@ const scenes: Readonly<Record<string, readonly [Look, ...alerts: string[]]>> = {
   planned: [planned],
   outage: [recorded('no-master'), 'LvsClientsNotServed'],
   expired: [recorded('certificate-expired'), 'LvsClientsNotServed'],
+  expiring: [
+    ignoreExpiring(withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 }, { ...healthy, ended: Date.now() })),
+    'LvsCertificateExpires',
+  ],
   slow: [recorded('slow-page'), 'LvsClientsDegraded'],
   stopped: [recorded('keepalived-stopped'), 'LvsReserveReduced'],
   weak: [weak, 'LvsReserveReduced'],
@@ -153,6 +159,9 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
     expect(listFiring('expired').map(({ annotations }) => annotations.summary)).toContain(
       'expired: TCP 192.0.2.10:443 fails for all or many clients',
     )
+    expect(listFiring('expiring').map(({ annotations }) => annotations.summary)).toEqual([
+      'expiring: the certificate of TCP 192.0.2.10:443 expires in 9 days',
+    ])
     expect(
       ['stopped', 'weak', 'unreadable'].map(name => listFiring(name)[0]?.annotations.description),
     ).toEqual([
@@ -230,7 +239,7 @@ need('prometheus')('the default rules over time', () => {
     const tests = {
       interval: '10s',
       input_series: Object.entries(series).map(([name, values]) => ({
-        series: `lvs_cluster_${name}{${labels}}`,
+        series: `${name.startsWith('lvs_') ? '' : 'lvs_cluster_'}${name}{${labels}}`,
         values: values.trim(),
       })),
       promql_expr_test: Object.entries(expected).map(([second, names]) => ({
@@ -268,6 +277,21 @@ need('prometheus')('the default rules over time', () => {
     ['cluster="shop", exported_cluster="mail"', 'LvsMetricsMissing'],
   ])('a label of the target has renamed ours: %s', (labels, name) =>
     play({ clients_state: '2x50', last_run_timestamp_seconds }, firing, { 400: [name] }, labels),
+  )
+
+  test.each([
+    ['an outage does not end', '1x15 stale', ['LvsCertificateExpires']],
+    ['a renewal ends', '1x15 0x9', []],
+  ])('%s the alert about a certificate', (_, lvs_certificate_state, names) =>
+    play(
+      {
+        lvs_certificate_state,
+        lvs_certificate_expiry_timestamp_seconds: '800000x15 stale',
+        last_run_timestamp_seconds,
+      },
+      firing,
+      { 140: ['LvsCertificateExpires'], 900: names },
+    ),
   )
 
   test('the metrics disappear', () =>

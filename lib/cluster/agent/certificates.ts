@@ -1,0 +1,63 @@
+import type { Conversation, ServiceFacts } from '../../checks/vip-service/facts.ts'
+import type { ServiceOptions } from '../../checks/vip-service/options.ts'
+import { endOf } from '../../checks/vip-service/tls/judge/certificate.ts'
+import { parseEndpoint } from '../../core/endpoint.ts'
+import type { Range } from '../../core/range.ts'
+import { shorten } from '../../core/text.ts'
+import { applyStates, type Call } from '../../runtime/run.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Chain } from '../wire/certificate.ts'
+import { summarize } from './summarize.ts'
+
+const untilExpired: Range = { start: 0, end: Number.POSITIVE_INFINITY, inside: false }
+
+/** What the facts of check_vip_service show about certificates. Its result only names the worst problem. */
+export function summarizeCertificates(
+  call: Call,
+  facts: unknown,
+): Pick<Report, 'certificateEnd' | 'certificates'> {
+  if (call.check.name !== 'check_vip_service' || facts === undefined) return {}
+  const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
+  const all: Conversation[] = [...vip, ...realServers, ...certificates]
+  const first: Chain | undefined = findFirstToExpire(all)
+  const { certificate: days, state } = call.values as unknown as Partial<ServiceOptions>
+  if (days === undefined) return first ? { certificateEnd: first.end } : {}
+  const isExpiring: boolean = all.some(
+    each => (findTls(each)?.daysLeft ?? Number.POSITIVE_INFINITY) < days.warning.start,
+  )
+  const lenient = { ...call.values, certificate: { warning: untilExpired, critical: untilExpired } }
+  const rest = isExpiring ? summarize(applyStates(call, call.mode.judge(facts, lenient))) : undefined
+  return {
+    certificateEnd: first?.end,
+    certificates: {
+      limits: {
+        warning: days.warning.start,
+        critical: days.critical.start,
+        state: state?.findLast(({ rule }) => rule === 'certificate-expires')?.state,
+      },
+      vip: findFirstToExpire([...vip, ...certificates]),
+      realServers: realServers.map(each => ({
+        address: parseEndpoint(each.endpoint)?.host ?? each.endpoint,
+        chain: findFirstToExpire([each]),
+      })),
+      withoutWarning: rest && { state: rest.state, problems: rest.problems },
+    },
+  }
+}
+
+function findTls({ connection, firstConnection = connection }: Conversation) {
+  const tls = firstConnection?.tls
+  return tls && { ...endOf(tls), subject: tls.subject, issuer: tls.expiringIssuer?.kind }
+}
+
+function findFirstToExpire(attempts: readonly Conversation[]): Chain | undefined {
+  return attempts
+    .flatMap(each => findTls(each) ?? [])
+    .map(({ subject, validTo, issuer }) => ({
+      subject: shorten(subject, 64),
+      end: Date.parse(validTo),
+      issuer,
+    }))
+    .filter(({ end }) => Number.isFinite(end))
+    .toSorted((one, other) => one.end - other.end)[0]
+}

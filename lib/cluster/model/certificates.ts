@@ -1,0 +1,74 @@
+import type { State } from '../../core/state.ts'
+import { AddressIndex } from '../site/address-index.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Certificate, Chain } from '../wire/certificate.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { DirectAnswer, Look } from '../wire/look.ts'
+
+/** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */
+export const rememberedDays: number = 3
+export const dayMs: number = 86_400_000
+
+/**
+ * The certificate of each service with thresholds: at its VIP, on its real servers, and on the directors that serve it.
+ * @param chosen from --state
+ */
+export function listCertificates(look: Look, chosen?: State): Certificate[] {
+  const { layout, reports, ended, lastCertificates = [] } = look
+  const last = lastCertificates.filter(
+    ({ chain, time }) => chain !== undefined && Math.abs(ended - time) < rememberedDays * dayMs,
+  )
+  if (look.problem !== undefined) return last
+  const requests = reports.filter(({ check }) => check === 'check_vip_service')
+  if (last.length === 0 && !requests.some(({ certificates }) => certificates)) return []
+  const index = new AddressIndex(layout)
+  const lastOf = Map.groupBy(last, ({ service }) => service)
+  return requests.flatMap(({ certificates, state, ...report }): Certificate[] => {
+    const service = index.serviceOf(report)
+    if (service === undefined) return []
+    const earlier: Certificate[] = lastOf.get(service.key) ?? []
+    if (certificates === undefined) return state === 'UNKNOWN' ? earlier : []
+    const { vip, realServers } = certificates
+    const limits = { ...certificates.limits, ...(chosen && { state: chosen }) }
+    const places: Place[] = [
+      { chain: vip },
+      ...realServers.map(({ address, chain }) => ({ host: index.nameOf(address), chain })),
+      ...listOnDirectors(service, vip, look),
+    ]
+    return places.map(({ host, chain }) => {
+      const known = chain === undefined ? earlier.find(each => each.host === host) : undefined
+      return { service: service.key, host, chain, time: ended, ...known, limits }
+    })
+  })
+}
+
+type Place = Pick<Certificate, 'host' | 'chain'>
+
+function listOnDirectors(
+  { key, scheduler }: VirtualService,
+  ofVip: Chain | undefined,
+  { layout, views, direct = [] }: Look,
+): Place[] {
+  if (scheduler !== undefined) return []
+  return layout.directors.flatMap(({ name: host }): Place | Place[] => {
+    const end = direct.find(each => each.host === host && each.key === key)?.certificateEnd
+    if (end !== undefined)
+      return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
+    const services = views.find(each => each.host === host)?.services
+    const own = services?.find(each => each.key === key)
+    // The VIP shows the certificate of its holder.
+    return services !== undefined && (own === undefined || own.isHeld) ? [] : { host }
+  })
+}
+
+/** The look as it would be if no certificate were about to expire. One that has expired stays a fault. */
+export function ignoreExpiring(look: Look): Look {
+  const forgiveReport = (each: Report): Report => ({ ...each, ...each.certificates?.withoutWarning })
+  const forgiveAnswer = (each: DirectAnswer): DirectAnswer => {
+    const { problem, ...well } = each
+    const isWarning: boolean = problem?.rule === 'certificate-expires' && !problem.doesHurt
+    // An agent before 0.10.0 does not send the date, so listCertificates() lacks it.
+    return isWarning && each.certificateEnd !== undefined ? well : each
+  }
+  return { ...look, reports: look.reports.map(forgiveReport), direct: look.direct?.map(forgiveAnswer) }
+}

@@ -1,0 +1,22 @@
+import type { Probes } from '../probe/probes.ts'
+import { nameInCache } from './look/last-known.ts'
+import { listCertificates } from './model/certificates.ts'
+import type { ClusterOptions } from './site/options.ts'
+import { readCertificates } from './wire/certificate.ts'
+import type { Look } from './wire/look.ts'
+
+/** Bytes. */
+const sizeLimit: number = 16_000_000
+
+/** Adds the certificates that earlier runs have seen, and stores those of this look for the next one. */
+export async function recallCertificates(
+  look: Look,
+  options: ClusterOptions,
+  { store }: Probes,
+): Promise<Look> {
+  const name: string = nameInCache(options, 'certificates', options.config, options.cluster)
+  const stored = await store.read(name, sizeLimit)
+  const whole: Look = { ...look, lastCertificates: stored.ok ? readCertificates(stored.value) : [] }
+  await store.write(name, JSON.stringify(listCertificates(whole)))
+  return whole
+}

@@ -1,0 +1,120 @@
+import { type Action, fix, look, spellAction } from '../../core/action.ts'
+import { describeAge, describeDays } from '../../core/days.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { type Finding, state } from '../../core/finding.ts'
+import { mentionGaps } from '../../core/gap.ts'
+import { type State, severity } from '../../core/state.ts'
+import { joinWords } from '../../core/text.ts'
+import { dayMs } from '../model/certificates.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { writeCommandLine } from '../site/command-line.ts'
+import type { Certificate, Chain } from '../wire/certificate.ts'
+import { makeRobust } from './pager/mail.ts'
+
+const mostListed: number = 20
+
+export interface RatedCertificate extends Certificate {
+  readonly chain: Chain
+  readonly days: number
+  readonly state: State
+}
+
+/** The certificates that a check has seen, the worst first. */
+export function rateCertificates({ certificates, ended }: Cluster): RatedCertificate[] {
+  const rated = certificates.flatMap(({ chain, ...each }): RatedCertificate[] => {
+    if (chain === undefined) return []
+    const { warning, critical, state: chosen } = each.limits
+    const days: number = (chain.end - ended) / dayMs
+    const level: State = days < critical ? 'CRITICAL' : days < warning ? 'WARNING' : 'OK'
+    return [{ ...each, chain, days, state: level === 'OK' ? level : (chosen ?? level) }]
+  })
+  return rated.toSorted((one, other) => severity(one.state) - severity(other.state) || one.days - other.days)
+}
+
+/** The verdict for `--certificates only`. Its first line is the whole notification. */
+export function judgeCertificates(cluster: Cluster): Finding {
+  const rated: RatedCertificate[] = rateCertificates(cluster)
+  const byService = Map.groupBy(rated, ({ service }) => service)
+  const [worst, ...others] = [...byService.values()].flatMap(own => reportExpiring(own, cluster) ?? [])
+  if (worst !== undefined) {
+    const more: string = others.length === 0 ? '' : ` (and ${others.length} more)`
+    const write = ({ finding, action }: Expiring, end = ''): Finding => ({
+      ...finding,
+      text: makeRobust(`${finding.text}${end}. ${spellAction(action)}`),
+    })
+    return { ...write(worst, more), children: others.slice(0, mostListed).map(each => write(each)) }
+  }
+  const unseen: Certificate[] = cluster.certificates.filter(({ chain }) => chain === undefined)
+  const [first] = rated.toSorted((one, other) => one.days - other.days)
+  const unknown = unseen.find(({ service }) => !byService.has(service))
+  if (first === undefined || unknown !== undefined) {
+    const subject: string = unknown ? `the certificate of ${namePlace(unknown, cluster)}` : 'any certificate'
+    const status: string = writeCommandLine('status', cluster.naming)
+    return state('UNKNOWN', makeRobust(`The check cannot see ${subject}`), {
+      actions: [look('Look for the reason on the monitoring host', status)],
+    })
+  }
+  const old: RatedCertificate[] = rated.filter(({ time }) => time !== cluster.ended)
+  const hidden: string[] = [...old, ...unseen].map(each => each.host ?? namePlace(each, cluster))
+  const next: string = `${nameCertificate(first, cluster)} ${describeEnd(first, cluster)}`
+  const text: string = `No certificate needs a renewal yet. The ${next}`
+  const past: string = `The check cannot see a certificate now. The last known ${next}`
+  return old.length === rated.length
+    ? state('OK', makeRobust(past))
+    : state('OK', makeRobust(text + mentionGaps([...new Set(hidden)])))
+}
+
+interface Expiring {
+  readonly finding: Finding & { readonly text: string }
+  readonly action: Action
+}
+
+/** @param own the certificates of one service, the worst first */
+function reportExpiring(own: readonly RatedCertificate[], cluster: Cluster): Expiring | undefined {
+  const [worst] = own
+  if (worst === undefined || worst.state === 'OK') return undefined
+  const alike: RatedCertificate[] = own.filter(({ chain }) => chain.end === worst.chain.end)
+  const hosts: string[] = alike.flatMap(({ host }) => host ?? [])
+  const renewed: RatedCertificate[] = own.filter(each => each.state === 'OK')
+  const source: string = renewed.find(({ host }) => host)?.host ?? 'the active server'
+  const isForgotten: boolean = hosts.length > 0 && renewed.length > 0
+  const action: Action = fix(
+    isForgotten
+      ? `Copy the newer one from ${source}, and reload the service`
+      : `${worst.chain.issuer ? 'Get a new chain from the issuer' : 'Renew it'}, and reload the service`,
+  )
+  const latest: RatedCertificate = alike.reduce((one, other) => (other.time > one.time ? other : one))
+  const name: string = nameCertificate(worst, cluster, alike.length < own.length ? hosts : [])
+  const text: string = `The ${name} ${describeEnd(latest, cluster)}`
+  const finding: Finding = {
+    ...state(worst.state, text),
+    rule: 'certificate-expires',
+    about: { services: [worst.service] },
+    clients: worst.days < 0 ? 'unknown' : 'nothing yet',
+    values: { daysLeft: Math.floor(worst.days) },
+  }
+  return { finding: { ...finding, text }, action }
+}
+
+/** `certificate of www.example.com at 192.0.2.10:443`, `root certificate of www.example.com on web2` */
+function nameCertificate(
+  certificate: RatedCertificate,
+  cluster: Cluster,
+  hosts: readonly string[] = [],
+): string {
+  const { subject, issuer } = certificate.chain
+  const place: string = namePlace(certificate, cluster)
+  const owner: string = subject || place
+  const where: string = hosts.length > 0 ? ` on ${joinWords(hosts, 3)}` : subject && ` at ${place}`
+  return `${issuer ? `${issuer} ` : ''}certificate of ${owner}${where}`
+}
+
+function namePlace({ service }: Certificate, { index }: Cluster): string {
+  const [{ vip, port } = {}] = index.findServices(service)
+  return vip === undefined ? service : formatEndpoint(vip, port)
+}
+
+function describeEnd({ days, time }: RatedCertificate, { ended }: Cluster): string {
+  const end: string = days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
+  return time === ended ? end : `${end}, as seen ${describeAge((ended - time) / 1000)} ago`
+}
