@@ -34,7 +34,10 @@ function start(signal: AbortSignal): Promise<Result> | Result {
     return list(first)
   if (Object.hasOwn(registry, first)) return runCheck(words, signal, surroundings)
   const command = Object.hasOwn(commands, first) ? commands[first] : undefined
-  return command?.(rest, signal) ?? unknownCheck(first, [...Object.keys(registry), ...Object.keys(commands)])
+  const names: string[] = [...Object.keys(registry), ...Object.keys(commands)]
+  return (
+    command?.(rest, signal) ?? unknownCheck(first, names, first.startsWith('check') ? 'check' : 'command')
+  )
 }
 
 /** `help CHECK` means `CHECK --help`. */

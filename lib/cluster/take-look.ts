@@ -4,13 +4,15 @@ import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
 import { askingOptions, type ClusterOptions } from './site/options.ts'
+import { expandWords } from './site/typed-words.ts'
 import type { Look } from './wire/look.ts'
 import { readOwnLook } from './wire/own-look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
 const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
-export async function takeLook(options: ClusterOptions, context: Context): Promise<Look> {
+export async function takeLook(given: ClusterOptions, context: Context): Promise<Look> {
+  const options: ClusterOptions = await expandWords(given, context.probes)
   const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
   const look = (await readLook(place, options, context)) ?? (await lookAndStore(place, options, context))
   if (options.certificates === 'only')

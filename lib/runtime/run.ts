@@ -350,11 +350,20 @@ export function describeTarget(call: Call): string {
   return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
 }
 
+/** `keepalived.conf` is a valid host name. */
+function describeFileAsHost({ values: { hostname }, mode }: Call): string[] {
+  const word: string = `${hostname}`
+  return Object.hasOwn(mode.options, 'config') && word.endsWith('.conf')
+    ? [`the check has read ${quote(word)} as a host name: use --config for a file`]
+    : []
+}
+
 export function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
   const notes = [
     ...describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values),
     ...(mode.describeImplied?.(values) ?? []),
+    ...(examined.finding.state === 'UNKNOWN' ? describeFileAsHost(call) : []),
     ...(examined.finding.notes ?? []),
   ]
   const finding = notes.length === 0 ? examined.finding : { ...examined.finding, notes }
@@ -385,8 +394,8 @@ export function present(call: Call, examined: Examined, surroundings?: Surroundi
 }
 
 /** The result for an unknown check. */
-export function unknownCheck(name: string, names: readonly string[]): Result {
-  const text = `unknown check ${quote(name)}, ${advise(name, names, 'lvs-checks --help lists them')}`
+export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {
+  const text = `unknown ${noun} ${quote(name)}, ${advise(name, names, 'lvs-checks --help lists them')}`
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 

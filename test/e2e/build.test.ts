@@ -27,7 +27,7 @@ describe('lvs-checks', () => {
   })
   test('a mistyped command is UNKNOWN, and the message suggests the right one', async () => {
     const { exitCode, stdout } = await runBinary('lvs-checks', ['permission'])
-    expect(stdout).toBe("LVS UNKNOWN - unknown check 'permission', did you mean permissions?\n")
+    expect(stdout).toBe("LVS UNKNOWN - unknown command 'permission', did you mean permissions?\n")
     expect(exitCode).toBe(3)
   })
   test('install makes a working link for each check, and can run again', async () => {

@@ -27,6 +27,7 @@ import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
 import { savedLookTarget } from './saved-looks.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
+import { typedHost } from './typed-host.ts'
 
 const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }
 
@@ -81,6 +82,7 @@ export async function listParsers(): Promise<Target[]> {
     httpAnswer,
     dnsAnswer,
     greeting,
+    typedHost,
     exchange,
     extraOpts,
     ...descriptions,

@@ -2,7 +2,7 @@ import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
 import { parseRange, type Range } from '../../core/range.ts'
 import type { TlsVersion } from '../../probe/net/target.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
-import { choice } from '../../runtime/cli/option-types.ts'
+import { adviseHost, choice } from '../../runtime/cli/option-types.ts'
 import { compilePattern } from './http/posix-pattern.ts'
 
 /** `30` or `30,14`: the days a certificate must still be valid, for WARNING and CRITICAL. */
@@ -75,7 +75,12 @@ export const site: Kind<Site> = {
     'a host, an endpoint or a URL such as www.example.com, 192.0.2.10:8080 or https://www.example.com/health',
   example: 'www.example.com',
   parse: text => parseEndpoint(text) ?? parseUrl(text),
-  advise: text => (text.includes('@') ? 'use --auth-file for the password' : undefined),
+  advise: text => {
+    if (text.includes('@')) return 'use --auth-file for the password'
+    return /^[^/]+\/(?!\d*$|\/)/.test(text)
+      ? 'begin a URL with http:// or https://'
+      : adviseHost(text, parseEndpoint)
+  },
 }
 
 function parseUrl(text: string): Site | undefined {

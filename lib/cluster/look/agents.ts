@@ -12,6 +12,7 @@ import type { Director } from '../site/directors.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import type { Site } from '../site/site.ts'
+import { findOwnPort } from '../site/ssh-login.ts'
 import type { Report, View } from '../wire/answer.ts'
 import { splitAnswers } from '../wire/envelope.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
@@ -184,11 +185,15 @@ async function giveUpIfSilent<Answer>(
 
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
 async function isPortSilent(
-  { address }: Agent,
+  { name, address }: Agent,
   { site, options, probes, deadline }: Asking,
 ): Promise<boolean> {
   if (site.transport !== 'nrpe') return false
-  const request = askNrpeVersion({ host: address, port: site.nrpe.port, family: chosenFamily(options) })
+  const request = askNrpeVersion({
+    host: address,
+    port: findOwnPort(name, site) ?? site.nrpe.port,
+    family: chosenFamily(options),
+  })
   const reply = await probes.tcp(request, withinSeconds(connectSeconds, deadline))
   return !reply.ok && reply.kind === 'timeout' && reply.connection === undefined
 }

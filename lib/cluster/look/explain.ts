@@ -8,7 +8,7 @@ import { quote, shorten } from '../../core/text.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { joinCall } from '../site/agent-commands.ts'
-import type { Site } from '../site/site.ts'
+import { emptySite, type Site } from '../site/site.ts'
 import { findSshPort, findSshUser, setupKey } from '../site/ssh-login.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
@@ -21,9 +21,10 @@ export interface Attempt extends Omit<Login, 'settings'> {
   readonly siteFile: string | undefined
 }
 
+const nrpePort: number = emptySite.nrpe.port
 const install: Action = fix('Install the current package nagios-plugins-lvs there')
 const notInstalled: Failure = explain('it cannot run check_lvs_cluster', install)
-const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
+export const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
 /** A second try prints them although nothing is wrong. */
 const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
 const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
@@ -34,13 +35,26 @@ function explain(text: string, ...hint: Hint): Failure {
   return failure('malformed', text, hint.length === 0 ? undefined : hint)
 }
 
+/** An unusual port may be the mistake. */
+function describeRefusal(port: number | undefined, usual: number): string {
+  return (port ?? usual) === usual ? 'connection refused' : `connection refused on port ${port}`
+}
+
 /** The messages of check_nrpe, in plain words. */
-export function explainNrpe({ stdout, stderr }: CommandResult, family: Family | undefined): Failure {
+export function explainNrpe(
+  { stdout, stderr }: CommandResult,
+  family: Family | undefined,
+  port: number,
+): Failure {
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
   if (output.startsWith('{')) return explainOutput(output)
   if (/Connection refused/.test(output)) {
     const restart = writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)
-    return explain('connection refused', fix('Start NRPE there', restart), fix('Without NRPE, use --ssh'))
+    return explain(
+      describeRefusal(port, nrpePort),
+      fix('Start NRPE there', restart),
+      fix('Without NRPE, use --ssh'),
+    )
   }
   if (/No route to host|Network is unreachable/.test(output)) return explain('no route to host')
   if (/timed out|Socket timeout/i.test(output)) return explain('no answer in time')
@@ -49,10 +63,17 @@ export function explainNrpe({ stdout, stderr }: CommandResult, family: Family | 
     const copy = fix(`Copy its file from lvs-checks objects nrpe to ${folder} there, and restart NRPE`)
     return { ...explain('it does not know the command', copy), cause: 'older-agent' }
   }
-  if (/SSL handshake|Connection reset/.test(output))
-    return explain('it closes the connection', fix('Add the monitoring host to allowed_hosts of its NRPE'))
+  if (/SSL handshake|Connection reset/.test(output)) {
+    const allow: Action = fix('Add the monitoring host to allowed_hosts of its NRPE')
+    if (port === nrpePort) return explain('it closes the connection', allow)
+    return explain(
+      `it closes the connection on port ${port}`,
+      elsewhere(fix('If this is the port of ssh, use --ssh')),
+      orElse(allow),
+    )
+  }
   if (/Unable to read output|No such file|not found/.test(output)) return notInstalled
-  return /getaddrinfo|not known/.test(output) ? unresolved : explainOutput(output)
+  return /getaddrinfo|not known|resolve hostname/.test(output) ? unresolved : explainOutput(output)
 }
 
 /** The exit code decides, because a shell profile may print anything. */
@@ -114,7 +135,10 @@ function explainConnection(message: string, attempt: Attempt): Failure {
   }
   const forServer = (command: string): string => writeFor(family, ({ sshUnit }) => `${command} ${sshUnit}`)
   if (/Connection refused/.test(message))
-    return explain('connection refused', fix('Start its ssh server', forServer('systemctl start')))
+    return explain(
+      describeRefusal(findSshPort(attempt.site), 22),
+      fix('Start its ssh server', forServer('systemctl start')),
+    )
   if (/No route to host|Network is unreachable/.test(message)) return explain('no route to host')
   if (/timed out/.test(message)) return explain(describeSilence(attempt))
   if (/resolve hostname/.test(message)) return unresolved
@@ -158,7 +182,7 @@ function explainJump(message: string, { name, destination }: Jump, attempt: Atte
     const check = fix('Check AllowTcpForwarding and PermitOpen of the jump host, and the options of the key')
     return explain(`${host} does not forward connections`, elsewhere(check))
   }
-  const { text } = explainConnection(message, { ...attempt, jumps: [] })
+  const { text } = explainConnection(message, { ...attempt, site: emptySite, jumps: [] })
   const reasons: string = isDropped(message)
     ? `Look for ${dropReasons} in the log of the jump host`
     : 'Check the jump host, and ProxyJump in the site file'

@@ -1,4 +1,5 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import { parseTypedHost } from '../../core/typed-host.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Site } from '../site/site.ts'
@@ -30,10 +31,9 @@ export function listJumps({ ssh }: Site): Jump[] {
   const [, value = 'none'] = /^\s*ProxyJump[\s=]+(\S+)\s*$/i.exec(option) ?? []
   const names: string[] = value.toLowerCase() === 'none' ? [] : value.split(',')
   const jumps: Jump[] = names.flatMap(name => {
-    const [, user, bracketed, host = bracketed, port] =
-      /^(?:ssh:\/\/)?(?:(\w[\w.@-]*)@)?(?:\[([\w.:]+)\]|(\w[\w.-]*))(?::(\d+))?$/.exec(name) ?? []
+    const { user, host, port } = parseTypedHost(name) ?? {}
     if (host === undefined) return []
-    return { name, destination: [...(user ? ['-l', user] : []), ...(port ? ['-p', port] : []), host] }
+    return { name, destination: [...(user ? ['-l', user] : []), ...(port ? ['-p', `${port}`] : []), host] }
   })
   return jumps.length === names.length && jumps.length <= mostJumps ? jumps : []
 }

@@ -1,4 +1,4 @@
-import { fix } from '../../core/action.ts'
+import { elsewhere, fix, type Hint } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
 import { type Family, listSystems } from '../../core/systems.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
@@ -8,8 +8,10 @@ import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, secondsLeft } from '../agent/run-check.ts'
 import { systemOf } from '../site/agent-system.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
+import { suggestSiteFile } from '../site/read-cluster.ts'
 import type { Site } from '../site/site.ts'
-import { describeSilence, explainNrpe, explainSsh } from './explain.ts'
+import { narrowToHost } from '../site/ssh-login.ts'
+import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
 import { type Naming, nameInCache } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
@@ -59,12 +61,31 @@ export async function callAgent<Answer>(
 ): Promise<Outcome<Answer>> {
   const host = { family: systemOf(remote.name, reaching.site), ...remote }
   using _ = reaching.progress?.waitFor(host.name)
-  if (reaching.site.transport === 'ssh') return callBySsh(host, request, read, reaching)
+  const site: Site = narrowToHost(host.name, reaching.site)
+  const answer = await (site.transport === 'ssh' ? callBySsh : callByNrpe)(host, request, read, {
+    ...reaching,
+    site,
+  })
+  if (answer !== unresolved || reaching.options.site !== undefined) return answer
+  const hint: Hint | undefined = await suggestSiteFile(host.address, reaching.probes)
+  return {
+    ...unresolved,
+    hint: hint ?? [elsewhere(fix('Correct the name, or use the address of this host'))],
+  }
+}
+
+async function callByNrpe<Answer>(
+  host: Remote,
+  request: Request,
+  read: Reader<Answer>,
+  reaching: Reaching,
+): Promise<Outcome<Answer>> {
   const run = await runNrpe(host, request, reaching)
   if (!run.ok) return run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
-  if (!run.value.stdout.startsWith('{') || !isCutByNrpe(run.value)) return explainNrpe(run.value, host.family)
+  if (!run.value.stdout.startsWith('{') || !isCutByNrpe(run.value))
+    return explainNrpe(run.value, host.family, reaching.site.nrpe.port)
   return failure('malformed', 'its answer is cut off after 1,023 bytes', [
     fix('Upgrade to NRPE 4 there and on the monitoring host, or use --ssh'),
   ])

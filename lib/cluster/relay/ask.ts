@@ -7,6 +7,7 @@ import { addTransport, readSiteFile } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import { emptySite, type Site } from '../site/site.ts'
 import { addSiteOptions } from '../site/site-options.ts'
+import { narrowToHost } from '../site/ssh-login.ts'
 import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
@@ -14,7 +15,7 @@ import type { RelayOptions } from './options.ts'
 export async function askRelay(
   [check, ...words]: readonly string[],
   read: (output: string, exitCode: number | undefined) => RelayFacts | undefined,
-  { on: address = '', call: _, nrpe: command, ...others }: RelayOptions,
+  { on, call: _, nrpe: command, ...others }: RelayOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<RelayFacts> {
@@ -22,7 +23,8 @@ export async function askRelay(
     const written: Site = others.site === undefined ? emptySite : await readSiteFile(others.site, probes)
     const options = addSiteOptions({ ...defaultsOf(directorsOptions), ...others }, written)
     const transport = command === undefined ? 'ssh' : 'nrpe'
-    const site: Site = { ...addTransport(written, options), transport }
+    const address: string = on?.host ?? ''
+    const site: Site = narrowToHost(address, { ...addTransport(written, options), transport }, on?.port)
     const answer = await callAgent(
       { name: address, address, family: site.system },
       { command: command ?? '', check, words: () => words },

@@ -21,7 +21,7 @@ export async function gatherRelay(
   probes: Probes,
   deadline: Deadline,
 ): Promise<RelayFacts> {
-  const { on: address = '', call } = options
+  const { on, call } = options
   const words: readonly string[] = call === undefined ? versionCall : splitWords(call)
   const [name = ''] = words
   if (call !== undefined && !Object.hasOwn(checks, name))
@@ -29,7 +29,7 @@ export async function gatherRelay(
   const read = (output: string, exitCode: number | undefined, service?: string) =>
     call === undefined ? readVersion(output) : readResult(output, exitCode, service)
 
-  const shared = await findShared(findOutputs(options, address), options.shared, probes, deadline)
+  const shared = await findShared(findOutputs(options, on?.host ?? ''), options.shared, probes, deadline)
   const [, exitCode, text = ''] = (shared && findOutput(shared.text, words)) ?? []
   const known = read(text, exitCode)
   if (shared !== undefined && known !== undefined) return addAge(known, shared.age)

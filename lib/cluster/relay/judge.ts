@@ -6,11 +6,12 @@ import type { RelayOptions } from './options.ts'
 
 export function judgeRelay(facts: RelayFacts, { on, nrpe }: RelayOptions): Finding {
   if (facts.kind === 'result') return state(facts.state, facts.output.split(/ \||\n/, 1)[0] ?? '')
-  if (facts.kind === 'version') return state('OK', `ssh reaches the agent of ${on}, version ${facts.version}`)
+  if (facts.kind === 'version')
+    return state('OK', `ssh reaches the agent of ${on?.host}, version ${facts.version}`)
   const { kind, text: reason, hint: actions } = facts
   const text: string =
     kind === 'agent-silent'
-      ? `${nrpe === undefined ? 'ssh' : 'NRPE'} gets no results from ${on}: ${reason}`
+      ? `${nrpe === undefined ? 'ssh' : 'NRPE'} gets no results from ${on?.host}: ${reason}`
       : reason
   return report(kind, text, { values: { reason }, actions })
 }

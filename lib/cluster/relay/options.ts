@@ -1,15 +1,21 @@
 import type { Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { single, withDefault } from '../../runtime/cli/option.ts'
-import { host, seconds, text } from '../../runtime/cli/option-types.ts'
+import { endpoint, seconds, text } from '../../runtime/cli/option-types.ts'
 import { directorsOptions } from '../site/directors-options.ts'
 import { sharedOption } from '../site/sharing.ts'
 
 const section = 'One check on another host'
 
+const agent: typeof endpoint = { ...endpoint, placeholder: 'HOST[:PORT]', example: '192.0.2.10' }
+
 /** The options of check_lvs_cluster --relay. */
 export const relayOptions = {
-  on: single(host, { help: 'Run the check on this director or real server.', section, main: true }),
+  on: single(agent, {
+    help: 'Run the check on this director or real server. The port is that of ssh or NRPE.',
+    section,
+    main: true,
+  }),
   call: single(text("'CHECK OPTIONS'", 'check_lvs_director --no-log'), {
     help: 'The check to run there. Default: only test whether ssh reaches the agent.',
     notInFile: 'the process list shows the arguments of ssh, so use --extra-opts inside the call',

@@ -17,7 +17,7 @@ export const directorsOptions = {
   config: many(
     { ...file, placeholder: 'HOST|FILE' },
     {
-      help: 'A director: its host name, or a copy of its keepalived.conf as FILE or NAME=FILE. --config itself can be omitted.',
+      help: 'A director as [USER@]HOST[:PORT], or a copy of its keepalived.conf as FILE or NAME=FILE. The port is that of NRPE, or of ssh with --ssh. --config itself can be omitted.',
       section: 'Cluster',
       main: true,
     },
@@ -27,7 +27,7 @@ export const directorsOptions = {
     section: 'Cluster',
   }),
   site: single(file, {
-    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example.',
+    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example. --site itself can be omitted before NAME.yaml.',
     section: 'Cluster',
     main: true,
   }),
@@ -51,3 +51,14 @@ export const directorsOptions = {
 } as const
 
 export type DirectorsOptions = Values<typeof directorsOptions>
+
+/** A site file or `ssh://HOST` may choose ssh too. */
+export function validateSshOptions({
+  config,
+  site,
+  ssh,
+  'ssh-option': settings,
+}: DirectorsOptions): string | undefined {
+  const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
+  return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
+}

@@ -1,6 +1,6 @@
 import { type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
-import { directorsOptions } from './directors-options.ts'
+import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, transportIdle } from './options.ts'
 
 /** The options of check_lvs_failover. */
@@ -26,7 +26,5 @@ export const failoverIdle: readonly Idle<FailoverOptions>[] = [transportIdle, id
 /** What is wrong with these options together, in one sentence. */
 export function validateFailover(options: FailoverOptions): string | undefined {
   if (!namesCluster(options)) return 'no cluster is given: use --site FILE, or name the directors'
-  if (options['ssh-option'].length > 0 && !options.ssh && options.site === undefined)
-    return '--ssh-option requires --ssh'
-  return undefined
+  return validateSshOptions(options)
 }

@@ -11,7 +11,7 @@ import type { PlanHost } from './plan.ts'
 import { protocolOf } from './questions.ts'
 import { Refusal } from './refusal.ts'
 import type { Site, SiteService, SiteVip } from './site.ts'
-import { findSshPort } from './ssh-login.ts'
+import { findSshPort, narrowToHost } from './ssh-login.ts'
 import { callService, endpointOf } from './virtual-services.ts'
 
 /** A real server, which may have several addresses. */
@@ -155,7 +155,7 @@ export function planHosts(
       ...host('director', name, addresses, [], {
         check: 'check_lvs_director',
         options: {
-          ...chooseAgentPort(site),
+          ...chooseAgentPort(narrowToHost(name, site)),
           // A user who names a port wants to know whether it is open.
           ...dropSwitchedOff({ 'ping-first': site['host-check'].port === undefined, ...site['host-check'] }),
           hostname: address,

@@ -4,7 +4,7 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, duration, file, integer, seconds, text } from '../../runtime/cli/option-types.ts'
 import { alarmCount, previousResults } from '../wire/memory.ts'
-import { type DirectorsOptions, directorsOptions } from './directors-options.ts'
+import { type DirectorsOptions, directorsOptions, validateSshOptions } from './directors-options.ts'
 import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
@@ -195,8 +195,8 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
 export function validateCluster(options: ClusterOptions): string | undefined {
   if (options.strict)
     return '--strict has no effect here: use it for single checks, in the options of the site file'
-  if (options['ssh-option'].length > 0 && !options.ssh && options.site === undefined)
-    return '--ssh-option requires --ssh'
+  const mistake: string | undefined = validateSshOptions(options)
+  if (mistake !== undefined) return mistake
   if (options.previous !== undefined && options.about === undefined) return '--previous requires --about'
   // The output comes back as a part of a command line, so it must not contain quotes.
   if (options.previous !== undefined && (options.verbose > 2 || options.output !== 'text'))

@@ -1,17 +1,20 @@
-import { dirname, isAbsolute, join } from 'node:path'
-import { fix } from '../../core/action.ts'
-import { parseHost } from '../../core/endpoint.ts'
+import { basename, dirname, isAbsolute, join } from 'node:path'
+import { fix, type Hint } from '../../core/action.ts'
 import { decodeSavedText } from '../../core/saved-text.ts'
-import { quote } from '../../core/text.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { joinWords, quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type DirectorSource, undescribed } from './directors.ts'
 import type { DirectorsOptions } from './directors-options.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
-import { Refusal } from './refusal.ts'
+import { addLogins, readWord, type Word } from './read-words.ts'
+import { quotePath, Refusal } from './refusal.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
+import { siteFolder } from './site-folder.ts'
 import { addSiteOptions } from './site-options.ts'
+import { isFile, isKeepalivedConfig, siteEnding } from './typed-words.ts'
 
 const siteLimit = 4_000_000
 
@@ -34,18 +37,11 @@ export async function readCluster<Options extends DirectorsOptions>(
     throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
   const written = path === undefined ? emptySite : await readSiteFile(path, probes)
   const options = addSiteOptions(given, written)
-  const directors = await listDirectors(written, options, probes)
-  const [user = written.ssh.user, other] = new Set(directors.flatMap(each => each.user ?? []))
-  if (other !== undefined)
-    throw new Refusal(`all directors need the same user for ssh, not ${user} and ${other}`)
-  const site = addTransport(
-    { ...written, cluster: cluster ?? written.cluster, ssh: { ...written.ssh, user } },
-    options,
-  )
+  const words: readonly Word[] = await listDirectors(written, options, probes)
+  const site = addLogins(addTransport({ ...written, cluster: cluster ?? written.cluster }, options), words)
   const folder = written.directors === undefined || path === undefined ? undefined : dirname(path)
   const named: DirectorSource[] = []
-  for (const { user: _, ...director } of directors)
-    named.push(await addCopy(director, folder, probes, deadline))
+  for (const { director } of words) named.push(await addCopy(director, folder, probes, deadline))
   return { site, options, named }
 }
 
@@ -61,40 +57,45 @@ export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' |
 /** @throws Refusal */
 export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
   const content = await probes.readFile(path, siteLimit)
-  if (!content.ok) throw new Refusal(content.text, content.hint)
+  if (!content.ok)
+    throw new Refusal(
+      content.text,
+      (content.kind === 'missing' && (await suggestSiteFile(path, probes))) || content.hint,
+    )
   const home = probes.environment('HOME')
-  return readSiteForChecks(decodeSavedText(content.value), path, home.ok ? home.value : undefined)
+  const text: string = decodeSavedText(content.value)
+  try {
+    return readSiteForChecks(text, path, home.ok ? home.value : undefined)
+  } catch (error) {
+    if (!(error instanceof Refusal && isKeepalivedConfig(text))) throw error
+    throw new Refusal(`${quotePath(path)} is a configuration of keepalived, not a site file`, [
+      fix('Name this file without --site, or write a site file', 'lvs-checks init lvs1 lvs2 --ssh'),
+    ])
+  }
 }
 
-type Listed = SiteDirector & { readonly user?: string }
+/** The way to the site file in the usual folder that has this name, such as `shop` or `shop.yaml`. */
+export async function suggestSiteFile(name: string, probes: Probes): Promise<Hint | undefined> {
+  const path: string = join(siteFolder, siteEnding.test(name) ? basename(name) : `${basename(name)}.yaml`)
+  return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
+}
 
 /** The directors of the site file, or of the command line. */
 async function listDirectors(
   { directors }: Site,
   { config, 'config-id': ids }: DirectorsOptions,
   probes: Probes,
-): Promise<readonly Listed[]> {
+): Promise<readonly Word[]> {
+  const words: Word[] = await Promise.all(config.map(word => readWord(word, probes)))
   if (directors !== undefined && config.length > 0)
-    throw new Refusal('the site file names the directors already: remove them from the command line')
+    throw new Refusal(
+      `the site file names the directors already: remove ${joinWords(config.map(each => quote(each)))} from the command line`,
+    )
   if (ids.length > config.length) throw new Refusal('--config-id is given more often than --config')
-  const read = async (word: string, at: number) => ({
-    ...(await readWord(word, probes)),
-    'config-id': ids[at],
-  })
-  return directors ?? Promise.all(config.map(read))
-}
-
-/** `HOST`, `USER@HOST`, `FILE` or `NAME=FILE`. A word that could be both is a file if it exists. */
-async function readWord(word: string, probes: Probes): Promise<Listed> {
-  const [, user, rest = ''] = /^(?:([A-Za-z_][\w.-]{0,31})@)?([A-Za-z0-9:][\w.:-]*)$/.exec(word) ?? []
-  const address = /\.(?:conf|cfg|ya?ml)$/.test(rest) ? undefined : parseHost(rest)
-  if (address !== undefined) {
-    const about = await probes.describeFile(word)
-    const isFile = about.ok && about.value.type !== 'directory'
-    if (!isFile) return /^[A-Za-z0-9].{0,63}$/.test(address) ? { name: address, user } : { address, user }
-  }
-  const [, name, config = word] = /^([A-Za-z0-9][\w.:-]{0,63})=(.+)$/.exec(word) ?? []
-  return { name, config }
+  return (
+    directors?.map(director => ({ director })) ??
+    words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
+  )
 }
 
 /** @param folder that of the site file, if it names the director */

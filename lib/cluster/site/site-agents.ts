@@ -1,22 +1,29 @@
 /** The sections of the site file about the two ways to an agent. */
 
 import * as z from 'zod'
+import { userName } from '../../core/typed-host.ts'
 import { sshOption } from './directors-options.ts'
 import { localPath, port, remoteFolder, text, timeout } from './site-values.ts'
 
 /** ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
 const path = localPath.regex(/^[^"%$\\]+$/, 'expected a path without " % $ and \\')
 
+const ports = z
+  .record(text, port)
+  .optional()
+  .describe('Other ports of single directors and real servers, by their names.')
+
 export const ssh = z
   .strictObject({
     user: z
       .string()
-      .regex(/^[A-Za-z_][\w.-]{0,31}$/, 'expected the name of a user')
+      .regex(userName, 'expected the name of a user')
       .optional()
       .describe(
         'Your own login on the directors and real servers. After lvs-checks ssh-setup, the checks use the user lvs-checks instead.',
       ),
     port: port.optional().describe('Port of their ssh servers. Default: as for ssh.'),
+    ports,
     key: path
       .optional()
       .describe(
@@ -42,6 +49,7 @@ export const ssh = z
 export const nrpe = z
   .strictObject({
     port: port.default(5666),
+    ports,
     timeout: timeout
       .default(30)
       .describe(

@@ -73,7 +73,7 @@ export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Sha
   if (format === 'seconds')
     return `expected ${type === 'integer' ? 'whole seconds' : 'a time'}, such as 30, 30s or 5m`
   const [first = 'name'] = required ?? Object.keys(properties ?? {})
-  return `expected ${kinds[type] ?? `settings, such as ${first}: ${typeof value === 'string' ? value : '…'}`}`
+  return `expected ${kinds[type] ?? `settings, such as ${first}: ${typeof value === 'string' && value.length <= 40 ? value : '…'}`}`
 }
 
 export function shapeAt(path: readonly PropertyKey[], whole: Shape): Shape {

@@ -22,6 +22,20 @@ export function findSshPort(site: Site): number | undefined {
   return Number(findOption('Port', site)) || site.ssh.port
 }
 
+/** The port of one host, if it has its own. */
+export function findOwnPort(host: string, site: Site): number | undefined {
+  const { ports = {} } = site[site.transport]
+  return Object.hasOwn(ports, host) ? ports[host] : undefined
+}
+
+/** The site as it applies to the agent of one host. */
+export function narrowToHost(host: string, site: Site, port = findOwnPort(host, site)): Site {
+  if (port === undefined) return site
+  return site.transport === 'ssh'
+    ? { ...site, ssh: { ...site.ssh, options: [`Port=${port}`, ...site.ssh.options] } }
+    : { ...site, nrpe: { ...site.nrpe, port } }
+}
+
 /** False if the site names a key of its own, or if an option of ssh forces another user. */
 export function acceptsSetup(site: Site): boolean {
   return site.ssh.key === undefined && (findOption('User', site) ?? setupUser) === setupUser

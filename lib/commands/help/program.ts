@@ -12,7 +12,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
   if (word !== undefined && ['-V', '--version', 'version'].includes(word))
     return { exitCode, stdout: `lvs-checks ${version}\n` }
   if (word !== undefined && !['-h', '--help', 'help'].includes(word)) {
-    const text = `unknown option ${quote(word)}, use lvs-checks CHECK OPTIONS or lvs-checks --help`
+    const text = `unknown option ${quote(word)}, name the command or the check first: lvs-checks --help lists them`
     return { exitCode, stdout: renderLine('LVS', 'UNKNOWN', text) }
   }
   const lines = [

@@ -1,8 +1,9 @@
 import type { FoundCluster } from '../../cluster/look/survey.ts'
 import { nameTransport } from '../../cluster/look/transport.ts'
-import { type Director, nameDirectors } from '../../cluster/site/directors.ts'
+import { type Director, nameDirectors, objectName } from '../../cluster/site/directors.ts'
 import { quotePath, Refusal } from '../../cluster/site/refusal.ts'
 import type { Site } from '../../cluster/site/site.ts'
+import { findOwnPort, findSshPort } from '../../cluster/site/ssh-login.ts'
 import { fix, type Hint, orElse } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { parseHost } from '../../core/endpoint.ts'
@@ -103,7 +104,18 @@ export async function keepLogin(
   return {
     ...site.ssh,
     user: site.ssh.user ?? user,
-    port: port === undefined ? undefined : Number(port),
+    port: site.ssh.port ?? (port === undefined ? undefined : Number(port)),
     options: [...site.ssh.options, ...(jump === undefined ? [] : [`ProxyJump=${jump}`])],
   }
+}
+
+/** The file has the names that init has chosen. It lists only the ports that differ from the common one. */
+export function keepPorts(site: Site, directors: readonly Director[]): Site {
+  const common: number | undefined = site.transport === 'ssh' ? findSshPort(site) : site.nrpe.port
+  const own = directors.flatMap(({ name, given }) => {
+    const port: number | undefined = findOwnPort(objectName(given.name ?? given.address ?? name), site)
+    return port === undefined || port === common ? [] : [[name, port]]
+  })
+  const ports = own.length === 0 ? undefined : Object.fromEntries(own)
+  return { ...site, [site.transport]: { ...site[site.transport], ports } }
 }

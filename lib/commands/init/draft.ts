@@ -63,14 +63,18 @@ export async function draftSite(
   }
 }
 
-function listSettings({ cluster, transport, ssh }: Site, monitoring: readonly string[]): Draft['settings'] {
-  const usual: Readonly<Record<string, unknown>> = emptySite.ssh
-  const own = Object.entries(ssh).filter(([key, value]) => `${value}` !== `${usual[key]}`)
+function listSettings(site: Site, monitoring: readonly string[]): Draft['settings'] {
+  const { cluster, transport } = site
+  const sections = (['ssh', 'nrpe'] as const).flatMap(name => {
+    const usual: Readonly<Record<string, unknown>> = emptySite[name]
+    const own = Object.entries(site[name]).filter(([key, value]) => `${value}` !== `${usual[key]}`)
+    return own.length === 0 ? [] : [[name, Object.fromEntries(own)]]
+  })
   return {
     cluster,
     alarms: 'cluster',
     ...(transport === 'ssh' ? { transport } : { monitoring }),
-    ...(own.length > 0 && { ssh: Object.fromEntries(own) }),
+    ...Object.fromEntries(sections),
   }
 }
 

@@ -6,8 +6,10 @@ import { clusterOptions } from '../../cluster/site/options.ts'
 import { readSite } from '../../cluster/site/read-site.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import { clusterName, emptySite, type Site } from '../../cluster/site/site.ts'
+import { expandWords } from '../../cluster/site/typed-words.ts'
 import { fix, spellAction } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { clean, quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
@@ -17,7 +19,7 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
-import { identifyDirectors, keepLogin, refuseSilent } from './directors.ts'
+import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
 import { draftSite } from './draft.ts'
 import { initHelp } from './help.ts'
 import { type InitOptions, initOptions } from './options.ts'
@@ -54,23 +56,29 @@ async function init(
   { checks, probes, siteFolder }: Program,
   deadline: Deadline,
 ): Promise<string> {
-  const { director, ssh, nrpe, replace } = options
+  const { director, nrpe, replace } = options
   if (director.length === 0) throw new Refusal('no director is given: lvs-checks init lvs1 lvs2 --ssh')
-  if (options['ssh-option'].length > 0 && !ssh) throw new Refusal('--ssh-option requires --ssh')
   const cluster: string = chooseName(options)
+  const given = await expandWords(
+    { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options, cluster, config: director },
+    probes,
+  )
+  const { ssh } = given
+  if (given.site !== undefined)
+    throw new Refusal(`${quote(given.site)} is not a director`, [
+      fix(`To write this file, use -o ${quoteWord(given.site)}`),
+    ])
+  if (options['ssh-option'].length > 0 && !ssh) throw new Refusal('--ssh-option requires --ssh')
   const path: string = options.out ?? join(siteFolder, `${cluster}.yaml`)
   refuseExisting(path, replace)
-  const given = {
-    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
-    ...options,
-    cluster,
-    config: director,
-  }
   const found = await findCluster(given, { probes, deadline })
   refuseSilent(found)
   const directors = await identifyDirectors(found, probes, deadline)
-  const login = await keepLogin(found, directors, probes, deadline)
-  const site: Site = { ...found.site, transport: nrpe ? 'nrpe' : found.site.transport, ssh: login }
+  const reached: Site = keepPorts(
+    { ...found.site, ssh: await keepLogin(found, directors, probes, deadline) },
+    directors,
+  )
+  const site: Site = nrpe ? { ...reached, transport: 'nrpe' } : reached
   const draft = await draftSite(directors, site, { checks, probes, deadline })
   if (deadline.signal.aborted)
     throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])

@@ -6,7 +6,7 @@ import { file, seconds, text } from '../../runtime/cli/option-types.ts'
 /** The options of `lvs-checks init`. */
 export const initOptions = {
   director: many(text('HOST', 'lvs1'), {
-    help: 'Name or address of a director. With --ssh also USER@HOST. --director itself can be omitted.',
+    help: 'A director as [USER@]HOST[:PORT]. The port is that of NRPE, or of ssh with --ssh. --director itself can be omitted.',
     section: 'Cluster',
   }),
   cluster: single(text('NAME', 'shop'), {

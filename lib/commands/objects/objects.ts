@@ -11,6 +11,7 @@ import { refuseSkipped } from '../../cluster/site/read-site.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import type { Site } from '../../cluster/site/site.ts'
 import { siteFolder } from '../../cluster/site/site-folder.ts'
+import { expandWords, siteEnding } from '../../cluster/site/typed-words.ts'
 import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { advise } from '../../core/nearest.ts'
@@ -60,16 +61,19 @@ export async function runObjects(
   if (format === undefined || asksFor(objectsOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
   try {
+    if (format.startsWith('-') || siteEnding.test(format))
+      throw new Refusal(`the first word must be the format: ${Object.keys(formats).join(', ')}`)
     if (!isFormat(format))
       throw new Refusal(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
     const parsed = parseOptions(objectsOptions, rest, 'config')
     if (!parsed.ok) throw new Refusal(parsed.problem)
-    const deadline = startDeadline(parsed.values.timeout, signal)
+    const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
+    const deadline = startDeadline(options.timeout, signal)
     try {
-      validateOptions(format, parsed.values)
+      validateOptions(format, options)
       return await (isForMetrics(format)
-        ? makeMetricsFiles(format, parsed.values, program, deadline)
-        : makeObjects(format, parsed.values, program, deadline))
+        ? makeMetricsFiles(format, options, program, deadline)
+        : makeObjects(format, options, program, deadline))
     } finally {
       deadline.stop()
     }

@@ -11,16 +11,26 @@ import { parseOptions } from '../../runtime/cli/parse.ts'
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.
  * @throws Refusal that names the host, the service and the option
  */
-export function validatePlan(plan: Plan, { options, systems, alarms, notify }: Site, checks: Checks): void {
+export function validatePlan(
+  plan: Plan,
+  { options, systems, ssh, nrpe, alarms, notify }: Site,
+  checks: Checks,
+): void {
   const {
     hosts,
     mismatches: [mismatch],
   } = plan
   if (mismatch !== undefined) throw mismatch.refusal
   const agents: readonly string[] = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
-  const stranger = Object.keys(systems).find(name => !agents.includes(name))
-  if (stranger !== undefined)
-    throw new Refusal(`systems: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+  for (const [setting, byHost = {}] of Object.entries({
+    systems,
+    'ssh.ports': ssh.ports,
+    'nrpe.ports': nrpe.ports,
+  })) {
+    const stranger = Object.keys(byHost).find(name => !agents.includes(name))
+    if (stranger !== undefined)
+      throw new Refusal(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+  }
   if (notify.redundancy !== undefined && alarms !== 'cluster')
     throw new Refusal('notify: redundancy has no effect without alarms: cluster')
   const unknown = Object.keys(options).find(name => !checks.has(name))

@@ -6,6 +6,8 @@ import { undoSteps } from './undo-steps.ts'
 /** A director or a real server that gets the key. */
 export interface Target {
   readonly address: string
+  /** Its own port of ssh. */
+  readonly port?: number | undefined
   /** Values for --allow of `lvs-checks ssh-command`. */
   readonly allowed: readonly string[]
   /** The command lines of its checks. */
@@ -13,8 +15,9 @@ export interface Target {
 }
 
 interface Script {
-  /** The words of ssh for the login of the administrator. */
+  /** The options of ssh for the login of the administrator. */
   readonly login: readonly string[]
+  readonly targets: readonly Target[]
   /** No director has described itself, so the real servers are unknown. */
   readonly isIncomplete: boolean
   /** The file that lists the hosts that were set up for this site file. */
@@ -24,7 +27,6 @@ interface Script {
 export interface Setup extends Script {
   /** The user of the monitoring system. */
   readonly owner: string
-  readonly targets: readonly Target[]
 }
 
 export interface Undo extends Script {
@@ -48,7 +50,7 @@ export function renderSetup({ owner, login, targets, isIncomplete, hostList }: S
 # - It installs missing packages with ${installers.join(' or ')}, such as sudo. install_packages lists them all.
 # - It lets this user read keepalived.conf, the log and the packet filter. grant lists each kind of change.
 # - It keeps the systemd manager of this user running, and switches off its PAM sessions in sudo. That keeps the journal short.
-${renderStart(login, setupSteps)}
+${renderStart(login, targets, setupSteps)}
 step='write the key ${setupKey}'
 install -d -m 755 ${setupFolder}
 [ ! -e ${setupKey} ] || chmod 600 ${setupKey}
@@ -74,12 +76,12 @@ ${renderEnd('The setup is incomplete', isIncomplete)}
 }
 
 /** The same for the way back. */
-export function renderUndo({ login, hosts, folders, isIncomplete, hostList }: Undo): string {
+export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostList }: Undo): string {
   return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
 # On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
-${renderStart(login, undoSteps)}
+${renderStart(login, targets, undoSteps)}
 step='read the key ${setupKey}.pub'
 key=
 [ ! -e ${setupKey} ] || key=$(cat ${setupKey}.pub)
@@ -102,7 +104,10 @@ fi
 `
 }
 
-function renderStart(login: readonly string[], steps: string): string {
+function renderStart(login: readonly string[], targets: readonly Target[], steps: string): string {
+  const ports: string[] = targets.flatMap(({ address, port }) =>
+    port === undefined ? [] : `$([ "$1" != ${quoteWord(address)} ] || echo -p ${port})`,
+  )
   return `{
 set -e
 trap '[ $? = 0 ] || [ -z "$step" ] || echo "On this host, this step failed: $step" >&2' EXIT
@@ -118,7 +123,7 @@ STEPS
 # run_steps HOST SETTINGS PATTERN: runs the steps there as root. If all succeed, they print the pattern.
 run_steps() {
   echo "$1:"
-  output=$(print_steps "$2" | ${quoteWords(login)} -- "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
+  output=$(print_steps "$2" | ${['ssh', ...ports, quoteWords(login)].join(' ')} -- "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
     printf '%s\\n' "$output" | grep -q "$3" && return
   reason=$(printf '%s\\n' "$output" | sed -n 's/.*failed step: //p' | tr -d '\\000-\\011\\013-\\037')
   [ -n "$reason" ] || reason='log in. The login must be root, or have sudo without a password: see --login.'

@@ -7,7 +7,7 @@ import { makePlan } from '../../cluster/site/make-plan.ts'
 import { readCluster, readSiteFile } from '../../cluster/site/read-cluster.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import type { Site } from '../../cluster/site/site.ts'
-import { acceptsSetup, findSshUser } from '../../cluster/site/ssh-login.ts'
+import { acceptsSetup, findOwnPort, findSshUser } from '../../cluster/site/ssh-login.ts'
 import { fix } from '../../core/action.ts'
 import { state } from '../../core/finding.ts'
 import { renderText } from '../../core/render.ts'
@@ -46,7 +46,7 @@ export async function runSshSetup(
   if (asksFor(sshSetupOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
   const deadline = startDeadline(seconds, signal)
   try {
-    const parsed = parseOptions(sshSetupOptions, words)
+    const parsed = parseOptions(sshSetupOptions, words, 'site')
     if (!parsed.ok) throw new Refusal(parsed.problem)
     const script: string = await writeScript(parsed.values, program, deadline)
     return parsed.values.run ? runScript(script) : { exitCode: exitCodes.OK, stdout: script }
@@ -90,8 +90,8 @@ async function writeScript(
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
   const { targets, isIncomplete, files } = await ask(given.site)
-  const common = { login: listLoginWords(site, given.login), hostList: locateHostList(given.site) }
-  if (owner !== undefined) return renderSetup({ ...common, owner, targets, isIncomplete })
+  const common = { login: listLoginWords(site, given.login), targets, hostList: locateHostList(given.site) }
+  if (owner !== undefined) return renderSetup({ ...common, owner, isIncomplete })
   return renderUndo({
     ...common,
     ...(await planUndo(given.site, { targets, isIncomplete, files }, ask, probes)),
@@ -124,7 +124,7 @@ function listLoginWords(site: Site, given: string | undefined): string[] {
     'ConnectTimeout=10',
     'RemoteCommand=none',
   ]
-  return ['ssh', '-T', ...settings.flatMap(each => ['-o', each])]
+  return ['-T', ...settings.flatMap(each => ['-o', each])]
 }
 
 async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
@@ -147,6 +147,7 @@ function listTargets(sources: readonly DirectorSource[], site: Site, checks: Che
     if (calls.length === 0) return []
     return {
       address,
+      port: findOwnPort(name, site),
       allowed: [...new Set(calls.flatMap(listRiskyOptions))],
       calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
     }

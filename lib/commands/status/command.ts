@@ -9,6 +9,7 @@ import {
   statusOptions,
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
+import { expandWords } from '../../cluster/site/typed-words.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { spellHint } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
@@ -47,7 +48,7 @@ export async function runStatus(
   if (asksFor(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
   const parsed = parseOptions(statusOptions, joinMoment(words), 'config')
   if (!parsed.ok) return refuse(parsed.problem)
-  const { values } = parsed
+  const values = await expandWords(parsed.values, program.probes)
   const options: ClusterOptions = {
     ...defaultsOf({ ...commonOptions, ...clusterOptions }),
     ...values,

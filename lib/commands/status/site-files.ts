@@ -1,24 +1,24 @@
 import { basename, join } from 'node:path'
 import { Refusal } from '../../cluster/site/refusal.ts'
+import { siteEnding } from '../../cluster/site/typed-words.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 
 const nameLimit: number = 10_000
-const ending: RegExp = /\.ya?ml$/
 
 /** The paths of the site files in a folder. Editors keep their locks in hidden files. */
 export async function listSiteFiles(folder: string, probes: Probes): Promise<Outcome<readonly string[]>> {
   const names = await probes.listFolder(folder, nameLimit)
   if (!names.ok) return names.kind === 'missing' ? success([]) : names
-  const own = names.value.filter(name => ending.test(name) && !name.startsWith('.'))
+  const own = names.value.filter(name => siteEnding.test(name) && !name.startsWith('.'))
   return success(own.map(name => join(folder, name)))
 }
 
 /** `shop` for /etc/lvs-checks/shop.yaml. */
 export function nameAfterFile(path: string): string {
-  return basename(path).replace(ending, '')
+  return basename(path).replace(siteEnding, '')
 }
 
 /** The files of the cluster with this name, or else those that are named after it. Returns a sentence if it is unknown. */

@@ -6,6 +6,7 @@ import {
   validateCluster,
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
+import { expandWords } from '../../cluster/site/typed-words.ts'
 import { askWhatIf, type Forecast, predictFromLook } from '../../cluster/what-if.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
@@ -35,7 +36,7 @@ export async function runWhatIf(
   const parsed = parseOptions(whatIfOptions, joinMoment(words), 'config')
   if (!parsed.ok)
     return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }
-  const { values } = parsed
+  const values = await expandWords(parsed.values, program.probes)
   const isJson = values.output === 'json'
   try {
     const mistake = validateWhatIf(values)

@@ -4,14 +4,17 @@ import { clusterOptions, statusOptions } from '../../cluster/site/options.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, text } from '../../runtime/cli/option-types.ts'
 
+const isPath = (word: string): boolean => /\/|\.conf$/.test(word)
+
 const reloaded: Kind<{ readonly host: string; readonly file?: string }> = {
   placeholder: 'HOST[=FILE]',
   expected: 'a director, with or without a file, such as lvs2=new.conf',
   example: 'lvs2=new.conf',
   parse(word) {
     const [, host, file] = /^([^=]+)(?:=(.+))?$/s.exec(word) ?? []
-    return host === undefined ? undefined : { host, file }
+    return host === undefined || (file === undefined && isPath(host)) ? undefined : { host, file }
   },
+  advise: word => (isPath(word) ? 'write the director and = before the file' : undefined),
 }
 
 const section = 'Questions'
@@ -75,16 +78,19 @@ export const whatIfOptions = {
 
 export type WhatIfOptions = Values<typeof whatIfOptions>
 
+const questions = ['fail', 'stop', 'reboot', 'reload', 'restart'] as const
+
 /** The options that ask a question of their own. */
 export function listQuestions(options: WhatIfOptions): string[] {
-  return (['fail', 'stop', 'reboot', 'reload', 'restart'] as const).filter(
-    name => [options[name] ?? []].flat().length > 0,
-  )
+  return questions.filter(name => [options[name] ?? []].flat().length > 0)
 }
 
 /** What is wrong with these options together, in one sentence. */
 export function validateWhatIf(options: WhatIfOptions): string | undefined {
   const [first, second] = listQuestions(options)
+  const verb =
+    first === undefined ? questions.find(name => options.config.slice(0, -1).includes(name)) : undefined
+  if (verb !== undefined) return `'${verb}' lacks its dashes: use --${verb}`
   if (second !== undefined) return `use only one of --${first} and --${second}`
   if (
     options.planned.length > 0 &&

@@ -1,7 +1,8 @@
 import { parseAddress } from '../../core/address.ts'
-import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
+import { type Endpoint, formatEndpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
 import { parseDecimal, parseRange, type Range } from '../../core/range.ts'
 import { parseState, type State } from '../../core/state.ts'
+import { guessHost } from '../../core/typed-host.ts'
 import type { Kind } from './option.ts'
 
 /** A whole number from `min` to `max`. */
@@ -63,13 +64,13 @@ export const port: Kind<number> = {
   advise: text => (/^\d+[,:-]/.test(text) ? 'use one check for each port' : undefined),
 }
 
-/** Finds the host in a URL, in an endpoint, or in an address with its prefix length. */
-function adviseHost(text: string, parse: Kind<string>['parse']): string | undefined {
-  if (/^[./]/.test(text)) return 'use --config for a file'
-  const [part = ''] = text.replace(/^\w+:\/\/(?:[^@/]*@)?/, '').split(/[/,]/, 1)
-  const found = parse(parseEndpoint(part)?.host ?? '')
+/** What to write instead of a URL, a login, a list, or an address with its prefix length. */
+export function adviseHost(text: string, parse: Kind<unknown>['parse']): string | undefined {
+  if (/^[./]|\.conf$/.test(text)) return 'use --config for a file'
+  const { host = '', port } = guessHost(text) ?? {}
+  const found: string | undefined = [formatEndpoint(host, port), host].find(each => parse(each) !== undefined)
   if (found === undefined) return undefined
-  return text.includes(',') ? 'use one check for each host' : `use ${found}`
+  return /[,;\s]\S/.test(text.trim()) ? 'use one check for each host' : `use ${found}`
 }
 
 export const host: Kind<string> = {
@@ -107,6 +108,7 @@ export const endpoint: Kind<Endpoint> = {
   expected: 'an address with an optional port such as 192.0.2.11, 192.0.2.11:8080 or [2001:db8::11]:8080',
   example: '192.0.2.11:8080',
   parse: parseEndpoint,
+  advise: text => adviseHost(text, parseEndpoint),
 }
 
 /** The path of a file. */

@@ -1,5 +1,6 @@
 import minimist from 'minimist'
 import { listSome, quote } from '../../core/text.ts'
+import { hidePassword } from '../../core/typed-host.ts'
 import type { Many, Option, Table, Values } from './option.ts'
 import { findSynonym } from './synonyms.ts'
 
@@ -76,11 +77,22 @@ function scan(table: Table, argv: readonly string[], positional: string | undefi
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--') {
       for (const rest of words.splice(0)) given.push(asPositional(rest, positional))
-    } else if (word.startsWith('--')) given.push(scanLong(table, word, words))
+    } else if (hasOddDash(table, word))
+      throw new Mistake(`${quote(word)} has a typographic dash, type it again with - from the keyboard`)
+    else if (word.startsWith('--')) given.push(scanLong(table, word, words))
     else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words))
     else given.push(asPositional(word, positional))
   }
   return given
+}
+
+/** Word processors and web pages replace `-` and `--`. */
+function hasOddDash(table: Table, word: string): boolean {
+  const [written = ''] = word.split('=', 1)
+  const plain: string = written.replace(/[\u2010-\u2015\u2212\uff0d]/g, '-')
+  if (plain === written || !plain.startsWith('-')) return false
+  const name: string = plain.replace(/^-+/, '')
+  return listFitting(table, name).length > 0 || Object.values(table).some(({ short }) => short === name)
 }
 
 function asPositional(word: string, positional: string | undefined): Given {
@@ -122,7 +134,15 @@ function findLong(table: Table, written: string): string {
   }
   const near = findSynonym(written, Object.keys(table))
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
-  throw new Mistake(`unknown option ${quote(`--${written}`)}, ${advice}`)
+  throw new Mistake(`unknown option ${quote(`--${written}`)}, ${adviseDirectors(table, written) ?? advice}`)
+}
+
+/** The commands for a whole cluster take their hosts without an option. */
+function adviseDirectors(table: Table, written: string): string | undefined {
+  const isForHosts: boolean = Object.hasOwn(table, 'ssh-option') && Object.hasOwn(table, 'ssh')
+  return isForHosts && /^(?:H|host(?:name)?s?|directors?)$/.test(written)
+    ? 'name the directors without an option'
+    : undefined
 }
 
 /** The options that were released first: users may have abbreviated one of them before the others existed. */
@@ -162,7 +182,7 @@ function unknownLetter(table: Table, word: string, letter: string): string {
   const name = long ?? findSynonym(letter, Object.keys(table))
   const advice =
     name !== undefined ? `did you mean --${name}?` : letters ? `did you mean -${other}?` : 'see --help'
-  return `unknown option ${quote(`-${letter}`)}, ${advice}`
+  return `unknown option ${quote(`-${letter}`)}, ${adviseDirectors(table, letter) ?? advice}`
 }
 
 /**
@@ -241,14 +261,14 @@ export function isValid(option: WithValue, text: string): boolean {
 function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   const [first = '', ...others] = text.split(/, ?/)
   const isList = others.length > 0 && kind.parse(text) === undefined && kind.parse(first) !== undefined
-  return isList ? [first, ...others] : [text]
+  // `a, b` arrives as two words.
+  return isList ? [first, ...others].filter(Boolean) : [text]
 }
 
 function readText(option: WithValue, text: string, typed: string): unknown {
   const value = option.kind.parse(text)
   if (value !== undefined) return value
-  // A URL may contain a password.
-  const shown = option.secret === true ? 'the value' : quote(text.replace(/\/\/[^/]*@/, '//***@'))
+  const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
   const advice = option.kind.advise?.(text)
   const end = advice === undefined ? '' : `, ${advice}`
   throw new Mistake(`${typed}: ${shown} is not ${option.kind.expected}${end}`)

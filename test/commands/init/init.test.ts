@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { readSite } from '../../../lib/cluster/site/read-site.ts'
-import type { Site } from '../../../lib/cluster/site/site.ts'
+import { emptySite, type Site } from '../../../lib/cluster/site/site.ts'
 import { runInit } from '../../../lib/commands/init/init.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
@@ -75,6 +75,18 @@ describe('lvs-checks init', () => {
     ])
   })
 
+  test.each([
+    [['ssh://jane@corp.example@127.0.0.2:2222,127.0.0.3:2222'], { user: 'jane@corp.example', port: 2222 }],
+    [
+      ['CORP\\jane@127.0.0.2:2222', '127.0.0.3', '--ssh'],
+      { user: 'CORP\\jane', ports: { '127.0.0.2': 2222 } },
+    ],
+  ])('carries the login of %j into the file', async (words, expected) => {
+    using folder = makeFolder()
+    const { stdout } = await init(folder.path, ...words)
+    expect(read(join(folder.path, 'lvs.yaml')).ssh, stdout).toEqual({ ...emptySite.ssh, ...expected })
+  })
+
   test('keeps an existing file, unless --replace is given; --nrpe names this host', async () => {
     using folder = makeFolder()
     const path = folder.write('mail.yml', '# Mine.\n')
@@ -94,6 +106,7 @@ describe('lvs-checks init', () => {
     ],
     [['127.0.0.2'], /by NRPE: check_nrpe is not installed.*\n.*--ssh --nrpe/],
     [[config, '--ssh'], /is a file, expected the host name/],
+    [[...pair, 'shop.yaml'], /use -o shop\.yaml/],
     [['--ssh'], /no director is given/],
     [[...pair, '--cluster', '../x'], /'\.\.\/x' is not a name/],
     [[...pair, '-o', '/dev/null', '--replace'], /not a regular file/],

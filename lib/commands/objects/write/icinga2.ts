@@ -2,6 +2,7 @@ import { type Call, type Checks, checkOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan.ts'
 import { type Sharing, writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
+import { narrowToHost } from '../../../cluster/site/ssh-login.ts'
 import { familyOf } from '../../../core/address.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
@@ -26,7 +27,9 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
       object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
     ),
     ...hosts.map(host => renderHost(host, site, checks)),
-    ...plan.services.map(service => renderService({ ...service, call: callOf(service) }, site, checks)),
+    ...plan.services.map(service =>
+      renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
+    ),
     ...hosts.flatMap(host => renderParents(host, byHost.get(host.name) ?? [])),
     ...[...byHost.values()].flatMap(renderAgentDependencies),
     ...(plan.whole === undefined ? [] : renderWhole(plan.whole, plan, site, checks)),

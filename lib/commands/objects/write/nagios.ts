@@ -2,6 +2,7 @@ import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../..
 import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan.ts'
 import { writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
+import { narrowToHost } from '../../../cluster/site/ssh-login.ts'
 import { noNews } from '../../../cluster/tell/pager/numbered.ts'
 import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
@@ -30,7 +31,9 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
       return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
     }),
     ...plan.hosts.filter(({ exists }) => !exists).map(host => renderHost(host, plan.cluster, checks)),
-    ...plan.services.map(service => renderService({ ...service, call: callOf(service) }, site, checks)),
+    ...plan.services.map(service =>
+      renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
+    ),
     ...renderDependencies(plan),
     ...(plan.whole === undefined ? [] : renderWhole(plan.whole, plan, site, checks)),
   ].join('\n')

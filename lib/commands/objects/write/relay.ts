@@ -1,6 +1,8 @@
 import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanService } from '../../../cluster/site/plan.ts'
 import type { Site } from '../../../cluster/site/site.ts'
+import { findOwnPort, findSshPort } from '../../../cluster/site/ssh-login.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
@@ -19,13 +21,21 @@ export function chooseCalls(
   // With `USER@HOST` on the command line, the site file does not name the user.
   const user: string[] = config === undefined || site.ssh.user === undefined ? [] : [`User=${site.ssh.user}`]
   const settings: string[] = [given, user].flat().map(String)
+  // The same applies to `HOST:PORT`.
+  const { port, ports } = site[site.transport]
+  const usualPort: number | undefined =
+    config === undefined || ports === undefined
+      ? undefined
+      : site.transport === 'ssh'
+        ? findSshPort(site)
+        : port
   return ({ host, call, command, shared }) => {
     if (call !== undefined && command === undefined) return call
     const isSsh: boolean = site.transport === 'ssh'
     if (!isSsh && (command === undefined || shared === undefined)) return undefined
     const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
     const options: Call['options'] = {
-      on: addresses.get(host) ?? host,
+      on: formatEndpoint(addresses.get(host) ?? host, findOwnPort(host, site) ?? usualPort),
       ...(file !== undefined && { site: file }),
       ...(isSsh && settings.length > 0 && { 'ssh-option': settings }),
       ...(!isSsh && { nrpe: `${command}`, ...(program !== undefined && { 'check-nrpe': program }) }),
