@@ -44,7 +44,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
   --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
-  --write      write the figures to scripts/bench/ and docs/bench.md as well
+  --write      write the figures to scripts/bench/ and docs/reference/figures.md as well
   --help       this text
 
 With --footprint:
@@ -101,7 +101,7 @@ async function main(words: string[]): Promise<number> {
 
 async function writeResults(text: string, file: string = page): Promise<void> {
   writeFileSync(file, text)
-  const summary = 'docs/bench.md'
+  const summary = 'docs/reference/figures.md'
   writeFileSync(new URL(`../${summary}`, import.meta.url), (await generateFiles()).get(summary) ?? '')
 }
 

@@ -23,7 +23,7 @@ await show(
   'Another cluster has two directors with HAProxy. Their files are correct, but would a failover work?',
   ['what-if', '--files-only', ...writePair(cluster.folder)],
 )
-console.log('\nTo monitor your own cluster, read docs/setup.md.')
+console.log('\nTo monitor your own cluster, read docs/guide.md.')
 
 function showStatus(introduction: string): Promise<void> {
   return show(introduction, ['status', '--site', 'shop.yaml'])

@@ -56,7 +56,7 @@ export interface Rule extends Links {
   readonly when: string
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
-  /** What the check must read for it (docs/permissions.md). */
+  /** What the check must read for it (docs/reference/permissions.md). */
   readonly reads?: readonly SourceId[]
   /** Its id in an earlier release, which `--state` and `lvs-checks explain` accept too. */
   readonly formerId?: string

@@ -41,7 +41,7 @@ function listValues(): string[] {
   })
 }
 
-/** docs/keepalived.md: where check_keepalived_config and `keepalived -t` say different things, and why. */
+/** docs/reference/keepalived.md: where check_keepalived_config and `keepalived -t` say different things, and why. */
 export function renderKeepalivedPage(): string {
   const of = (by: Difference['by']) =>
     differences.filter(each => each.by === by).map(({ reason }) => `- ${reason}`)
@@ -51,7 +51,7 @@ export function renderKeepalivedPage(): string {
     'The tests compare our reader with `keepalived -t` of 2.0.19, 2.1.5, 2.2.4, 2.2.7, 2.2.8, 2.3.3 and 2.4.3, line by line and both ways.',
     'They use correct configurations and small files with one fault each. For 2.2.7, 2.3.3 and 2.4.3 they add hundreds of typical mistakes,',
     'and every keyword with odd values.',
-    '[check_keepalived_config](checks/check_keepalived_config.md) lists the rules that go beyond keepalived, with the reason.',
+    '[check_keepalived_config](../checks/check_keepalived_config.md) lists the rules that go beyond keepalived, with the reason.',
     'These differences remain.',
     '',
     '## Only keepalived reports',
@@ -91,19 +91,19 @@ export function renderKeepalivedPage(): string {
     '',
     '[keepalived-values.md](keepalived-values.md) lists the values that each keyword accepts.',
     '',
-    '## The model',
+    '## A running keepalived',
     '',
-    'The tests also compare our model with the dumps of a running keepalived (SIGUSR1), and with its table in the kernel.',
+    'The tests also compare our reader with the dumps of a running keepalived (SIGUSR1), and with its table in the kernel.',
   ]
   return `${lines.join('\n')}\n`
 }
 
-/** docs/keepalived-values.md */
+/** docs/reference/keepalived-values.md */
 export function renderValuesPage(): string {
   const lines: string[] = [
     '# The values that keepalived accepts',
     '',
-    '[check_keepalived_config](checks/check_keepalived_config.md) compares each value in keepalived.conf with this table.',
+    '[check_keepalived_config](../checks/check_keepalived_config.md) compares each value in keepalived.conf with this table.',
     'keepalived ignores a line with another value, unless the last column says otherwise.',
     '',
     '| keyword | value | keepalived |',

@@ -9,7 +9,7 @@ const sections: readonly (readonly [title: string, ...peers: readonly Peer[]])[]
   ['check_icmp and check_ping', 'check_icmp', 'check_ping'],
 ]
 
-/** docs/peers.md: where our check has another exit code than the plugin it replaces, and why. */
+/** docs/reference/peers.md: where our check has another exit code than the plugin it replaces, and why. */
 export function renderPeersPage(): string {
   const calls = cases.flatMap(each => each.peers).length
   const differing = differences
@@ -20,7 +20,7 @@ export function renderPeersPage(): string {
     '',
     'check_vip_service has the options of check_http and check_curl, and with `--tcp` those of check_tcp.',
     'check_vip_ping has the options of check_icmp and check_ping.',
-    'Both read the [INI files](extra-opts.md) of these plugins.',
+    'Both read the [INI files](../services.md#options-in-a-file) of these plugins.',
     `The tests compare ${calls} calls on the same servers: ${calls - differing} of them have the same exit code.`,
     `This page lists the other ${differing} with the reason. Most of them are wrong calls.`,
     '',

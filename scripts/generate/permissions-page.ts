@@ -1,6 +1,6 @@
 import { type Source, sources } from '../../lib/core/permissions.ts'
 
-/** docs/permissions.md: `lvs-checks permissions`, and the sources that some hosts close. */
+/** docs/reference/permissions.md: `lvs-checks permissions`, and the sources that some hosts close. */
 export function renderPermissionsPage(): string {
   const all = Object.values<Source>(sources)
   const open = all.filter(({ why }) => why === undefined)
@@ -26,7 +26,7 @@ export function renderPermissionsPage(): string {
     'It tests the commands in the configuration of NRPE, or else the usual checks of a director. On other hosts, name a command:',
     '`lvs-checks permissions check_vip_ping -H 192.0.2.10`. It does not test the rules of SELinux.',
     '',
-    'For [ssh](ssh.md), `lvs-checks ssh-setup` grants everything. For a user of your own, run `lvs-checks permissions --ssh --user NAME`.',
+    'For [ssh](../agents.md#ssh), `lvs-checks ssh-setup` grants everything. For a user of your own, run `lvs-checks permissions --ssh --user NAME`.',
     '',
     'If a check lacks a permission, it returns UNKNOWN with a hint, and still reports everything else.',
     '',
@@ -37,14 +37,14 @@ export function renderPermissionsPage(): string {
     '',
     '| in the site file | effect |',
     '|---|---|',
-    '| `firewall: false` | The agents do not use sudo for the packet filter. Agents of version 0.1.0 need this. |',
+    '| `firewall: false` | The agents do not use sudo for the packet filter. |',
     '| `options: { check_lvs_director: { firewall: true } }` | A missing permission is UNKNOWN. |',
     '',
     '## Mails from sudo',
     '',
     'By default, sudo reports each refusal to root by mail. So a check first asks sudo in a way that sends none.',
     'It keeps the answers in `/var/tmp/lvs-checks-sudo-UID`, for a day or until sudoers changes.',
-    'A user whose rules need a password can still cause a mail each day. Agents before 0.6.0 can cause one in each run.',
+    'A user whose rules need a password can still cause a mail each day.',
     '',
     '## What some hosts close',
     '',

@@ -9,7 +9,6 @@ import { listScenes } from '../lab/status/scenes.ts'
 import { versionOfPage } from '../lab/versions.ts'
 import { diagnose } from './diagnose.ts'
 import { listDecisions, shuffle } from './generated/distort.ts'
-import { show } from './support.ts'
 
 // These are the looks that `npm run lab -- status --write` has saved in a real cluster.
 
@@ -48,10 +47,4 @@ describe.each(scenes)('$name', ({ name, faults }) => {
 
 test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
   expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes))
-})
-
-test.each(['README.md', 'docs/status.md'])('the example in %s is the answer to a killed keepalived', name => {
-  expect(read(name)).toContain(
-    `\`\`\`\n$ lvs-checks status --site shop.yaml\n${show(recorded('keepalived-killed'))}\`\`\``,
-  )
 })

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { type Checked, parseStatus } from '../daemons/status.ts'
 import type { BootedHost } from '../support/booted-host.ts'
+import { until } from '../support/host.ts'
 
 /** Nagios or Icinga 2 on a booted host. Both write the same status file, and read the same commands. */
 export interface MonitoringSystem {
@@ -25,8 +26,8 @@ export const icinga: MonitoringSystem = {
   unit: 'icinga2',
   statusFile: '/var/cache/icinga2/status.dat',
   commandFile: '/run/icinga2/cmd/icinga2.cmd',
-  connect: `echo 'object StatusDataWriter "status" { update_interval = 1s }
-object ExternalCommandListener "command" { }' >/etc/icinga2/features-enabled/test.conf
+  connect: `echo 'object StatusDataWriter "status" { update_interval = 1s }' >/etc/icinga2/features-enabled/test.conf
+icinga2 feature enable command
 echo 'object IcingaApplication "app" { enable_service_checks = false, enable_host_checks = false }' >/etc/icinga2/conf.d/app.conf`,
 }
 
@@ -84,6 +85,21 @@ export async function expectStates(
       await force(monitor, system, name)
     }
   }
+}
+
+/** Forces one check of a `host!service`, and returns its result. */
+export async function checkOnce(
+  monitor: BootedHost,
+  system: MonitoringSystem,
+  name: string,
+): Promise<Checked> {
+  const read = (): Checked | undefined => readServices(monitor, system).get(name)
+  const before: number = read()?.lastCheck ?? 0
+  // The status file counts in whole seconds.
+  await sleep(Math.max(0, 1000 * (before + 1) - Date.now()))
+  await force(monitor, system, name)
+  const findNew = () => [read()].find(each => each !== undefined && each.lastCheck > before)
+  return until(`a new result of ${name}`, findNew, 120)
 }
 
 /** Starts the check of a `host!service`, but does not wait for it. */

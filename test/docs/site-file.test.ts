@@ -4,9 +4,10 @@ import { validatePlan } from '../../lib/commands/objects/validate-plan.ts'
 import { type BySystem, systems } from '../../lib/core/systems.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 
-const page: string = readFileSync(new URL('../../docs/site-file.md', import.meta.url), 'utf8')
+const read = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8')
+const page: string = ['site-file', 'install'].map(read).join('')
 
-test('the examples in docs/site-file.md are valid for the cluster of the lab', () => {
+test('the examples in docs/site-file.md and docs/install.md are valid for the cluster of the lab', () => {
   const yaml: string = page.match(/(?<=^```yaml\n)[^`]+/gm)?.join('') ?? ''
   const plan = planOf(pair, yaml)
   expect(() => validatePlan(plan, siteOf(yaml), checks)).not.toThrow()
@@ -22,6 +23,6 @@ test.each<[string, BySystem]>([
   ['package of check_nrpe', ({ packages }) => packages.check_nrpe],
   ['package and unit of Nagios', ({ nagios }) => nagios.unit],
   ['folder for objects of Nagios', ({ nagios }) => nagios.folder],
-])('its table of systems has the %s of the program', (title, read) => {
-  expect(page).toContain(`| ${title} | \`${read(systems.debian)}\` | \`${read(systems.redhat)}\` |`)
+])('the table of systems has the %s of the program', (title, pick) => {
+  expect(page).toContain(`| ${title} | \`${pick(systems.debian)}\` | \`${pick(systems.redhat)}\` |`)
 })

@@ -6,7 +6,7 @@ import { until } from '../support/host.ts'
 import { makeHostPackage } from '../support/host-package.ts'
 
 /**
- * Three directors with keepalived and HAProxy in front of nginx, and a monitoring host. Nothing of ours is installed.
+ * Two directors with keepalived and HAProxy, and a monitoring host whose nginx plays both back ends. Nothing of ours is installed.
  * root of the monitoring host has our package in its home, and may use ssh on the directors.
  */
 export interface StockCluster extends AsyncDisposable {
@@ -16,26 +16,27 @@ export interface StockCluster extends AsyncDisposable {
   reboot(): Promise<void>
 }
 
-const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3', lvs3: '192.0.2.4' } as const
+const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3' } as const
 
-export async function makeStockCluster(): Promise<StockCluster> {
+/** @param isStock false installs our package on all hosts */
+export async function makeStockCluster(isStock: boolean = true): Promise<StockCluster> {
   await using stack = new AsyncDisposableStack()
   const network = stack.use(new Network(addresses))
-  const boot = (name: keyof typeof addresses) => network.boot(name, { isStock: true })
+  const boot = (name: keyof typeof addresses) => network.boot(name, { isStock })
   const [{ deb }, monitor, ...directors] = await Promise.all([
     makeHostPackage(),
     boot('monitor'),
     boot('lvs1'),
     boot('lvs2'),
-    boot('lvs3'),
   ])
   copyFileSync(deb, monitor.path(`/root/${basename(deb)}`))
   useCheapKeyExchange(monitor)
   await allowLogins(monitor, directors)
+  writeFileSync(monitor.path('/etc/nginx/sites-available/default'), site)
+  await monitor.shell(startBackEnds)
   for (const [index, host] of directors.entries()) {
     writeFileSync(host.path('/etc/haproxy/haproxy.cfg'), balancer)
-    writeFileSync(host.path('/etc/nginx/sites-available/default'), site)
-    await host.shell(serve(host.name, 150 - 40 * index))
+    await host.shell(serve(host.name, 150 - 50 * index))
   }
   const untilServed = async () => {
     const ask = () => monitor.shell('busybox wget -qO- http://192.0.2.10/').catch(() => undefined)
@@ -55,7 +56,7 @@ export async function makeStockCluster(): Promise<StockCluster> {
 }
 
 const site = `server {
-  listen 127.0.0.1:8080;
+  listen 8080;
   return 200 "well\\n";
 }
 `
@@ -67,10 +68,18 @@ const balancer = `defaults
   timeout server 5s
 listen shop
   bind :80
-  server site 127.0.0.1:8080 check inter 1s
+  server web1 192.0.2.21:8080 check inter 1s
+  server web2 192.0.2.22:8080 check inter 1s
 `
 
-/** Starts nginx, HAProxy and keepalived. Only root may read its files, and the instance is in a folder. */
+const startBackEnds = `for address in 192.0.2.21 192.0.2.22; do
+  ip address add $address/24 dev eth0
+  echo "  up ip address add $address/24 dev eth0" >>/etc/network/interfaces.d/eth0
+done
+SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --no-reload nginx
+systemctl start nginx`
+
+/** Starts HAProxy and keepalived. Only root may read its files, and the instance is in a folder. */
 const serve = (name: string, priority: number) => `umask 077
 mkdir /etc/keepalived/conf.d
 cat >/etc/keepalived/keepalived.conf <<'END'
@@ -79,9 +88,9 @@ global_defs {
     enable_script_security
     script_user nobody
 }
-vrrp_script haproxy {
+vrrp_script chk_haproxy {
     script "/usr/bin/pgrep haproxy"
-    interval 10
+    interval 5
 }
 include conf.d/*.conf
 END
@@ -95,9 +104,9 @@ vrrp_instance VI_SHOP {
         192.0.2.10/24
     }
     track_script {
-        haproxy
+        chk_haproxy
     }
 }
 END
-SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --no-reload nginx haproxy
-systemctl start nginx haproxy keepalived`
+SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --no-reload haproxy
+systemctl start haproxy keepalived`

@@ -55,7 +55,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
 The lab runs Debian's keepalived. LAB_KEEPALIVED=/path/to/keepalived runs another one. Then matrix --write only adds a row for this
 version to test/lab/faults.md.
 
-After --write, run npm run generate: it updates the summary in docs/faults.md.
+After --write, run npm run generate: it updates the summary in docs/reference/figures.md.
 
 Faults: ${faultNames.join(', ')}
 Quiet days: ${dayNames.join(', ')}
@@ -123,11 +123,11 @@ async function operate(words: readonly string[]): Promise<number> {
   if (seen.problems.length > 0) return 2
   if (words.includes('--write')) {
     writeFileSync(
-      fileURLToPath(new URL('../../docs/operations.md', import.meta.url)),
+      fileURLToPath(new URL('../../docs/reference/operations.md', import.meta.url)),
       renderOperationsPage(seen),
     )
     writeFileSync(fileURLToPath(new URL('operations.md', import.meta.url)), renderOperationsRecord(seen))
-    say('wrote docs/operations.md and test/lab/operations.md')
+    say('wrote docs/reference/operations.md and test/lab/operations.md')
   }
   return 0
 }

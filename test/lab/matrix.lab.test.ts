@@ -32,7 +32,7 @@ need('lab', 'binaries')('a real cluster', async () => {
   test.concurrent.each(tasks.slice(0, long))('$kind $name', run)
 
   // The mistakes run only for the page: the faults above contain the same ones.
-  test.concurrent('docs/operations.md, a service is added and removed: each check reports what is declared, and no request fails. Then what-if predicts failovers', async () => {
+  test.concurrent('docs/reference/operations.md, a service is added and removed: each check reports what is declared, and no request fails. Then what-if predicts failovers', async () => {
     // One cluster does both, because a boot is expensive.
     await operate(async cluster => {
       const walked = await walk(cluster, withService)
@@ -42,7 +42,7 @@ need('lab', 'binaries')('a real cluster', async () => {
 
   test.concurrent.each(tasks.slice(long, short))('$kind $name', run)
 
-  test.concurrent('docs/operations.md, a real server is removed and added: each check and what-if report what is declared, and no request fails', async () => {
+  test.concurrent('docs/reference/operations.md, a real server is removed and added: each check and what-if report what is declared, and no request fails', async () => {
     await operate(cluster => walk(cluster, withRealServer))
   })
 

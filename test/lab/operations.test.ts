@@ -6,7 +6,7 @@ import { anything, renderOperationsRecord } from './operations/record.ts'
 import { operations } from './operations.ts'
 
 describe.each([
-  { path: 'docs/operations.md', render: renderOperationsPage },
+  { path: 'docs/reference/operations.md', render: renderOperationsPage },
   { path: 'test/lab/operations.md', render: renderOperationsRecord },
 ])('$path', ({ path, render }) => {
   const page = readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')

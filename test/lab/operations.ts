@@ -9,7 +9,7 @@ import { addService, removeService } from './operations/service.ts'
 import { asked } from './operations/watches.ts'
 import { clearLogs, firstLine, pause, perform, show } from './play.ts'
 
-/** In the order of docs/operations.md. */
+/** In the order of docs/reference/operations.md. */
 export const operations: readonly Operation[] = [addRealServer, removeRealServer, addService, removeService]
 
 /** The work on one cluster. A real server must be removed before it can be added. */

@@ -58,5 +58,5 @@ export async function expectInstalled(root: BareRoot, prefix: string): Promise<v
   await expectStatus(root, bin)
   for (const name of Object.keys(registry))
     expect((await type(root, `${name} --version`, bin)).stdout).toMatch(new RegExp(`^${name} \\d`))
-  expect(await mustType(root, 'lvs-checks docs setup', bin)).toMatch(/^# /)
+  expect(await mustType(root, 'lvs-checks docs guide', bin)).toMatch(/^# /)
 }

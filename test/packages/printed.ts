@@ -33,7 +33,7 @@ const placeholders: Readonly<Record<string, string>> = {
   NAME: 'lvs1',
   NETWORK: '198.51.100.0/24',
   OBJECT: 'director',
-  PAGE: 'setup',
+  PAGE: 'guide',
   PORT: '80',
   RIP: '192.0.2.21',
   RULE: 'vip-not-bound',
@@ -81,7 +81,7 @@ export async function expectPrintedCommandsWork(root: BareRoot): Promise<void> {
   expect(text.match(/\bdocs\/\S+|\b[\w-]+\.md\b/g), 'pages of a checkout').toBeNull()
 
   const commands = findCommands(text)
-  expect(commands).toEqual(expect.arrayContaining(['check_keepalived_config', 'lvs-checks docs setup']))
+  expect(commands).toEqual(expect.arrayContaining(['check_keepalived_config', 'lvs-checks docs guide']))
   // Some commands run until somebody ends them.
   const script = commands.map(each => `echo '@@@'; timeout 2 ${each} </dev/null 2>&1 || echo "exit $?"`)
   const lines = ['mount --no-mtab -t tmpfs tmpfs /run', 'cd /run', ...script]

@@ -5,7 +5,7 @@ import { idOf } from './case.ts'
 import { openRunner } from './run.ts'
 
 // Users replace a peer by one of our checks, and keep the arguments of the command definition. The state must then stay
-// the same, or docs/peers.md must contain the reason.
+// the same, or docs/reference/peers.md must contain the reason.
 
 need(
   'peers',

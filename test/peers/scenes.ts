@@ -24,7 +24,7 @@ const tls =
 
 const nobody = { close: async () => undefined }
 
-/** The servers of the cases, by the names in the cases and in docs/peers.md. */
+/** The servers of the cases, by the names in the cases and in docs/reference/peers.md. */
 const starts = {
   nobody: async () => ({ port: 0, ...nobody }),
   refusing: async () => ({ port: await findRefusingPort(), ...nobody }),

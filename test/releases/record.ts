@@ -43,7 +43,7 @@ try {
 } finally {
   rmSync(sites, { recursive: true })
 }
-copyFileSync(join(root, 'docs/public-surface.txt'), join(folder, 'public-surface.txt'))
+copyFileSync(join(root, 'docs/dev/public-surface.txt'), join(folder, 'public-surface.txt'))
 mkdirSync(join(folder, 'answers'))
 for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers', `${name}.json`), text)
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))

@@ -8,7 +8,7 @@ import { ask, type Verdict } from '../support/verdict.ts'
 import { startPair } from '../support/vrrp.ts'
 
 type Sources = typeof sources
-/** The sources that every user may read, according to lib/core/permissions.ts and docs/permissions.md. */
+/** The sources that every user may read, according to lib/core/permissions.ts and docs/reference/permissions.md. */
 type OpenSource = { [Id in keyof Sources]: Sources[Id]['everybody'] extends true ? Id : never }[keyof Sources]
 
 const site = 'echo OK > /run/index.html; busybox httpd -p 80 -h /run'

@@ -17,7 +17,7 @@ import {
 } from '../../scripts/bench/report.ts'
 import { median, medianInterval, quantile, ratioOf } from '../../scripts/bench/statistics.ts'
 import { replaceStatus } from '../../scripts/bench/status-report.ts'
-import { renderBenchSummary } from '../../scripts/generate/bench-page.ts'
+import { renderTimes } from '../../scripts/generate/figures-page.ts'
 import { sourcesOf } from '../support/config-sources.ts'
 
 describe('statistics', () => {
@@ -184,7 +184,5 @@ test('new timings of status replace the earlier ones, and keep all other figures
     '| status, large, seconds | ≤ 12 | 9.00 | yes |\n| status, large, peak MB | ≤ 300 | 310 | no |\n\n',
   )
   expect(once.split('## Figures')[1]).toBe(page.split('## Figures')[1])
-  expect(renderBenchSummary(once, '')).toMatch(
-    /on a quiet day\..*\| large \| 12 s, 300 MB \| 9\.0 \| 7\.0 \| 310 \|/s,
-  )
+  expect(renderTimes(once)).toMatch(/\| large \| 9\.0 \| 7\.0 \| 310 \|.*on a quiet day\./s)
 })

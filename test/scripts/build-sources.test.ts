@@ -11,7 +11,7 @@ test.each([
   ['scripts/build.ts', true],
   ['package.json', true],
   ['package-lock.json', true],
-  ['docs/setup.md', false],
+  ['docs/guide.md', false],
   ['test/new.test.ts', false],
 ])('a change of %s needs a new build: %s', (name, isSource) => {
   using project = makeFolder()

@@ -8,7 +8,7 @@ const pages: Map<string, string> = await renderRulePages(checks)
 const index: string = pages.get('rules.md') ?? ''
 const anchors: string[] = anchorsOf(index)
 
-/** The anchors of docs/rules.md in the versions 0.1.0 and 0.2.0. */
+/** The anchors of docs/rules.md in the versions 0.1.0, 0.2.0 and 0.10.0. */
 const released: string[] = readFileSync(
   new URL('../fixtures/docs/released-anchors-of-rules.txt', import.meta.url),
   'utf8',

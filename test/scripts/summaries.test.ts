@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { renderBenchSummary } from '../../scripts/generate/bench-page.ts'
-import { renderFaultsSummary } from '../../scripts/generate/faults-page.ts'
+import { renderKnownFaults } from '../../scripts/generate/figures-page.ts'
 
 const faults = `Made on 2026-01-02, with keepalived 2.2.7, in a user-mode Linux on 2 x CPU, Linux 7.
 
@@ -15,16 +13,11 @@ const faults = `Made on 2026-01-02, with keepalived 2.2.7, in a user-mode Linux 
 `
 
 test('the summary of the lab counts faults, their times, and those that other plugins see', () => {
-  expect(renderFaultsSummary(faults)).toContain(
+  expect(renderKnownFaults(faults)).toContain(
     '| Directors | 3 | 4 s | 30 s | 1 |\n| **all** | 3 | 4 s | 30 s | 1 |',
   )
 })
 
 test('a summary is refused if the results do not name their method', () => {
-  expect(() => renderFaultsSummary(faults.replace('2026-01-02', ''))).toThrow('cannot summarize the page')
-})
-
-test('the summary of the benchmark finds its ten rows', () => {
-  const results: string = readFileSync(new URL('../../scripts/bench/results.md', import.meta.url), 'utf8')
-  expect(renderBenchSummary(results, '').match(/^\| [^|]+ \| [\d.]+ \| [\d.]+ \|$/gm)).toHaveLength(10)
+  expect(() => renderKnownFaults(faults.replace('2026-01-02', ''))).toThrow('cannot summarize the page')
 })

@@ -30,12 +30,8 @@ const installed: readonly string[] = [
   ...ourRelations,
 ]
 
-/** The packages of Debian in each command of docs/setup.md. The hosts can install them without a network. */
-const downloaded: readonly string[] = [
-  ...readFileSync(new URL('../../docs/setup.md', import.meta.url), 'utf8').matchAll(
-    /apt install -y (.+?)['\n]/g,
-  ),
-].flatMap(([, names = '']) => names.split(' ').filter(name => /^[a-z0-9][a-z0-9+.-]+$/.test(name)))
+/** The hosts can install these packages of docs/guide.md without a network. nagios4 brings the program for mail. */
+const downloaded: readonly string[] = ['nagios4', 'icinga2', 'nagios-nrpe-plugin', 'nagios-nrpe-server']
 
 /**
  * Each test starts the proxy that it needs. Each host gets its own name, id and key.

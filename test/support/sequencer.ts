@@ -5,7 +5,7 @@ import { BaseSequencer } from 'vitest/node'
 const longest: readonly string[] = [
   ...[
     'night/night',
-    'docs/setup',
+    'docs/guide',
     // The night and the setup keep the processors busy, so the files beside them mostly wait.
     'daemons/pager',
     'e2e/build',

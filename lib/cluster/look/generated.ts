@@ -38,7 +38,7 @@ export async function checkGenerated(
     : `lvs-checks objects ${generated.format} ${named.map(quoteWord).join(' ')} -o DIR`
   const actions = [fix('Generate them again', command)]
   if (layout.realServers.length > 0)
-    actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs setup'))
+    actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs guide'))
   const finding = report('not-monitored', text, { values: { added: added.length, removed }, actions })
   return [toOwnReport('', finding, ended)]
 }

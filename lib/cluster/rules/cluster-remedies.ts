@@ -175,7 +175,7 @@ export const clusterRemedies = {
         text: 'Generate the files again, with the command that the alarm shows. Then reload Nagios or Icinga 2.',
       },
       {
-        run: 'lvs-checks docs setup',
+        run: 'lvs-checks docs guide',
         text: 'Set up the agents again, if virtual or real servers have changed.',
       },
     ],

@@ -17,6 +17,24 @@ export function listManualFolders(program: string): string[] {
   ]
 }
 
+/** Names that earlier versions and our hints use, and the page or the section that answers them. */
+const topics: ReadonlyMap<string, string> = new Map([
+  ['setup', 'guide'],
+  ['setup.zh-CN', 'guide.zh-CN'],
+  ['init', 'site-file#How init writes it'],
+  ['ssh', 'agents#ssh'],
+  ['descriptions', 'agents#What a director reports'],
+  ['back-ends', 'pairs#Back ends'],
+  ['firewalls', 'ipvs#Firewalls'],
+  ['log', 'directors#The log'],
+  ['containers', 'directors#Containers'],
+  ['udp', 'services#DNS and UDP'],
+  ['extra-opts', 'services#Options in a file'],
+  ['bench', 'figures#Cost'],
+  ['faults', 'figures#Known faults'],
+  ['unlisted', 'figures#New faults'],
+])
+
 /** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
 export function showDocs(words: readonly string[], folders = listManualFolders(process.execPath)): Result {
   const [word, ...rest] = words
@@ -30,15 +48,27 @@ export function showDocs(words: readonly string[], folders = listManualFolders(p
   if (word === '--help' || word === '-h')
     return { exitCode: exitCodes.UNKNOWN, stdout: renderList(folder, files) }
   // A link in a page works too: `site-file.md#red-hat`.
-  const page = word.replace(/#.*/, '')
-  const file = files.find(each => each === page || nameOf(each) === page)
+  const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
+  const [page, title] = (topics.get(name) ?? name).split('#')
+  const file = files.find(each => [nameOf(each), shortNameOf(each)].includes(page ?? ''))
   if (file === undefined) return refuse(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
-  return { exitCode: 0, stdout: readFileSync(join(folder, file), 'utf8') }
+  const text: string = readFileSync(join(folder, file), 'utf8')
+  const section = text.split(/^(?=## )/m).find(each => each.startsWith(`## ${title}\n`))
+  return { exitCode: 0, stdout: section ?? text }
 }
 
 function renderList(folder: string, files: readonly string[]): string {
-  const pages = files.filter(file => !file.includes('/')).map(file => `  ${nameOf(file)}\n`)
-  return `The manual is in ${folder}. To print a page: lvs-checks docs PAGE\n\n${pages.join('')}`
+  const pages: string[] = files
+    .filter(file => /^(?:reference\/)?[^/]+\.md$/.test(file) && !topics.has(nameOf(file)))
+    .map(file => {
+      const [, title] = /^# (.*)/m.exec(readFileSync(join(folder, file), 'utf8')) ?? []
+      return `  ${shortNameOf(file).padEnd(19)}${title}\n`
+    })
+  return `The manual is in ${folder}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs guide\n\n${pages.join('')}`
+}
+
+function shortNameOf(file: string): string {
+  return nameOf(file).replace(/^(?:reference|dev)\//, '')
 }
 
 function nameOf(file: string): string {

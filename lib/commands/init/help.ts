@@ -17,7 +17,7 @@ export function initHelp(): string {
     ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
     ...renderSections(initOptions, ''),
     '',
-    'Every step:     lvs-checks docs setup',
+    'Every step:     lvs-checks docs guide',
     'What it writes: lvs-checks docs init',
   ].join('\n')}\n`
 }

@@ -49,7 +49,7 @@ export function renderReport(draft: Draft, written: Written): string {
       ? [`let the monitoring system enter the folder: chmod o+x ${quoteWord(dirname(path))}`]
       : []),
     `check the cluster: ${status.flat().join(' ')}`,
-    'monitor it: lvs-checks docs setup',
+    'monitor it: lvs-checks docs guide',
   ]
   const head: string = renderLine('LVS INIT', 'OK', `wrote ${path}: ${joinWords(sums)}`)
   return head + lines.map(line => `${line.startsWith(' ') ? '  ' : ''}${clean(line.trim())}\n`).join('')

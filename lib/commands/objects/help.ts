@@ -30,7 +30,7 @@ export function objectsHelp(family: Family | undefined): string {
     ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
     ...renderSections(objectsOptions, ''),
     '',
-    'Every step:                lvs-checks docs setup',
+    'Every step:                lvs-checks docs guide',
     'An example of a site file: lvs-checks docs site-file',
     'Metrics and alerts:        lvs-checks docs prometheus',
   ].join('\n')}\n`

@@ -1,4 +1,4 @@
-/** Parses an answer of HTTP/1 as it arrives. docs/adr/0002-http-clients.md explains why no library does that. */
+/** Parses an answer of HTTP/1 as it arrives. docs/dev/adr/0002-http-clients.md explains why no library does that. */
 import type { Flaw } from './flaws.ts'
 import { addHeaderLine, findFraming, type Head, readStatusLine, skipPreamble } from './head.ts'
 

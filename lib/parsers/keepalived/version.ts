@@ -8,7 +8,7 @@ interface Change {
   readonly since: string
   /** A configuration that worked before stops working. Only true statements count, so the version must be known. */
   readonly breaks?: true
-  /** A sentence about keepalived from this version on, for docs/keepalived.md. */
+  /** A sentence about keepalived from this version on, for docs/reference/keepalived.md. */
   readonly what: string
 }
 

@@ -7,7 +7,7 @@ import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts
 
 const siteFile = ({ cluster }: Pair): string => `/etc/lvs-checks/${cluster}.yaml`
 
-/** Steps 3 and 4 of docs/setup.md, by ssh. To save time, further clusters get a copy of the first site file. */
+/** Steps 4 and 6 of docs/guide.md, by ssh. To save time, further clusters get a copy of the first site file. */
 export async function followSetup({ monitor, pairs }: Hosts): Promise<void> {
   const first: Pair = makePair(0)
   const names: string = first.directors.map(({ name }) => name).join(' ')

@@ -7,10 +7,12 @@ import { makeFolder } from '../../support/temporary.ts'
 const manual = join(import.meta.dirname, '../../../docs')
 
 test.each([
-  ['setup', 'setup.md'],
-  ['site-file.md#red-hat', 'site-file.md'],
+  ['guide', 'guide.md'],
+  ['setup', 'guide.md'],
+  ['peers', 'reference/peers.md'],
+  ['site-file.md#mistakes', 'site-file.md'],
   ['site.schema', 'site.schema.json'],
-  ['public-surface', 'public-surface.txt'],
+  ['public-surface', 'dev/public-surface.txt'],
   ['rules/vip-not-bound', 'rules/vip-not-bound.md'],
 ])('lvs-checks docs %s prints %s', (word, file) => {
   expect(showDocs([word], [manual])).toEqual({
@@ -19,12 +21,18 @@ test.each([
   })
 })
 
+test('a topic that is part of a page prints only its section', () => {
+  const { stdout } = showDocs(['init'], [manual])
+  expect(stdout.match(/^##? .*/gm)).toEqual(['## How init writes it'])
+  expect(stdout).toContain('### How it chooses a check')
+})
+
 test('lists the pages of the first folder that contains the manual', () => {
   using other = makeFolder()
   other.write('setup.md', 'The page of another program.')
   const { stdout } = showDocs([], [other.path, manual])
   expect(stdout).toContain(`The manual is in ${manual}.`)
-  expect(stdout).toContain('\n  setup\n')
+  expect(stdout).toMatch(/^ {2}upgrade +Upgrade$/m)
 })
 
 test.each([

@@ -11,7 +11,7 @@ export const anything = '…'
 export function renderOperationsRecord(seen?: Walk): string {
   return `# What the checks report during a change
 
-\`npm run lab -- operations --write\` plays each step of [the guide](../../docs/operations.md), and writes this page.
+\`npm run lab -- operations --write\` plays each step of [the guide](../../docs/reference/operations.md), and writes this page.
 Meanwhile, clients use all services. In the four procedures, ${totalOf(seen)} requests failed.
 
 d1 is the active director, and d2 is the standby. The monitoring host m has copies of both keepalived.conf in /run/lvs, and each real

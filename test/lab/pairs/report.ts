@@ -88,7 +88,7 @@ function renderPage(results: readonly Result[], args: readonly string[], isKept:
   return `# Pairs with a proxy: ${isKept ? 'a run that stays on record' : 'the last run'}
 
 \`npm run lab -- pairs ${args.join(' ')}\` wrote this page, with ${version}.
-[docs/lab.md](../../../docs/lab.md#pairs-with-a-proxy) explains the results.
+[docs/dev/lab.md](../../../docs/dev/lab.md#pairs-with-a-proxy) explains the results.
 A model wrote the scenes and their patterns, so the results are model-labelled.
 
 ${summarize(results)

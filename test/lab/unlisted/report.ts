@@ -77,11 +77,11 @@ function renderPage(results: readonly Result[], old: string): string {
   return `# Faults outside the matrix: the last result of each
 
 Many rules were written for these faults after their first run. So this page does not show how the checks deal with new faults:
-[docs/unlisted.md](../../docs/unlisted.md) has that figure, and explains the results.
+[docs/reference/figures.md](../../docs/reference/figures.md#new-faults) has that figure, and explains the results.
 
 \`npm run lab -- unlisted --write\` has recorded ${known.length} of ${titles.size} entries here: ${summarize(known.map(row => row.split(' | ')[1] ?? ''))}.
 
-The watches "as root" may read the packet filter, like an agent with the lines for sudo of [permissions.md](../../docs/permissions.md).
+The watches "as root" may read the packet filter, like an agent with the lines for sudo of [permissions.md](../../docs/reference/permissions.md).
 
 | fault | result | watch | first line |
 |---|---|---|---|

@@ -6,7 +6,7 @@ import { codeOf } from '../../../probe/system-error.ts'
 
 /**
  * Runs a step on a file, through its folder, which is opened first. Root may write in a folder of another user: if that
- * user puts a symbolic link in the way, the step still does not leave the folder (docs/adr/0011).
+ * user puts a symbolic link in the way, the step still does not leave the folder (docs/dev/adr/0011).
  * @param path absolute, and without symbolic links in its folders
  * @param step `place` is the file in the opened folder, `folder` the descriptor of that folder
  */

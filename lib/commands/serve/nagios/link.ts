@@ -26,7 +26,7 @@ const interrupted: JobResult = {
 
 /**
  * One connection to Nagios, which has registered a worker. Each job gets exactly one answer: Nagios would forget a service for
- * eleven minutes if its job had none (docs/adr/0015-one-process-for-all-checks.md).
+ * eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
  */
 export class Link {
   /** Jobs that came after `close`. */

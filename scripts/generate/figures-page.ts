@@ -1,0 +1,123 @@
+import { median } from '../bench/statistics.ts'
+import { findText, type Row, readTables } from './read-tables.ts'
+
+/** docs/reference/figures.md. `read` returns a file of results by its path in the repository. */
+export function renderFiguresPage(read: (path: string) => string): string {
+  return `# Figures
+
+A language model wrote all faults below, and the patterns that judge the answers. So the results are model-labelled, and not records of real incidents.
+[The lab](../dev/lab.md) causes each fault with real daemons.
+
+## New faults
+
+These faults were written without a look at the rules, and played once. A fault counts as named if the output matches the pattern that was written with it.
+Expect that some faults of your cluster get no name: [supported.md](../supported.md#what-the-checks-do-not-see) lists the known blind spots.
+
+| cluster | version | named | command | record |
+|---|---|--:|---|---|
+| behind HAProxy and nginx | 0.11.0 | 12 of 14 | \`npm run lab -- pairs behind-second\` | [second set](../../test/lab/pairs/behind-second-sight.md) |
+| the same | 0.11.0 | 8 of 10 | \`npm run lab -- pairs behind-kept-back\` | [first set](../../test/lab/pairs/behind-first-sight.md) |
+| pairs with a proxy | before 0.10.0 | 8 of 10 | \`npm run lab -- pairs kept-back\` | [record](../../test/lab/pairs/first-sight.md) |
+| IPVS | before 0.10.0 | 123 of 182 | \`npm run lab -- unlisted\` | [later runs](../../test/lab/unlisted.md) |
+
+- For the pairs, the first line of \`status\` had to name the cause and its host. The patterns found no false statement.
+  These sets have only kinds of faults that the rules were planned for. The two sets of 0.11.0 also had five harmless scenes each, and no false alarm.
+- For IPVS, any statement of any check counted, also beside a false one. The figure is the sum of five sets: 24 of 45, 19 of 36, 27 of 31, 26 of 34 and 27 of 36.
+  The checks got new rules after each set, and typical faults occur in several sets.
+- The misses have led to new rules. So these commands now give better results, and a new figure needs new faults.
+
+## Known faults
+
+${renderKnownFaults(read('test/lab/faults.md'))}
+
+## Predictions
+
+Each test compares random cases with the real thing. The code is tuned on other seeds, so a new seed may find a rare mistake.
+
+| command | judge | version | cases | wrong | no answer |
+|---|---|---|--:|--:|---|
+| \`npm run predictions\` | keepalived 2.1.5, 2.2.7 and 2.4.3: who holds each VIP, and the gap within one advert interval | 0.10.0 | 2,000 each | 0 | 1.3 %, 1.8 % and 1.8 % |
+| \`npm run verdicts\`, seed 582078 | real clients: the verdict of \`what-if\`, in pairs without IPVS | 0.11.0 | 1,000 | 0 | 185, but only 2 of 496 in healthy clusters |
+| \`npm run boots\`, seed 453296 | 40 real boots: the facts of \`what-if --reboot\` | 0.11.0 | 1,777 | 0 | 86 of the 603 that survive the boot |
+| \`npm run rulesets\`, seeds 57349 and 583033 | the kernel: whether packets pass rules of nft and iptables | 0.11.0 | 1,000 each | 0 | 14 % |
+
+The random predictions contain neither \`track_process\` nor BFD. Their share of "cannot tell" varies between 1 and 4 %.
+
+## Cost
+
+${renderCost(read('scripts/bench/footprint/results.md'))}
+
+## Time to the answer
+
+${renderTimes(read('scripts/bench/results.md'))}
+`
+}
+
+/** A summary of the tables that the lab has written to test/lab/faults.md. */
+export function renderKnownFaults(results: string): string {
+  const tables: Map<string, Row[]> = readTables(results)
+  const kinds: [string, Row[]][] = [...tables].filter(([, [first]]) => first?.after !== undefined)
+  const versions: Row[] = tables.get('Versions of keepalived') ?? []
+  const all: Row[] = kinds.flatMap(([, rows]) => rows)
+  return `The checks were developed with these faults, so this is a regression test. The cluster has two directors with IPVS, and five real servers.
+
+| place | faults found | median time | longest time | also seen by check_ping, check_tcp or check_http |
+|---|---:|---:|---:|---:|
+${kinds.map(([kind, rows]) => renderRow(kind, rows)).join('\n')}
+${renderRow('**all**', all)}
+
+The time is that from the fault to the end of the first run that reports it. Add the check interval of your monitoring system.
+Each of the other plugins asked one VIP, once. Many faults do not affect its clients yet.
+
+Measured by \`npm run lab -- matrix --write\` on ${findText(results, /\d{4}-\d\d-\d\d/)}, ${findText(results, /with keepalived \d+\.\d+\.\d+/)}, ${findText(results, /in a user-mode Linux on [^,]+/)}.
+[test/lab/faults.md](../../test/lab/faults.md) has each answer.
+
+The next table also counts planned work that must not alarm. Each version played only the scenes that existed when it ran.
+
+| keepalived | scenes that ended as expected |
+|---|---:|
+${versions.map(row => `| ${row.keepalived} | ${row['as declared']} |`).join('\n')}`
+}
+
+function renderRow(kind: string, rows: readonly Row[]): string {
+  const seconds: number[] = rows.map(({ after = '' }) => Number.parseFloat(after))
+  const seen: Row[] = rows.filter(row =>
+    [row.check_ping, row.check_tcp, row.check_http].some(state => state !== 'OK'),
+  )
+  return `| ${kind} | ${rows.length} | ${median(seconds).toFixed(0)} s | ${Math.max(...seconds).toFixed(0)} s | ${seen.length} |`
+}
+
+function renderCost(footprint: string): string {
+  return `The table shows one hour of a healthy pair, for the MASTER / the standby. The figures in brackets exclude the cost of the idle hosts.
+
+${findText(footprint, /^\| setup \|.*(?:\n\|.*)+/m)}
+
+Command: \`npm run bench -- --footprint --write\`. ${findText(footprint, /^Measured .*/m)}
+
+- Each setup has a monitoring host with Nagios, and two directors with keepalived and HAProxy on three ports. Ours follow [the guide](../guide.md), with ssh.
+- The plugins in C are check_ping for each host, check_http or check_tcp for each port, and one check_procs by ssh. Each runs once a minute.
+- CPU time is that of the whole host, with Nagios, sshd, sudo, systemd and the journal.
+- The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.
+
+Most of the cost on the monitoring host is the start of Node.js, and [\`lvs-checks serve\`](../serve.md) avoids it.
+[scripts/bench/results.md](../../scripts/bench/results.md) has older figures for single checks, and [the record of this run](../../scripts/bench/footprint/results.md) has its targets.`
+}
+
+export function renderTimes(results: string): string {
+  const command = '`npm run bench -- --status --write`'
+  const rows: Row[] = readTables(results).get('lvs-checks status') ?? []
+  if (rows.length === 0) return `Not measured. Run ${command} as root.`
+  return `\`lvs-checks status\` asks hosts in network namespaces. [status.md](../status.md#how-long-it-waits) lists its waits.
+
+| case | seconds | CPU seconds | peak MB |
+|---|---:|---:|---:|
+${rows.map(row => `| ${Object.values(row).toSpliced(1, 1).join(' | ')} |`).join('\n')}
+
+Measured by ${command} on ${findText(results, /(?<=^Measured on ).*/m)}
+
+- The pair has two directors with keepalived, a real server and two VIPs. Its agents read a saved IPVS table.
+- The large cluster has 500 virtual servers and 2,000 real servers. Its directors send prepared results by NRPE.
+- In a first run, the monitoring host must ask the directors for their configuration before the checks can begin.
+- All hosts share the processors. CPU time and memory are those of the monitoring host.
+- The healthy pair shows the median of five runs, and each other case one run.`
+}

@@ -1,0 +1,67 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { runStatus } from '../../lib/commands/status/command.ts'
+import { runWhatIf } from '../../lib/commands/what-if/command.ts'
+import { world } from '../../lib/runtime/real-probes.ts'
+import { parts } from '../../plugins/parts.ts'
+import { ask } from '../cluster/pager/support.ts'
+import { openLook, readTexts } from '../lab/status/look-files.ts'
+import { readWallScene } from '../lab/status/wall.ts'
+import { makeFolder } from '../support/temporary.ts'
+
+// Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
+
+const root: string = join(import.meta.dirname, '../..')
+const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
+looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
+
+/** Gets the first line of a block, and returns the whole block. */
+type Example = (firstLine: string) => string | Promise<string>
+
+async function answer(look: string, command: string): Promise<string> {
+  using folder = makeFolder()
+  folder.write('look.json', looks.get(look) ?? '')
+  const [, , verb, ...words] = command.replace(/ --site \S+/, '').split(' ')
+  const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
+  const run = verb === 'status' ? runStatus : runWhatIf
+  const argv: string[] = ['--from', join(folder.path, 'look.json'), ...words]
+  return (await run(argv, new AbortController().signal, program)).stdout
+}
+
+/** The command in the first line, and its first lines of output. */
+const typed =
+  (look: string, lines: number = Number.POSITIVE_INFINITY): Example =>
+  async command =>
+    `${command}\n${(await answer(look, command)).split(/^/m).slice(0, lines).join('')}`
+
+const mail =
+  (look: string, about: string): Example =>
+  () =>
+    `${ask(openLook(looks.get(look) ?? ''), '--about', about).line}\n`
+
+const guide: readonly Example[] = [
+  typed('healthy'),
+  mail('standby-stopped', 'redundancy'),
+  mail('vip-stays', 'clients'),
+  typed('vip-stays'),
+  typed('real-server-down'),
+  typed('database-full', 3),
+  typed('weight-too-small'),
+  typed('healthy'),
+  typed('master-stopped', 1),
+]
+
+test.each<[string, readonly Example[]]>([
+  ['README.md', [typed('vip-stays')]],
+  ['README.zh-CN.md', [typed('vip-stays')]],
+  ['docs/guide.md', guide],
+  ['docs/guide.zh-CN.md', guide],
+])('the examples in %s are real answers', async (name, examples) => {
+  const pieces: string[] = readFileSync(join(root, name), 'utf8').split(/(?<=\n\n```\n)([^`]*)(?=```\n)/)
+  expect(pieces).toHaveLength(2 * examples.length + 1)
+  for (const [index, example] of examples.entries())
+    pieces[2 * index + 1] = await example(pieces[2 * index + 1]?.split('\n')[0] ?? '')
+  await expect(pieces.join('')).toMatchFileSnapshot(join(root, name))
+})
