@@ -107,7 +107,7 @@ export function renderTimes(results: string): string {
   const command = '`npm run bench -- --status --write`'
   const rows: Row[] = readTables(results).get('lvs-checks status') ?? []
   if (rows.length === 0) return `Not measured. Run ${command} as root.`
-  return `\`lvs-checks status\` asks hosts in network namespaces. [status.md](../status.md#how-long-it-waits) lists its waits.
+  return `\`lvs-checks status\` asks hosts in network namespaces. [status.md](../status.md#how-long-it-waits) explains its waits.
 
 | case | seconds | CPU seconds | peak MB |
 |---|---:|---:|---:|

@@ -160,6 +160,6 @@ function describeOlder(directors: readonly Director[]): Gap {
   return {
     subject,
     reason: `the trackers of ${names} are unknown`,
-    actions: [fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${names}`)],
+    actions: [fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${names}`)],
   }
 }

@@ -40,7 +40,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
       return because(
         `${director} has not described its trackers`,
         fix(
-          `Install version 0.9.0 or later of nagios-plugins-lvs on ${director}. An instance may have 30 trackers`,
+          `Install version 0.10.0 or later of nagios-plugins-lvs on ${director}. An instance may have 30 trackers`,
         ),
       )
     case 'version unknown':

@@ -179,7 +179,7 @@ export const failoverRemedies = {
     [
       status,
       'If only a failover can show it, test one. Then list the service under failover-tested: in the site file.',
-      'Install version 0.9.0 or later of nagios-plugins-lvs on all directors.',
+      'Install version 0.10.0 or later of nagios-plugins-lvs on all directors.',
       'Use priorities and weights that never lead to a tie.',
     ],
   ),

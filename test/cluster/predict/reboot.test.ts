@@ -300,7 +300,7 @@ describe('a real server', () => {
     ])
     expect([listStates(result), spell(result)[2]]).toEqual([
       ['UNKNOWN boot-unknown'],
-      'Install nagios-plugins-lvs 0.9.0 or later there',
+      'Install nagios-plugins-lvs 0.10.0 or later there',
     ])
   })
 })

@@ -22,7 +22,7 @@ export function* listDoubts({ host, plan, source: { description }, file }: Pendi
     const text = 'other keywords may change too, and keepalived may refuse them'
     const compare = `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`
     const actions = [
-      fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${host}`),
+      fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${host}`),
       orElse(fix('Compare the files', compare)),
     ]
     yield cannotPredict(`${host} has only described the main settings`, actions, { text, about })

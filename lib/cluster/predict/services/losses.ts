@@ -95,7 +95,7 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   if (first === undefined || isFilesOnly) return []
   const { from = '', director } = first
   const host = findSimulated(situation, from)?.kernel?.services ? director : from
-  const check = look(`On ${host}, check that the version is 0.9.0 or later`, 'lvs-checks --version')
+  const check = look(`On ${host}, check that the version is 0.10.0 or later`, 'lvs-checks --version')
   const because = `the agent of ${host} does not report the connections of IPVS`
   return [reportUncounted(because, aboutServices(uncounted, host), check)]
 }

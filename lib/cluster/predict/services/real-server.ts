@@ -111,7 +111,7 @@ function listAbridged(places: readonly Placed[]): Gap[] {
   return [...names].map(name => ({
     subject: `inhibit_on_failure, uthreshold and the times of the health checks on ${name}`,
     reason: 'its description lacks them',
-    actions: [fix(`Install version 0.9.0 or later on ${name}`)],
+    actions: [fix(`Install version 0.10.0 or later on ${name}`)],
   }))
 }
 

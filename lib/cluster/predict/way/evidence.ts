@@ -26,7 +26,7 @@ export function checkFiles(cluster: Cluster, after: Situation): Hop {
     if (!keepalived.or(false)) continue
     if (silence !== undefined) {
       const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
-      const update = fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${name}`)
+      const update = fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${name}`)
       const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
       return doubt(name, 'outdated', because, { describe, isOfVip: true, actions: silence.hint ?? [update] })
     }
