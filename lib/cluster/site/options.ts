@@ -179,7 +179,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
     applies: options => options.about !== 'redundancy' && isBrief(options),
   },
   {
-    options: ['cluster', 'planned', 'downtimes', 'generated', 'since'],
+    options: ['planned', 'downtimes', 'generated'],
     when: 'with --certificates only',
     applies: ({ certificates }) => certificates === 'only',
   },

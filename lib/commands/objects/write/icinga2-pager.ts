@@ -80,7 +80,10 @@ export function renderNotifications(plan: Plan, site: Site): string[] {
 /** The user's own rules notify. Icinga imports a default template before their lines, so an interval of their own stays. */
 export function renderRepeat({ host, name, repeat }: PlanReminder, { cluster }: Site): string {
   return `template Notification ${literal(`lvs-${cluster}-reminder`)} default {
-  if (host_name == ${literal(host)} && service_name == ${literal(name)}) { interval = ${repeat}s }
+  // Only an apply rule has this variable. The notification itself has no names yet.
+  if (typeof(locals.service) == Service && service.host_name == ${literal(host)} && service.name == ${literal(name)}) {
+    interval = ${repeat}s
+  }
 }
 `
 }

@@ -9,10 +9,10 @@ import { vips } from '../../../lab/network.ts'
 import { need } from '../../../support/need.ts'
 import { checks, pair, siteOf } from '../../../support/plan.ts'
 
-/** The directors serve one port themselves, which adds the service Standby. */
+/** The directors serve one port themselves, which adds the service Standby. TLS adds Certificates. */
 const yaml = `cluster: shop
 contacts: { groups: [admins] }
-services: { "192.0.2.10:6443": { check: tcp }, fwmark 1: { address: ${vips.mark} }, fwmark 2 IPv6: { address: "${vips.mark6}" } }`
+services: { "192.0.2.10:6443": { check: https }, fwmark 1: { address: ${vips.mark} }, fwmark 2 IPv6: { address: "${vips.mark6}" } }`
 const plan = makePlan(pair, siteOf(yaml), { site: '/etc/lvs-checks/shop.yaml' })
 const filesOf = (format: 'nagios' | 'icinga2', folder = '') =>
   Object.fromEntries(
@@ -40,5 +40,20 @@ need('icinga2')('the objects of the lab for Icinga 2', () => {
     const files = { ...filesOf('icinga2', 'conf.d/'), ...installed }
     const { isGood, complaints, run } = await verifyIcinga({ files })
     expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
+  })
+
+  test('a rule of the user repeats the mail of Certificates daily, and the others as usual', async () => {
+    const rule = `apply Notification "own" to Service {
+  command = "alarm-service"
+  user_groups = [ "admins" ]
+  if (interval != 30m) { log(service.name + " is repeated after " + interval) }
+  assign where true
+}`
+    const { run } = await verifyIcinga({
+      files: { ...filesOf('icinga2', 'conf.d/'), 'conf.d/own.conf': rule },
+    })
+    expect(run.stdout.match(/\w+ is repeated.*/g), run.stdout).toEqual([
+      'Certificates is repeated after 86400',
+    ])
   })
 })
