@@ -46,5 +46,5 @@ describe.each(scenes)('$name', ({ name, faults }) => {
 })
 
 test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
-  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes))
+  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes, page))
 })

@@ -48,6 +48,7 @@ export function differing({ title, since, lines, names, pair }: Difference): Fau
     ],
     // Two directors that are MASTER keep each other from sending, so d1 may have received no advert yet.
     maySpeak: { ...servicesMayFail, 'director d1': ['log-errors'] },
+    reader: { byHand: 'fix' },
     fix: [...directors.flatMap(restore), copyToMonitor],
   }
 }

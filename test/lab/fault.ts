@@ -1,4 +1,5 @@
 import type { State } from '../../lib/core/state.ts'
+import type { Reader } from './follow.ts'
 import type { Expected } from './guest/director.ts'
 import type { DirectorName, HostName } from './network.ts'
 import type { Watch, WatchName } from './watches.ts'
@@ -43,6 +44,14 @@ export interface Named {
   readonly on?: HostName
 }
 
+/** How a user follows the steps that `lvs-checks status` prints. `byHand: 'fix'`: their words ask for the steps of `fix`. */
+interface LabReader extends Reader<'fix' | readonly Step[]> {
+  /** All hosts share one kernel, so only the guest itself may change some of its settings. */
+  readonly runsOn?: 'lab'
+  /** Restores the healthy cluster after the printed fix, if the steps of `fix` cannot. */
+  readonly undo?: readonly Step[]
+}
+
 /** One way to break a cluster. All watches that are not in `seen` must stay OK. */
 export interface Fault {
   /** The first version of keepalived that can have this fault, such as `2.4.0`. Default: all. */
@@ -65,6 +74,7 @@ export interface Fault {
   readonly maySpeak?: Readonly<Partial<Record<WatchName, readonly string[]>>>
   /** The steps that fix it. After them all watches must be OK again. */
   readonly fix: readonly Step[]
+  readonly reader?: LabReader
   /** The longest time in seconds until all watches are OK again. Default: 60. */
   readonly recovers?: number
   /** Additional watches for this fault only. */

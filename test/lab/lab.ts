@@ -46,7 +46,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   schedulers       compares what-if with real clients of each scheduler, with weight 0 and with UDP
   unlisted [--write] [FILE or WORD...]
                    plays the faults outside the matrix, and counts how many are named; --write updates test/lab/unlisted.md
-  pairs [--write | --keep PAGE] [NAME...]
+  pairs [--write | --keep PAGE] [--recorded] [NAME...]
                    plays faults of pairs with HAProxy or nginx, on booted hosts; --write updates test/lab/pairs/results.md
   soak [MINUTES]   runs the cluster under load, with a failing health check; default: 30 minutes
   shell [HOST]     opens a shell in the lab or on a host: d1 d2 r1 r2 r3 r4 n1 x m
@@ -54,6 +54,9 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
 
 The lab runs Debian's keepalived. LAB_KEEPALIVED=/path/to/keepalived runs another one. Then matrix --write only adds a row for this
 version to test/lab/faults.md.
+
+status and pairs also follow the printed steps for each fault. With --recorded, they play nothing, and use the last recordings.
+LAB_GUESTS=N plays N scenes at the same time.
 
 After --write, run npm run generate: it updates the summary in docs/reference/figures.md.
 

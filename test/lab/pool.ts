@@ -4,8 +4,8 @@ import { type Cluster, startCluster } from './cluster.ts'
 import { bootGuest } from './machine/guest.ts'
 import { takePulse } from './machine/pulse.ts'
 
-/** The number of clusters at the same time. Three keep a processor busy, because each of them often waits. */
-export const lanes = Math.min(3 * availableParallelism(), 8)
+/** The number of clusters at the same time. Three keep a processor busy, because each of them often waits. LAB_GUESTS sets it. */
+export const lanes = Number(process.env.LAB_GUESTS ?? Math.min(3 * availableParallelism(), 8))
 
 /** A result of some work on a cluster. */
 export interface Done {

@@ -26,5 +26,6 @@ export const fault: Fault = {
       within: 5,
     },
   ],
+  reader: { byHand: 'fix' },
   fix: restore('d1'),
 }

@@ -16,5 +16,6 @@ export const fault: Fault = {
       within: 6,
     },
   ],
+  reader: { byHand: 'fix' },
   fix: install(certificate(90)),
 }

@@ -24,5 +24,6 @@ export const fault: Fault = {
   ],
   // It depends on the real server that the only connection reaches.
   maySpeak: { TLS: ['certificate-expires'] },
+  reader: { byHand: 'fix' },
   fix: install(certificate(90)),
 }

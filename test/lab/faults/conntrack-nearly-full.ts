@@ -26,6 +26,7 @@ export const fault: Fault = {
       advice: 'sysctl -w net.netfilter.nf_conntrack_max=200',
     },
   ],
+  reader: { runsOn: 'lab' },
   fix: [
     { on: 'lab', run: 'sysctl -qw net.netfilter.nf_conntrack_max=8192' },
     {

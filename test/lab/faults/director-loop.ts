@@ -23,5 +23,11 @@ export const fault: Fault = {
       within: 3,
     },
   ],
+  reader: {
+    byHand: [{ on: 'r1', run: 'ipvsadm --start-daemon backup --mcast-interface eth0 --syncid 51' }],
+    undo: [
+      { on: 'r1', run: 'ipvsadm -C\nipvsadm --stop-daemon backup\nsysctl -qw net.ipv4.vs.backup_only=0' },
+    ],
+  },
   fix: [{ on: 'r1', run: 'ipvsadm -C' }],
 }

@@ -1,4 +1,6 @@
+import { edit, restore } from '../edits.ts'
 import type { Fault } from '../fault.ts'
+import { directors } from '../network.ts'
 
 const put = 'ipvsadm -e -f 1 -r 192.0.2.21:0 -g -w 1'
 
@@ -17,5 +19,9 @@ export const fault: Fault = {
     },
   ],
   maySpeak: { 'by mark': ['refused'] },
+  reader: {
+    byHand: directors.map(on => edit(on, '/lb_algo sh/a\\    sh-fallback')),
+    undo: [...directors.flatMap(restore), { on: 'd1', run: put }],
+  },
   fix: [{ on: 'd1', run: put }],
 }

@@ -37,5 +37,6 @@ export const fault: Fault = {
     takenOver,
   ],
   maySpeak: servicesMayFail,
+  reader: { byHand: 'fix' },
   fix: [{ on: 'd1', run: `cp -p /run/keepalived.conf ${configFile}\n${restartKeepalived}` }],
 }

@@ -40,6 +40,7 @@ export const fault: Fault = {
     nobodyHolds,
     ...nobodyAnswers,
   ],
+  reader: { byHand: 'fix' },
   fix: [
     { on: 'lab', run: `mv /tmp/ip_vs.ko ${file}` },
     ...directors.map(on => ({

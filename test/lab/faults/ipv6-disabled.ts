@@ -5,6 +5,9 @@ import { inBothTables } from '../sightings.ts'
 const set = (value: 0 | 1) =>
   `sysctl -qw ${['all', 'lo', 'eth0'].map(name => `net.ipv6.conf.${name}.disable_ipv6=${value}`).join(' ')}`
 const rip = addressOf('r1', 6)
+const addAddresses = `ip address add ${rip}/64 dev eth0 nodad
+ip address add ${vips.web6}/128 dev lo nodad
+ip address add ${vips.mark6}/128 dev lo nodad`
 
 /** The kernel removes all IPv6 addresses, so nothing on this host shows any more that it has IPv6 services. */
 export const fault: Fault = {
@@ -24,13 +27,6 @@ export const fault: Fault = {
   ],
   // Until the directors have removed it.
   maySpeak: { 'web IPv6': ['connections-failed'] },
-  fix: [
-    {
-      on: 'r1',
-      run: `${set(0)}
-ip address add ${rip}/64 dev eth0 nodad
-ip address add ${vips.web6}/128 dev lo nodad
-ip address add ${vips.mark6}/128 dev lo nodad`,
-    },
-  ],
+  reader: { byHand: [{ on: 'r1', run: addAddresses }] },
+  fix: [{ on: 'r1', run: `${set(0)}\n${addAddresses}` }],
 }

@@ -21,5 +21,6 @@ export const fault: Fault = {
     { by: 'by mark', rule: 'refused', state: 'CRITICAL', names: [`${vips.mark}:${markPort}`], within: 3 },
   ],
   watch: { 'director d1 as root': filterOfD1 },
+  reader: { undo: [{ on: 'd1', run: `iptables -t mangle -F PREROUTING\niptables -t mangle -A ${rule}` }] },
   fix: [{ on: 'd1', run: `iptables -t mangle -A ${rule}` }],
 }

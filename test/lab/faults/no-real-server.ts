@@ -16,6 +16,7 @@ export const fault: Fault = {
     { by: 'real server n1', rule: 'service-down', state: 'CRITICAL', names: ['80'], within: 3 },
     { by: 'by NAT', rule: 'refused', state: 'CRITICAL', names: ['192.0.2.10'], within: 12 },
   ],
+  reader: { byHand: 'fix' },
   fix: [{ on: 'n1', run: startService() }],
   port: 8081,
 }

@@ -22,5 +22,6 @@ export const fault: Fault = {
       within: 8,
     },
   ],
+  reader: { byHand: 'fix' },
   fix: [...restore('d2'), copyToMonitor],
 }

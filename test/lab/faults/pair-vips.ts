@@ -29,5 +29,6 @@ export const fault: FaultByVersion = version => ({
     { by: 'config d2', rule: 'vip-in-no-instance', state: 'WARNING', names: ['192.0.2.11:443'], within: 5 },
     ...(isNewer('2.3.3', version) ? [rejected] : []),
   ],
+  reader: { byHand: 'fix' },
   fix: [...restore('d2'), copyToMonitor],
 })

@@ -27,6 +27,7 @@ export const fault: Fault = {
     },
   ],
   maySpeak: servicesMayFail,
+  reader: { byHand: 'fix' },
   fix: [
     ...restore('d2'),
     copyToMonitor,

@@ -15,5 +15,6 @@ export const fault: Fault = {
       within: 3,
     },
   ],
+  reader: { byHand: 'fix' },
   fix: [...restore('d2'), copyToMonitor],
 }

@@ -24,5 +24,6 @@ export const fault: Fault = {
       within: 12,
     },
   ],
+  reader: { byHand: 'fix' },
   fix: restore('d1'),
 }

@@ -36,6 +36,11 @@ export const fault: Fault = {
     },
     { by: 'host r1', rule: 'refused', state: 'CRITICAL', names: ['192.0.2.21:80'], within: 3 },
   ],
+  reader: {
+    skips: /If this is planned/,
+    byHand: [{ on: 'r1', run: startService() }],
+    undo: [{ on: 'r1', run: outerVips.map(vip => `ip address replace ${prefixed(vip)} dev lo`).join('\n') }],
+  },
   fix: [
     { on: 'r1', run: outerVips.map(vip => `ip address add ${prefixed(vip)} dev lo`).join('\n') },
     { on: 'r1', run: startService() },

@@ -58,5 +58,6 @@ export const fault: Fault = {
     },
   ],
   maySpeak: ifTheyReachIt('refused'),
+  reader: { byHand: 'fix' },
   fix: [{ on: 'r1', run: `${stopService}kill $(cat /run/other.pid)\nsleep 0.5\n${startService()}` }],
 }

@@ -23,5 +23,6 @@ export const fault: Fault = {
     },
     { by: 'host r1', rule: 'refused', state: 'CRITICAL', names: ['192.0.2.21'], within: 3 },
   ],
+  reader: { byHand: 'fix' },
   fix: [{ on: 'r1', run: startService() }],
 }

@@ -28,5 +28,6 @@ export const fault: Fault = {
       within: 12,
     }),
   ],
+  reader: { byHand: 'fix' },
   fix: [{ on: 'r1', run: `${stopService}${startService()}` }],
 }

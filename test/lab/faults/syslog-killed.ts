@@ -6,5 +6,5 @@ export const fault: Fault = {
   kind: 'director',
   cause: [{ on: 'd1', run: 'kill -9 $(pidof syslogd)' }],
   seen: [silent],
-  fix: [{ on: 'd1', run: 'syslogd -O /var/log/messages' }],
+  fix: [{ on: 'd1', run: 'pidof syslogd || syslogd -O /var/log/messages' }],
 }

@@ -25,5 +25,10 @@ export const fault: Fault = {
       within: 3,
     },
   ],
-  fix: [{ on: 'r1', run: 'sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.tunl0.rp_filter=0' }],
+  fix: [
+    {
+      on: 'r1',
+      run: 'sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.tunl0.rp_filter=0\nip address flush dev tunl0',
+    },
+  ],
 }

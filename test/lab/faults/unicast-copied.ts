@@ -36,5 +36,6 @@ export const fault: FaultByVersion = version => ({
     ...(isNewer('2.3.3', version) ? [inFault] : []),
   ],
   besides: ['pair-unicast'],
+  reader: { byHand: 'fix' },
   fix: restore('d2'),
 })

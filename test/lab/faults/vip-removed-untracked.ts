@@ -48,5 +48,6 @@ export const fault: Fault = {
       within: 15,
     },
   ],
+  reader: { skips: /If it is BACKUP/ },
   fix: [...restore('d1'), { on: 'd1', run: `ip -o address show | grep -qF ' 192.0.2.11/' || ${add}` }],
 }

@@ -1,14 +1,17 @@
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
 import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
 import { hideLoad, until } from '../../support/host.ts'
 import { type HostName, isBound, hosts as lan } from '../../support/lan.ts'
 import type { NeedName } from '../../support/requirements.ts'
+import { openLook } from '../status/look-files.ts'
 import {
+  addressOf,
   authority,
   backEndPorts,
   certificateFile,
@@ -84,8 +87,18 @@ export class Pair implements AsyncDisposable {
   }
 
   /** Runs `lvs-checks status` on the monitoring host, with enough time for a busy machine. */
-  askStatus(argv: readonly string[]): Promise<Run> {
+  runStatus(argv: readonly string[]): Promise<Run> {
     return this.hosts.m.run(['lvs-checks', 'status', '--site', '/run/shop.yaml', '-t', '50', ...argv])
+  }
+
+  /** The same, with its saved look. */
+  async askStatus(argv: readonly string[]): Promise<Run & { readonly look: Look }> {
+    const run: Run = await this.runStatus([...argv, '--save', '/run/look.json'])
+    const file: string = this.hosts.m.path('/run/look.json')
+    if (!existsSync(file)) throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
+    const look: Look = openLook(readFileSync(file, 'utf8'))
+    rmSync(file)
+    return { ...run, look }
   }
 
   /** Lets `lvs-checks init` replace the site file. Call it while all is well, as a user would. */
@@ -168,9 +181,28 @@ export class Pair implements AsyncDisposable {
     answer: RegExp,
     ...argv: readonly string[]
   ): Promise<void> {
-    const target = ['-I', address, '-H', shopName, '-p', `${port}`, ...(port === 443 ? ['-S', '--sni'] : [])]
-    const words = ['/usr/lib/nagios/plugins/check_http', ...target, '-s', shopText, '-t', '2', ...argv]
-    await untilMatched(`${address}:${port}`, answer, async () => (await this.hosts.m.run(words)).stdout)
+    await untilMatched(`${address}:${port}`, answer, () => this.request(address, port, argv))
+  }
+
+  /**
+   * Waits until the VIP serves the shop, and also each director that runs its proxy as a standby.
+   * Returns the bad answer if the time is over before.
+   */
+  async findFailure(seconds: number = 20): Promise<string | undefined> {
+    const { bindsVip, isStartedByNotify } = this.design
+    const addresses: string[] = [this.vip, ...(bindsVip || isStartedByNotify ? [] : directors.map(addressOf))]
+    const end: number = Date.now() + seconds * 1000
+    for (const address of addresses) {
+      for (const port of [80, 443] as const) {
+        for (;;) {
+          const answer: string = await this.request(address, port)
+          if (answer.startsWith('HTTP OK')) break
+          if (Date.now() > end) return `${address}:${port}: ${answer.split(/[|\n]/)[0]}`
+          await sleep(1000)
+        }
+      }
+    }
+    return undefined
   }
 
   /** Waits until a command prints this, also as an error. */
@@ -180,6 +212,12 @@ export class Pair implements AsyncDisposable {
 
   async untilServed(address: string = this.vip): Promise<void> {
     await Promise.all(([80, 443] as const).map(port => this.untilAnswer(address, port, /^HTTP OK/)))
+  }
+
+  private async request(address: string, port: 80 | 443, argv: readonly string[] = []): Promise<string> {
+    const target = ['-I', address, '-H', shopName, '-p', `${port}`, ...(port === 443 ? ['-S', '--sni'] : [])]
+    const words = ['/usr/lib/nagios/plugins/check_http', ...target, '-s', shopText, '-t', '2', ...argv]
+    return (await this.hosts.m.run(words)).stdout
   }
 
   private readLog(director: Director): Promise<string> {

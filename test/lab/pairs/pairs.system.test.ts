@@ -26,12 +26,17 @@ const notNamed: readonly string[] = []
 /** Only a failover can show that these standbys serve. */
 const untestable: readonly string[] = ['started-by-notify']
 
+/** These scenes also follow their printed fix, which must survive a reload and a reboot. */
+const followed: readonly string[] = ['nopreempt-ignores-weight', 'default-zone-blocks-adverts']
+
 /** More pairs at once would only slow down each other, and the other tests. */
 const turns = new Turns(3)
 
 need(...pairNeeds)('status in a pair with a proxy', async () => {
   test.concurrent.for(await chooseScenes(played))('$name', { timeout: 900_000 }, async scene => {
-    const { score, falseStatements, output } = await turns.run(() => playScene(scene))
+    const follows: boolean = followed.includes(scene.name)
+    const { score, falseStatements, output, ...result } = await turns.run(() => playScene(scene, follows))
+    if (follows) expect(result.followed?.outcome, result.followed?.note).toBe('fixed')
     const named = notNamed.includes(scene.name) ? ['noticed', 'named later'] : ['named']
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])

@@ -1,34 +1,77 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { renderStatus } from '../../../lib/commands/status/output/text.ts'
+import { exitCodes } from '../../../lib/core/state.ts'
 import { describeMissing } from '../../support/requirements.ts'
+import { renderFixChapter } from '../follow-page.ts'
+import { pairRecordings } from '../status/recordings.ts'
 import { pairNeeds, program } from './pair.ts'
-import { type ListedScene, listScenes, playScene, type Result, type Score } from './scene.ts'
+import { type ListedScene, listScenes, playScene, type Result, type Score, scoreOutput } from './scene.ts'
 
 /** Scenes mostly wait, so more of them run at once than a small machine has processors. */
-const lanes = 4
+const lanes = Number(process.env.LAB_GUESTS ?? 4)
 
-/** npm run lab -- pairs [NAME...] [--write] [--keep PAGE] */
+/** npm run lab -- pairs [NAME...] [--write] [--recorded] [--keep PAGE] */
 export async function measurePairs(args: string[], say: (text: string) => void): Promise<number> {
-  const options = { write: { type: 'boolean' }, keep: { type: 'string' } } as const
+  const options = {
+    write: { type: 'boolean' },
+    recorded: { type: 'boolean' },
+    keep: { type: 'string' },
+  } as const
   const { values, positionals: names } = parseArgs({ args, options, allowPositionals: true })
   const missing = describeMissing(['root', 'backEnds', ...pairNeeds.filter(name => name !== 'binaries')])
-  if (missing !== undefined) throw new Error(missing)
-  if (values.write && names.length > 0)
-    throw new Error('pairs: --write plays all scenes, so it takes no names')
-  const page = values.keep ?? (values.write ? 'results' : undefined)
-  const file = new URL(`${page}.md`, import.meta.url)
-  if (values.keep !== undefined && existsSync(file))
-    throw new Error(`pairs: ${page}.md exists, and must not change`)
-  const results = await playScenes(await chooseScenes(names), result => say(describe(result)))
-  say(summarize(results).join('\n'))
-  if (page !== undefined) {
-    writeFileSync(file, renderPage(results, args, values.keep !== undefined))
-    say(`wrote test/lab/pairs/${page}.md`)
+  if (missing !== undefined && !values.recorded) throw new Error(missing)
+  const kept = values.keep === undefined ? undefined : new URL(`${values.keep}.md`, import.meta.url)
+  if (kept !== undefined && existsSync(kept))
+    throw new Error(`pairs: ${values.keep}.md exists, and must not change`)
+  const scenes = await chooseScenes(names)
+  const show = (result: Result) => {
+    say(describe(result))
+    if (values.write && result.look !== undefined) pairRecordings.add(result.scene.name, result.look)
   }
-  const isWrong = ({ score, falseStatements }: Result) =>
-    score === 'false alarm' || score === 'not played' || falseStatements.length > 0
+  if (values.write) pairRecordings.pack()
+  const results = values.recorded ? scenes.map(replay) : await playScenes(scenes, show)
+  if (values.recorded) results.forEach(show)
+  say(summarize(results).join('\n'))
+  if (kept !== undefined) {
+    const version = spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout.trim()
+    const origin = `\`npm run lab -- pairs ${args.join(' ')}\` wrote this page, with ${version}.`
+    writeFileSync(kept, renderPage(results, 'a run that stays on record', origin))
+    say(`wrote test/lab/pairs/${values.keep}.md`)
+  } else if (values.write) {
+    pairRecordings.pack()
+    writeFileSync(resultsPage, renderResults(await listScenes(), results))
+    say('wrote test/lab/pairs/results.md')
+  }
+  const isWrong = ({ score, falseStatements, followed }: Result) =>
+    score === 'false alarm' ||
+    score === 'not played' ||
+    falseStatements.length > 0 ||
+    followed?.outcome === 'failed'
   return results.some(isWrong) ? 2 : 0
+}
+
+const resultsPage = new URL('results.md', import.meta.url)
+
+/** Scores what today's `status` prints for the recording of a scene. */
+function replay(scene: ListedScene): Result {
+  if (!pairRecordings.list().includes(scene.name))
+    return { scene, score: 'not played', falseStatements: [], output: 'no recording\n' }
+  const status = makeStatus(pairRecordings.open(scene.name))
+  const output = renderStatus(status, { colour: false, isVerbose: false })
+  return { scene, ...scoreOutput(scene, exitCodes[status.state], output), output }
+}
+
+function renderResults(scenes: readonly ListedScene[], played: readonly Result[]): string {
+  const origin = '`npm run lab -- pairs --write` wrote this page, from the last recording of each scene.'
+  const fixes = new Map(played.flatMap(({ scene, followed }) => (followed ? [[scene.name, followed]] : [])))
+  const names = scenes.map(({ name }) => name)
+  return (
+    renderPage(scenes.map(replay), 'the last run', origin) +
+    renderFixChapter(names, readFileSync(resultsPage, 'utf8'), fixes)
+  )
 }
 
 export async function chooseScenes(names: readonly string[]): Promise<ListedScene[]> {
@@ -45,7 +88,7 @@ async function playScenes(scenes: readonly ListedScene[], show: (result: Result)
   const queue = scenes.entries()
   const lane = async () => {
     for (const [index, scene] of queue) {
-      const result = await playScene(scene)
+      const result = await playScene(scene, process.env.LAB_PROGRAM === undefined)
       results[index] = result
       show(result)
     }
@@ -55,9 +98,10 @@ async function playScenes(scenes: readonly ListedScene[], show: (result: Result)
 }
 
 /** With the whole output: only a reader can find all false statements. */
-function describe({ scene, score, falseStatements, output }: Result): string {
+function describe({ scene, score, falseStatements, output, followed }: Result): string {
+  const steps = followed === undefined ? '' : `PRINTED STEPS: ${followed.outcome} ${followed.note}\n`
   const marks = falseStatements.map(line => `FALSE STATEMENT: ${line}\n`).join('')
-  return `== ${score}: ${scene.name}: ${scene.title}\n${output}${marks}`
+  return `== ${score}: ${scene.name}: ${scene.title}\n${output}${marks}${steps}`
 }
 
 function summarize(results: readonly Result[]): string[] {
@@ -78,16 +122,15 @@ function summarize(results: readonly Result[]): string[] {
   })
 }
 
-function renderPage(results: readonly Result[], args: readonly string[], isKept: boolean): string {
+function renderPage(results: readonly Result[], title: string, origin: string): string {
   const rows = results.map(({ scene, score, falseStatements, output }) => {
     const result = falseStatements.length === 0 ? score : `${score}, with a false statement`
     const cells = [scene.set, `\`${scene.name}\`: ${scene.title}`, result, output.split('\n')[0] ?? '']
     return `| ${cells.map(cell => cell.replaceAll('|', '\\|')).join(' | ')} |`
   })
-  const version = spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout.trim()
-  return `# Pairs with a proxy: ${isKept ? 'a run that stays on record' : 'the last run'}
+  return `# Pairs with a proxy: ${title}
 
-\`npm run lab -- pairs ${args.join(' ')}\` wrote this page, with ${version}.
+${origin}
 [docs/dev/lab.md](../../../docs/dev/lab.md#pairs-with-a-proxy) explains the results.
 A model wrote the scenes and their patterns, so the results are model-labelled.
 

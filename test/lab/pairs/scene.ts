@@ -1,6 +1,10 @@
 import { readdirSync } from 'node:fs'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Run } from '../../support/binary.ts'
+import type { Followed, Reader } from '../follow.ts'
 import type { Design } from './configs.ts'
 import { Pair } from './pair.ts'
+import { followInPair } from './stage.ts'
 import { anyName } from './words.ts'
 
 /** A fault, or a harmless situation. */
@@ -21,6 +25,8 @@ export interface Scene {
    * The host is a director, or a back end by its name in the proxy, or else by its address. Of a list, one is enough.
    */
   readonly cause?: { readonly host: string | readonly string[]; readonly words: readonly RegExp[] }
+  /** How a user follows the printed steps. `isLostAtBoot`: the scene has set up something that no boot restores. */
+  readonly reader?: Reader<(pair: Pair) => Promise<unknown>> & { readonly isLostAtBoot?: true }
   /** A line that matches one of these patterns is a false statement. */
   readonly untrue: readonly RegExp[]
 }
@@ -36,6 +42,8 @@ export interface Result {
   readonly falseStatements: readonly string[]
   /** The output of `status`, or the reason why the scene was not played. */
   readonly output: string
+  readonly look?: Look | undefined
+  readonly followed?: Followed | undefined
 }
 
 export async function listScenes(): Promise<ListedScene[]> {
@@ -49,16 +57,18 @@ export async function listScenes(): Promise<ListedScene[]> {
   return (await Promise.all(sets)).flat()
 }
 
-/** Plays a scene in a pair of its own, and asks `status` once. */
-export async function playScene(scene: ListedScene): Promise<Result> {
+/** Plays a scene in a pair of its own, and asks `status` once. Then it follows the steps for a fault, if `follows` is set. */
+export async function playScene(scene: ListedScene, follows: boolean): Promise<Result> {
   try {
     await using pair = await Pair.start(scene.design, scene.prepare)
     await scene.play(pair)
-    const [{ exitCode, stdout, stderr }] = await Promise.all([
-      pair.askStatus(scene.argv ?? []),
-      scene.meanwhile?.(pair),
-    ])
-    return { scene, ...scoreOutput(scene, exitCode, stdout), output: stdout + stderr }
+    const argv = scene.argv ?? []
+    // Older releases cannot save a look.
+    const asked: Promise<Run & { look?: Look }> = follows ? pair.askStatus(argv) : pair.runStatus(argv)
+    const [{ exitCode, stdout, stderr, look }] = await Promise.all([asked, scene.meanwhile?.(pair)])
+    const fail = (error: unknown): Followed => ({ outcome: 'failed', note: `${error}` })
+    const followed = look && scene.cause && (await followInPair(pair, scene, look).catch(fail))
+    return { scene, ...scoreOutput(scene, exitCode, stdout), output: stdout + stderr, look, followed }
   } catch (error) {
     return { scene, score: 'not played', falseStatements: [], output: `${error}\n` }
   }

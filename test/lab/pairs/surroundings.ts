@@ -35,8 +35,34 @@ table inet firewalld {
   }
 }
 `
-  await pair.hosts[director].shell(`nft -f - <<'END'\n${ruleset}END`)
+  writeFileSync(pair.hosts[director].path(permanentZone), ruleset)
+  await reloadZone(pair, director)
 }
+
+const permanentZone = '/etc/zone.nft'
+
+/** Does what firewalld does at a reload and at a boot, if the director has a zone. */
+export async function reloadZone(pair: Pair, director: Director): Promise<void> {
+  await pair.hosts[director].shell(`[ ! -e ${permanentZone} ] || nft -f ${permanentZone}`)
+}
+
+/** A function of bash that stands in for firewall-cmd. An option that it does not know fails. */
+export const firewallCmd: string = `firewall-cmd() {
+  local word value rule
+  for word; do
+    value=\${word#*=}
+    case $word in
+      --permanent | --zone=public) continue ;;
+      --reload) nft -f ${permanentZone}; continue ;;
+      --runtime-to-permanent) { echo flush ruleset; nft list ruleset; } >${permanentZone}; continue ;;
+      --add-port=*) rule="\${value#*/} dport \${value%/*}" ;;
+      --add-protocol=*) rule="meta l4proto $value" ;;
+      *) echo "unknown option for the stand-in: $word" >&2; return 2 ;;
+    esac
+    rule="add rule inet firewalld filter_IN_public_allow $rule accept"
+    if [[ " $* " = *' --permanent '* ]]; then echo "$rule" >>${permanentZone}; else nft "$rule"; fi
+  done
+}`
 
 /** An address outside the network of the directors. */
 export const routedVip = '203.0.113.10'

@@ -1,5 +1,7 @@
 import { escapeCell } from '../../../scripts/generate/cell.ts'
 import { diagnose } from '../../cluster/diagnose.ts'
+import type { Followed } from '../follow.ts'
+import { renderFixChapter } from '../follow-page.ts'
 import { listRecorded, recorded } from './recordings.ts'
 import { extrasOf, type StatusScene } from './scenes.ts'
 
@@ -11,7 +13,11 @@ export function splitPage(page: string): [matrix: string, status: string] {
   return at < 0 ? [page, ''] : [page.slice(0, at), page.slice(at)]
 }
 
-export function renderStatusChapters(scenes: readonly StatusScene[]): string {
+export function renderStatusChapters(
+  scenes: readonly StatusScene[],
+  oldPage: string,
+  fixes?: ReadonlyMap<string, Followed>,
+): string {
   const names = listRecorded()
   const renderRows = (size: number) =>
     scenes.flatMap(({ name, faults, day }) => {
@@ -42,5 +48,9 @@ ${renderTable('fault', 1)}
 ${renderTable('faults', 2)}
 ## One line for each quiet day
 
-${renderTable('day', 0)}`
+${renderTable('day', 0)}${renderFixChapter(
+  scenes.map(({ name }) => name),
+  oldPage,
+  fixes,
+)}`
 }

@@ -5,35 +5,56 @@ import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { buildFolder } from '../machine/build.ts'
 import { openLook, readTexts, writeTexts } from './look-files.ts'
 
-const file = new URL('../../fixtures/status/lab.txt.zst', import.meta.url)
-/** Compressing takes long, so new recordings wait here until all scenes are played. */
-const waiting = join(buildFolder, 'recordings')
+/** The looks that `lvs-checks status` has saved in the scenes of one command of the lab. */
+class Recordings {
+  private readonly command: string
+  private readonly file: URL
+  /** Compressing takes long, so new recordings wait here until all scenes are played. */
+  private readonly waiting: string
+  private readonly texts: Map<string, string>
+  private readonly opened = new Map<string, Look>()
 
-const texts = readTexts(file)
-const opened = new Map<string, Look>()
+  constructor(command: string, name: string) {
+    this.command = command
+    this.file = new URL(`../../fixtures/status/${name}.txt.zst`, import.meta.url)
+    this.waiting = join(buildFolder, 'recordings', name)
+    this.texts = existsSync(this.file) ? readTexts(this.file) : new Map()
+  }
+
+  list(): string[] {
+    return [...this.texts.keys()]
+  }
+
+  open(name: string): Look {
+    const text = this.texts.get(name)
+    if (text === undefined) throw new Error(`no recording: npm run lab -- ${this.command} --write ${name}`)
+    return this.opened.getOrInsertComputed(name, () => openLook(text))
+  }
+
+  add(name: string, look: Look): void {
+    mkdirSync(this.waiting, { recursive: true })
+    writeFileSync(join(this.waiting, `${name}.json`), writeSavedLook({ look }))
+  }
+
+  /** Moves the new recordings into the fixture, those of an interrupted run too. */
+  pack(): void {
+    if (!existsSync(this.waiting)) return
+    for (const each of readdirSync(this.waiting))
+      this.texts.set(basename(each, '.json'), readFileSync(join(this.waiting, each), 'utf8'))
+    this.opened.clear()
+    writeTexts(this.file, this.texts)
+    rmSync(this.waiting, { recursive: true })
+  }
+}
+
+export const labRecordings: Recordings = new Recordings('status', 'lab')
+export const pairRecordings: Recordings = new Recordings('pairs', 'pairs')
 
 export function listRecorded(): string[] {
-  return [...texts.keys()]
+  return labRecordings.list()
 }
 
-/** The look that `lvs-checks status` has saved in a scene of the lab. */
+/** The look of a scene of the lab with IPVS. */
 export function recorded(name: string): Look {
-  const text = texts.get(name)
-  if (text === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
-  return opened.getOrInsertComputed(name, () => openLook(text))
-}
-
-export function addRecording(name: string, look: Look): void {
-  mkdirSync(waiting, { recursive: true })
-  writeFileSync(join(waiting, `${name}.json`), writeSavedLook({ look }))
-}
-
-/** Moves the new recordings into the fixture, those of an interrupted run too. */
-export function packRecordings(): void {
-  if (!existsSync(waiting)) return
-  for (const each of readdirSync(waiting))
-    texts.set(basename(each, '.json'), readFileSync(join(waiting, each), 'utf8'))
-  opened.clear()
-  writeTexts(file, texts)
-  rmSync(waiting, { recursive: true })
+  return labRecordings.open(name)
 }

@@ -6,12 +6,14 @@ import { diagnose } from '../../cluster/diagnose.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Day } from '../day.ts'
 import type { Fault } from '../fault.ts'
+import type { Followed } from '../follow.ts'
 import { clearLogs, pause, perform, play } from '../play.ts'
 import type { Done } from '../pool.ts'
 import { dayNames, faultNames, loadDay, loadFault } from '../registry.ts'
 import { findMismatch, watchOf } from './expectation.ts'
 import { pairs } from './pairs.ts'
 import { type As, askStatus, type Extras, learnCluster, setUp } from './site.ts'
+import { followInLab } from './stage.ts'
 
 /** One fault, a pair of faults, or a quiet day. */
 export interface StatusScene {
@@ -28,6 +30,8 @@ export interface Answered extends Done {
   readonly mismatch?: string | undefined
   /** The answer of the first run, if it was repeated. */
   readonly first?: string | undefined
+  /** Only a single fault follows its printed steps. */
+  readonly followed?: Followed | undefined
 }
 
 /** All scenes that a version of keepalived can play. */
@@ -77,20 +81,27 @@ export async function playScene(cluster: Cluster, { faults, day }: StatusScene, 
   let mismatch: string | undefined
   let first: string | undefined
   let runs = 0
+  let followed: Followed | undefined
+  const fault = join(faults)
   const examine = async () => {
     for (;;) {
       last = await ask()
       mismatch = findMismatch(faults, last)
-      if (++runs === mostRuns || mismatch === undefined) return
+      if (++runs === mostRuns || mismatch === undefined) break
       first = mismatch
     }
+    if (faults.length === 1) followed = await followInLab(cluster, fault, last, ask)
+    else await perform(cluster, fault.fix)
   }
-  const fault = join(faults)
-  const { problems } = await play(cluster, fault, {
-    examine,
-    confirmed: new Set(fault.seen.map(({ by }) => by)),
-  })
-  return { last, runs, problems, mismatch, first }
+  const { problems } = await play(
+    cluster,
+    { ...fault, fix: [] },
+    {
+      examine,
+      confirmed: new Set(fault.seen.map(({ by }) => by)),
+    },
+  )
+  return { last, runs, problems, mismatch, first, followed }
 }
 
 /** Several faults as one. Beside another fault, only the watch that detects a fault reports it as declared. */
@@ -105,6 +116,7 @@ function join(faults: readonly Fault[]): Fault {
     seen: seen.filter(({ rule }) => rule !== 'stale-neighbour'),
     maySpeak: Object.assign(Object.fromEntries(others), ...faults.map(({ maySpeak }) => maySpeak)),
     fix: faults.toReversed().flatMap(({ fix }) => fix),
+    reader: faults[0]?.reader,
     recovers: Math.max(60, ...faults.map(({ recovers = 0 }) => recovers)),
     watch: Object.assign({}, ...faults.map(({ watch }) => watch)),
   }

@@ -15,7 +15,7 @@ import { openLook } from './look-files.ts'
 const realServers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
 const page =
   '{ check: http, options: { url: /, string: [Welcome], warning: "3.5", critical: "6", timeout: "7" } }'
-const pages = [
+export const pages: readonly string[] = [
   ...[80, 8080, 8000, 8081, 8082].map(port => `${vips.web}:${port}`),
   ...[80, 8081, 8082].map(port => `[${vips.web6}]:${port}`),
 ]

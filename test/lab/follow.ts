@@ -1,0 +1,180 @@
+/** Follows the steps that `lvs-checks status` prints, as a user would. The lab with IPVS and the pairs share this. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { NextStep } from '../../lib/cluster/tell/words/steps.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { quoteWord } from '../../lib/core/shell-word.ts'
+import { clean } from '../../lib/core/text.ts'
+import { diagnose } from '../cluster/diagnose.ts'
+import type { Run } from '../support/binary.ts'
+import { directors, hostNames } from './network.ts'
+
+/** A cluster with a fault. */
+export interface Stage {
+  /** Functions of bash for the programs that its hosts lack. The checks do not see them. */
+  readonly standIns: string
+  /** Runs a script as root. */
+  run(host: string, script: string): Promise<Run>
+  /** Waits for good answers to a real client. Returns the last bad one if the time is over before. */
+  askClient(): Promise<string | undefined>
+  askStatus(): Promise<Look>
+  /** The fix must survive each of these events on the hosts that it has changed. */
+  readonly events?: Readonly<Record<string, (hosts: readonly string[]) => Promise<unknown>>>
+}
+
+/** What a user knows beyond the printed steps. */
+export interface Reader<Work> {
+  /** Does what a step asks for in words, such as an edit. Without it, such a fix is not followed. */
+  readonly byHand?: Work
+  /** Matches the steps whose condition is false. */
+  readonly skips?: RegExp
+  /** The rules that `status` rightly reports after the fix. */
+  readonly remains?: readonly string[]
+}
+
+export const outcomes = {
+  fixed: 'The printed commands ran. Then a real client got its answers, and `status` was OK.',
+  'fixed by hand': 'The same, but the fix is in words, and the scene did what they say.',
+  'next step': 'The first step only looks. Its command has no placeholder, and ran without an error.',
+  'in words': 'The first step has no command, and the scene does not follow it.',
+  failed: 'A command had an error, or the fault remained.',
+} as const
+
+export interface Followed {
+  readonly outcome: keyof typeof outcomes
+  /** The reason of a failure, or else what the fix has survived and what remains. */
+  readonly note: string
+}
+
+/** These rules report the last minutes of the log, so no fix ends them at once. */
+const history: readonly string[] = ['log-errors', 'recent-failover', 'flapping']
+
+/** Words in capitals that programs expect. */
+const keywords =
+  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|NOTRACK|CONT|HUP|STATE|HTTP)\b/g
+
+/** `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
+export function findPlaceholder(command: string): string | undefined {
+  return /[A-Z]{3,}|[…‹›¦]|\.\.\./.exec(clean(command).replace(keywords, ''))?.[0]
+}
+
+/** `command` is as printed. */
+interface Task extends Pick<NextStep, 'kind' | 'command'> {
+  readonly line: string
+  readonly hosts: readonly string[]
+  readonly needsHand: boolean
+}
+
+/** The steps of a cause without their alternatives, and without the advice for later. */
+export function listTasks(steps: readonly NextStep[]): Task[] {
+  const [first] = steps
+  return steps
+    .filter(({ label }) => !/^(or|for the next failover|if that does not help)\b/.test(label))
+    .map(({ kind, label, lead, text, command }) => ({
+      kind,
+      command: command && clean(command),
+      line: `${label}: ${text}`,
+      hosts: findHosts(label) ?? findHosts(lead) ?? findHosts(`${first?.label} ${first?.lead}`) ?? ['m'],
+      needsHand: command === undefined || /, then\b/.test(lead),
+    }))
+}
+
+const hostName = `(?:${hostNames.join('|')})\\b`
+const namedHosts = new RegExp(`\\bon (${hostName}(?:(?:, | and )${hostName})*)`, 'i')
+
+function findHosts(words: string): readonly string[] | undefined {
+  if (/\bon (both|all|each) directors?\b/i.test(words)) return directors
+  return namedHosts.exec(words)?.[1]?.split(/, | and /)
+}
+
+/** Follows the steps for all causes of a look that begin with a fix. If there is none, it tries the first step. */
+export async function follow(
+  look: Look,
+  stage: Stage,
+  { byHand, skips, remains = [] }: Reader<() => Promise<unknown>>,
+): Promise<Followed> {
+  const ofCauses = diagnose(look).causes.map(({ steps }) =>
+    listTasks(steps).filter(({ line }) => !skips?.test(line)),
+  )
+  const first = ofCauses[0]?.[0]
+  if (first === undefined) return { outcome: 'failed', note: 'status prints no step' }
+  if (first.kind === 'look') {
+    const error = await runTask(first, stage)
+    if (error !== undefined) return { outcome: 'failed', note: error }
+    return { outcome: first.command === undefined ? 'in words' : 'next step', note: '' }
+  }
+  if (first.needsHand && byHand === undefined) return { outcome: 'in words', note: '' }
+  const tasks = ofCauses.flatMap(each => (each[0]?.kind === 'fix' ? each : [])).filter(isFix)
+  const fail = (reason: string): Followed => ({
+    outcome: 'failed',
+    note: `${reason}\n${tasks.map(({ line }) => line).join('\n')}`,
+  })
+  const byHandAt = tasks.find(({ needsHand }) => needsHand)
+  for (const task of tasks) {
+    const isCommandFirst = /\brun this\b/i.test(task.line)
+    if (task === byHandAt && !isCommandFirst) await byHand?.()
+    const error = await runTask(task, stage)
+    if (error !== undefined) return fail(error)
+    if (task === byHandAt && isCommandFirst) await byHand?.()
+  }
+  const hosts = [...new Set(tasks.flatMap(({ hosts }) => hosts))]
+  const events = Object.entries(stage.events ?? {})
+  const remaining = new Set<string>()
+  for (const [name, happen] of [['the fix', undefined] as const, ...events]) {
+    await happen?.(hosts)
+    const { problem, rules } = await examine(stage, [...history, ...remains])
+    if (problem !== undefined) return fail(`after ${name}, ${problem}`)
+    for (const rule of rules) remaining.add(rule)
+  }
+  const notes = [
+    ...(events.length === 0 ? [] : [`survives ${events.map(([name]) => name).join(' and ')}`]),
+    ...(remaining.size === 0 ? [] : [`status still reports ${[...remaining].sort().join(', ')}`]),
+  ]
+  const isByHand = byHandAt !== undefined && byHand !== undefined
+  return { outcome: isByHand ? 'fixed by hand' : 'fixed', note: notes.join('; ') }
+}
+
+function isFix({ kind }: Task): boolean {
+  return kind === 'fix'
+}
+
+/** A look such as ping or diff may end with any exit code, so only these messages count as its error. */
+const misuse = /command not found|usage:|syntax error|(invalid|unknown|unrecognized) (option|argument)/i
+
+/** Returns the error. A user ends a look such as tcpdump with Ctrl-C. */
+async function runTask({ kind, command, hosts }: Task, stage: Stage): Promise<string | undefined> {
+  if (command === undefined) return undefined
+  const placeholder = findPlaceholder(command)
+  if (placeholder !== undefined) return `${command} has the placeholder ${placeholder}`
+  const seconds = kind === 'look' ? 3 : 60
+  const script = `timeout ${seconds} bash -c ${quoteWord(`${stage.standIns}\n${command}`)} </dev/null`
+  for (const host of hosts) {
+    const { exitCode, stderr } = await stage.run(host, script)
+    if (misuse.test(stderr) || (kind === 'fix' && exitCode !== 0))
+      return `on ${host}, ${command} ends with ${exitCode}: ${stderr.trim()}`
+  }
+  return undefined
+}
+
+/** The consequences of a fault need a moment to end. */
+const mostRuns = 3
+
+async function examine(
+  stage: Stage,
+  allowed: readonly string[],
+): Promise<{ problem?: string; rules: readonly string[] }> {
+  const answer = await stage.askClient()
+  for (let run = 1; ; run++) {
+    const { causes } = diagnose(await stage.askStatus())
+    const rules = causes.map(({ cause }) => cause.rule)
+    const problems = [
+      ...(answer === undefined ? [] : [`a client gets: ${answer}`]),
+      ...causes.flatMap(({ cause: { rule }, sentence }) =>
+        allowed.includes(rule) ? [] : `status reports ${rule}: ${sentence}`,
+      ),
+    ]
+    if (problems.length === 0) return { rules }
+    if (answer !== undefined || run === mostRuns) return { problem: problems.join('; '), rules }
+    await sleep(4000)
+  }
+}

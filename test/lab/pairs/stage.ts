@@ -1,0 +1,33 @@
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { type Followed, follow, type Stage } from '../follow.ts'
+import { type Director, directors } from './configs.ts'
+import type { Pair } from './pair.ts'
+import type { Scene } from './scene.ts'
+import { firewallCmd, reloadZone } from './surroundings.ts'
+
+/** Follows the printed steps. The fix must survive a reload and a reboot of each director that it has changed. */
+export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Followed> {
+  const { byHand, isLostAtBoot, ...reader } = scene.reader ?? {}
+  const onDirectors =
+    (happen: (director: Director) => Promise<unknown>) => async (hosts: readonly string[]) => {
+      const changed = directors.filter(each => hosts.includes(each))
+      for (const director of changed.length === 0 ? directors : changed) await happen(director)
+    }
+  const reload = onDirectors(async director => {
+    await reloadZone(pair, director)
+    await pair.hosts[director].run(['systemctl', 'reload', 'keepalived', pair.design.proxy])
+  })
+  const reboot = onDirectors(async director => {
+    await pair.reboot(director)
+    await reloadZone(pair, director)
+  })
+  const stage: Stage = {
+    standIns: firewallCmd,
+    run: (host, script) =>
+      pair.network.find(host as Director).run(['bash', '-c', script], { env: { HOME: '/root' } }),
+    askClient: () => pair.findFailure(),
+    askStatus: async () => (await pair.askStatus(scene.argv ?? [])).look,
+    events: { 'a reload': reload, ...(!isLostAtBoot && { 'a reboot': reboot }) },
+  }
+  return follow(look, stage, { ...reader, byHand: byHand && (() => byHand(pair)) })
+}
