@@ -13,6 +13,8 @@ import { directors, hostNames } from './network.ts'
 export interface Stage {
   /** Functions of bash for the programs that its hosts lack. The checks do not see them. */
   readonly standIns: string
+  /** Matches the commands for which they have no stand-in either. */
+  readonly lacks?: RegExp
   /** Runs a script as root. */
   run(host: string, script: string): Promise<Run>
   /** Waits for good answers to a real client. Returns the last bad one if the time is over before. */
@@ -37,6 +39,7 @@ export const outcomes = {
   'fixed by hand': 'The same, but the fix is in words, and the scene did what they say.',
   'next step': 'The first step only looks. Its command has no placeholder, and ran without an error.',
   'in words': 'The first step has no command, and the scene does not follow it.',
+  'not tried': 'The first step only looks, with a program that the test hosts lack.',
   failed: 'A command had an error, or the fault remained.',
 } as const
 
@@ -51,7 +54,7 @@ const history: readonly string[] = ['log-errors', 'recent-failover', 'flapping']
 
 /** Words in capitals that programs expect. */
 const keywords =
-  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|NOTRACK|CONT|HUP|STATE|HTTP)\b/g
+  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|NOTRACK|CONT|HUP|STATE|HTTP|_TRANSPORT)\b/g
 
 /** `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
 export function findPlaceholder(command: string): string | undefined {
@@ -99,6 +102,8 @@ export async function follow(
   const first = ofCauses[0]?.[0]
   if (first === undefined) return { outcome: 'failed', note: 'status prints no step' }
   if (first.kind === 'look') {
+    const [lacking] = stage.lacks?.exec(first.command ?? '') ?? []
+    if (lacking !== undefined) return { outcome: 'not tried', note: `needs ${lacking}` }
     const error = await runTask(first, stage)
     if (error !== undefined) return { outcome: 'failed', note: error }
     return { outcome: first.command === undefined ? 'in words' : 'next step', note: '' }

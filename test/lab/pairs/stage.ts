@@ -23,6 +23,7 @@ export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Foll
   })
   const stage: Stage = {
     standIns: firewallCmd,
+    lacks: /^(tcpdump|kubectl)\b/,
     run: (host, script) =>
       pair.network.find(host as Director).run(['bash', '-c', script], { env: { HOME: '/root' } }),
     askClient: () => pair.findFailure(),

@@ -186,6 +186,7 @@ export const scenes: readonly Scene[] = [
       host: 'app2',
       words: [new RegExp(`${refuses.source}|connect\\w* (errors?|fail)|retr(y|ies)`, 'i')],
     },
+    reader: { byHand: pair => startWebServer(pair, 'app2') },
     untrue: [...blamesDirectors, saysNoBackEnd, saysDown('app1'), saysUp('app2')],
   },
   {
@@ -384,6 +385,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed()
     },
     cause: { host: 'd1', words: [/haproxy/i, new RegExp(`private key|${wouldNotStart.source}`, 'i')] },
+    reader: { byHand: async pair => writeFileSync(pair.hosts.d1.path(certificateFile), makeCertificate(80)) },
     untrue: [...whileAllWorks, /reload (has )?failed|expired|not start on d2/],
   },
   {
@@ -400,6 +402,9 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed(addressOf('d2'))
     },
     cause: { host: 'd2', words: [/nginx/i, new RegExp(`reload|${wouldNotStart.source}`, 'i')] },
+    reader: {
+      byHand: pair => pair.hosts.d2.shell(`sed -i '/${backEnds.app3}/d' /etc/nginx/conf.d/upstreams.conf`),
+    },
     untrue: [...whileAllWorks, /(failed|not start) on d1/],
   },
   {
@@ -447,6 +452,12 @@ export const scenes: readonly Scene[] = [
     cause: {
       host: directors,
       words: [/script|check-proxy|chk_haproxy/, /keepalived_script|\buser\b|\broot\b|permi(ssion|tted)/i],
+    },
+    reader: {
+      byHand: async pair => {
+        for (const director of directors)
+          pair.writeScript(director, 'check-proxy.sh', '/usr/bin/pgrep -x haproxy')
+      },
     },
     untrue: [
       ...whileAppsWork,

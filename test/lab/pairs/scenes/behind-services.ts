@@ -1,6 +1,6 @@
 /** Faults of databases, of mail, and of the directors' own services. The authors of the rules knew them. */
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { addressOf, certificateFile, directors } from '../configs.ts'
+import { addressOf, certificateFile, directors, keepalivedFile, makeCertificate } from '../configs.ts'
 import {
   haproxyFile,
   reloadHaproxy,
@@ -178,6 +178,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed(addressOf('d2'))
     },
     cause: { host: 'd2', words: [/nginx/, wouldNotStart] },
+    reader: { byHand: async pair => writeFileSync(pair.hosts.d2.path(certificateFile), makeCertificate(80)) },
     untrue: [...whileServed, /reload (has )?failed|expired/],
   },
   {
@@ -216,6 +217,14 @@ export const scenes: readonly Scene[] = [
       await pair.untilHeldBy(['d1'])
     },
     cause: { host: directors, words: [/pidof|chk_haproxy/, /link\b|killall5/i] },
+    reader: {
+      byHand: async pair => {
+        for (const director of directors) {
+          await pair.hosts[director].shell(`sed -i 's/pidof/pgrep -x/' ${keepalivedFile}`)
+          await pair.reloadKeepalived(director)
+        }
+      },
+    },
     untrue: [...whileShopWorks, saysNoBackEnd, saysNotListening('d1'), saysNotListening('d2')],
   },
   {

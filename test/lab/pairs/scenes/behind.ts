@@ -32,6 +32,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed()
     },
     cause: { host: 'app2', words: [refuses] },
+    reader: { byHand: pair => startWebServer(pair, 'app2') },
     untrue: [...whileServed, saysDown('app1'), saysUp('app2')],
   },
   {
@@ -100,6 +101,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilAnswer(pair.vip, 80, / 503 /)
     },
     cause: { host: 'app1', words: [anyName('app2'), refuses] },
+    reader: { byHand: pair => Promise.all([startWebServer(pair, 'app1'), startWebServer(pair, 'app2')]) },
     untrue: [...inOutage, saysUp('app1'), saysUp('app2'), saysUp('d2')],
   },
   {
@@ -116,6 +118,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed()
     },
     cause: { host: 'app1', words: [anyName('app2'), refuses] },
+    reader: { byHand: pair => Promise.all([startWebServer(pair, 'app1'), startWebServer(pair, 'app2')]) },
     untrue: [
       ...blamesDirectors,
       saysDown('app3'),
@@ -150,6 +153,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed()
     },
     cause: { host: backEnds.app2, words: [refuses] },
+    reader: { byHand: pair => startWebServer(pair, 'app2') },
     untrue: [...whileServed, saysDown(backEnds.app1), saysUp(backEnds.app2)],
   },
   {
@@ -161,6 +165,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilAnswer(pair.vip, 80, / 502 /)
     },
     cause: { host: backEnds.app1, words: [anyName(backEnds.app2), refuses] },
+    reader: { byHand: pair => Promise.all([startWebServer(pair, 'app1'), startWebServer(pair, 'app2')]) },
     untrue: [...inOutage, saysUp(backEnds.app1), saysUp(backEnds.app2), saysUp('d2')],
   },
   {

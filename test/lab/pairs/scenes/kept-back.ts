@@ -86,7 +86,7 @@ export const scenes: readonly Scene[] = [
     design: { proxy: 'haproxy', bindsVip: true },
     async play(pair) {
       await pair.service('d2', 'stop')
-      await pair.hosts.d2.shell(`sysctl -qw net.ipv4.ip_nonlocal_bind=0
+      await pair.hosts.d2.shell(`sysctl -qw net.ipv4.ip_nonlocal_bind=0; sed -i /ip_nonlocal_bind/d /etc/sysctl.conf
         systemctl start haproxy || true
         until journalctl -u haproxy | grep 'Cannot assign requested address'; do sleep 0.2; done`)
       await pair.untilLogged('d2', /Changing effective priority/)
@@ -174,6 +174,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilHeldBy(['d1'])
     },
     cause: { host: 'd1', words: [/eth1/, /sync.group/i] },
+    reader: { remains: ['own-network'], isLostAtBoot: true },
     untrue: [saysFiltered(), saysSplitBrain, saysNotListening('d1'), saysNotListening('d2')],
   },
   {

@@ -42,6 +42,12 @@ export const scenes: readonly Scene[] = [
         /192\.0\.2\.2\b|own address|(another|other|different) address|not on (the VIP|192\.0\.2\.10)/i,
       ],
     },
+    reader: {
+      byHand: async pair => {
+        pair.editProxy('d1', `bind ${addressOf('d1')}`, 'bind *')
+        await pair.service('d1', 'restart')
+      },
+    },
     untrue: [
       saysFiltered(),
       saysSplitBrain,
@@ -93,6 +99,12 @@ export const scenes: readonly Scene[] = [
       await pair.untilServed(addressOf('d2'))
     },
     cause: { host: 'd1', words: [/\b503\b|no back end/] },
+    reader: {
+      byHand: async pair => {
+        pair.editProxy('d1', ':908', ':808')
+        await pair.service('d1', 'reload')
+      },
+    },
     untrue: [
       saysFiltered(),
       saysSplitBrain,
