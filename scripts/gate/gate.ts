@@ -25,6 +25,8 @@ async function runGate(): Promise<number> {
     print: text => process.stdout.write(text),
     signal: stop.signal,
   })
+  // A CI service may keep only the end of the log.
+  for (const { name, failures } of results) if (failures) console.log(`== ${name}:\n${failures}\n`)
   for (const { name, outcome, seconds } of results)
     console.log(`${name.padEnd(14)}${formatTime(seconds).padStart(5)}  ${outcome}`)
   const hasPassed = results.every(({ outcome }) => outcome === 'passed')

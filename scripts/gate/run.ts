@@ -1,11 +1,14 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { stripVTControlCharacters } from 'node:util'
 import type { Step } from './steps.ts'
 
 export interface Result {
   readonly name: string
   readonly outcome: 'passed' | 'FAILED' | 'not run'
   readonly seconds: number
+  /** The beginning of Vitest's report about failed tests. */
+  readonly failures?: string
 }
 
 export interface Surroundings {
@@ -43,7 +46,8 @@ async function runStep({ name, about, script }: Step, { print, signal }: Surroun
     stdio: ['ignore', 'pipe', 'inherit'],
     detached: true,
   })
-  child.stdout.on('data', print)
+  const output: Buffer[] = []
+  child.stdout.on('data', print).on('data', (text: Buffer) => output.push(text))
   // After SIGTERM, Vitest may compute for ever if its folder is gone.
   const end = () => child.pid !== undefined && child.exitCode === null && process.kill(-child.pid, 'SIGKILL')
   signal.addEventListener('abort', end)
@@ -52,7 +56,19 @@ async function runStep({ name, about, script }: Step, { print, signal }: Surroun
   const seconds = (performance.now() - began) / 1000
   const outcome = exitCode === 0 ? 'passed' : 'FAILED'
   print(`== ${name}: ${outcome} after ${formatTime(seconds)}\n\n`)
-  return { name, outcome, seconds }
+  return {
+    name,
+    outcome,
+    seconds,
+    ...(exitCode !== 0 && { failures: findFailures(`${Buffer.concat(output)}`) }),
+  }
+}
+
+function findFailures(output: string): string {
+  const reports: string[] = stripVTControlCharacters(output)
+    .split(/^(?= FAIL )/m)
+    .slice(1, 4)
+  return reports.map(each => each.split('\n', 15).join('\n').slice(0, 1_500)).join('\n')
 }
 
 export function formatTime(seconds: number): string {
