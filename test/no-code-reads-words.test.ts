@@ -29,6 +29,7 @@ const allowed = [
   // These escape for a shell, a terminal and a mail.
   "command.includes('&&')",
   'clean(text).replace(',
+  "text.replaceAll(';', ',')",
   ".split(' | ').map(clean)",
   'command?.split(/; | && /)',
   // Agents before 0.4.0 send only sentences.

@@ -74,6 +74,8 @@ export interface Finding {
   readonly unchecked?: readonly Gap[]
   /** Remarks about the call, such as an option without an effect. Only the root has them. */
   readonly notes?: readonly string[]
+  /** Sentences that continue the text, each on its own line. */
+  readonly explanation?: readonly string[]
   /** More lines, shown with -v. */
   readonly details: readonly string[]
   readonly metrics: readonly Metric[]
@@ -81,7 +83,9 @@ export interface Finding {
 }
 
 /** The optional parts of a statement. */
-export type Extras = Partial<Pick<Finding, 'span' | 'actions' | 'details' | 'metrics' | 'children'>>
+export type Extras = Partial<
+  Pick<Finding, 'span' | 'actions' | 'explanation' | 'details' | 'metrics' | 'children'>
+>
 
 /** Makes a statement without a rule. */
 export function state(level: Level, text: Phrase, extras: Extras = {}): Finding {

@@ -65,3 +65,8 @@ export function spell(phrase: Phrase, fill = ({ text }: Placeholder): string => 
   if (typeof phrase === 'string') return phrase
   return phrase.parts.map(part => (typeof part === 'string' ? part : fill(part))).join('')
 }
+
+/** The same without the forecast. */
+export function spellBriefly(phrase: Phrase): string {
+  return spell(phrase, ({ of, text }) => (of === 'forecast' ? '' : text))
+}

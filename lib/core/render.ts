@@ -1,8 +1,9 @@
 import { spellAction, spellHint } from './action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
+import { type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { mentionGaps } from './gap.ts'
 import { formatMetric } from './metric.ts'
-import { type Phrase, say, spell } from './phrase.ts'
+import { type Phrase, spell, spellBriefly } from './phrase.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean, count, shorten } from './text.ts'
 
@@ -13,6 +14,8 @@ export interface Style {
   /** Count of -v. */
   readonly verbosity: number
   readonly colour: boolean
+  /** It never becomes a notification, so its first line may be long. */
+  readonly isWhole?: boolean
 }
 
 /** NRPE silently cuts the output at 64 KiB: we stop earlier, with the worst findings first. */
@@ -31,8 +34,10 @@ const colours = { OK: '32', ADVICE: '36', WARNING: '33', CRITICAL: '31', UNKNOWN
 export function renderText(finding: Finding, style: Style, facts?: unknown): string {
   const items = metricsOf(finding).map(formatMetric)
   const metrics = fitting(items, perfdataLimit)
-  const head = `${style.service} ${paint(finding.state, style)} - ${renderSentence(finding)}`
+  const { line, rest } = foldSentence(finding, style)
+  const head = `${style.service} ${paint(finding.state, style)} - ${line}`
   const lines = [
+    ...rest.map(each => shorten(each, lineLimit)),
     ...renderTree(finding, style),
     ...renderGaps(finding),
     ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
@@ -60,7 +65,7 @@ function fitting(items: readonly string[], limit: number): readonly string[] {
 
 /** Renders a result without a tree: bad options, a crash, a deadline. */
 export function renderLine(service: string, state: State, text: string): string {
-  return `${clean(service)} ${state} - ${shorten(clean(text), lineLimit)}\n`
+  return `${clean(service)} ${state} - ${shorten(tidy(clean(text)), lineLimit)}\n`
 }
 
 /** Renders the tree as one JSON object on one line. If NRPE would cut it, `omitted` names the parts that are incomplete. */
@@ -126,6 +131,7 @@ function prune(finding: Finding, room: { left: number }, longest: number): Publi
     // At the end, even long names and values must go.
     about: about && longest > 0 ? cutLists(about, longest) : undefined,
     values: longest > 0 ? others.values : undefined,
+    explanation: undefined,
     details: [],
     metrics: [],
   }
@@ -147,22 +153,40 @@ export function renderFacts(facts: unknown, replace?: (key: string, value: unkno
  * must not hide a problem.
  */
 function renderSentence(finding: Finding): string {
-  const statements = statementsOf(finding)
   if (finding.state === 'OK') {
+    const statements = statementsOf(finding)
     const excused = statements.find(each => each.restated === true) ?? finding
     const advice = statements.filter(each => each.advice === true).length
     const more = advice === 0 ? '' : ` (${count(advice, 'piece of advice', 'pieces of advice')})`
     const gaps = shorten(clean(mentionGaps((finding.unchecked ?? []).map(({ subject }) => subject))), 200)
-    return shorten(clean(spell(placed(excused))).trimStart(), sentenceLimit) + gaps + more
+    return separateBrackets(shorten(describe(excused), sentenceLimit) + gaps + more)
   }
-  const wrong = worstFirst(statements).filter(each => each.state !== 'OK')
-  const more = wrong.length > 1 ? ` (and ${wrong.length - 1} more)` : ''
-  return shorten(clean(spell(placed(wrong[0] ?? finding))).trimStart(), sentenceLimit) + more
+  const [worst, more] = findWorst(finding)
+  return separateBrackets(shorten(describe(worst), sentenceLimit) + more)
 }
 
-/** `keepalived.conf:5:1: ` before a text about that place. */
-export function placed({ span, text }: Finding): Phrase {
-  return span === undefined ? text : say`${span.file}:${span.line}:${span.column}: ${text}`
+/** The first line of an alarm is short. The tree of a group has the whole sentence anyway. */
+function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
+  const room: number = longestFirstLine - `${service} ${finding.state} - `.length
+  if (finding.state === 'OK' || isWhole) return { line: renderSentence(finding), rest: [] }
+  const [worst, more] = findWorst(finding)
+  const wordings: string[] = [describe(worst), describe(worst, spellBriefly)]
+  // Without its place, a sentence about a line of a file is useless.
+  const place: string = /\. See \S{1,70}:\d+:\d+$/.exec(wordings[0] ?? '')?.[0] ?? ''
+  const [whole = '', brief = ''] = wordings.map(each => each.slice(0, each.length - place.length))
+  const { line, rest } = fold([whole, brief], room - place.length - more.length)
+  return { line: separateBrackets(line + place + more), rest: worst === finding ? rest : [] }
+}
+
+function findWorst(finding: Finding): [worst: Finding, more: string] {
+  const [worst = finding, ...others] = worstFirst(statementsOf(finding)).filter(each => each.state !== 'OK')
+  return [worst, others.length > 0 ? ` (and ${others.length} more)` : '']
+}
+
+/** The text of a finding, then its place in a file. */
+function describe({ span, text }: Finding, write: (phrase: Phrase) => string = spell): string {
+  const place: string = span === undefined ? '' : `. See ${span.file}:${span.line}:${span.column}`
+  return tidy(clean(write(text) + place).trimStart())
 }
 
 /**
@@ -175,12 +199,13 @@ function* renderTree(root: Finding, style: Style): Generator<string> {
 }
 
 function* renderNode(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
-  const text = shorten(clean(spell(placed(finding))), lineLimit)
+  const text = shorten(describe(finding), lineLimit)
   yield `${indent(depth)}\\_ [${paint(finding.advice === true ? 'ADVICE' : finding.state, style)}] ${text}`
   yield* renderBelow(finding, depth + 1, style, isEvidence)
 }
 
 function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
+  for (const line of finding.explanation ?? []) yield indent(depth) + shorten(clean(line), lineLimit)
   if (finding.state !== 'OK' || finding.advice === true) {
     for (const action of finding.actions ?? []) yield `${indent(depth)}hint: ${clean(spellAction(action))}`
     if (finding.rule !== undefined && !isEvidence)

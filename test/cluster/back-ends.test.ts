@@ -37,10 +37,10 @@ test.each([
 
 test('the first line names each back end once, for both directors', async () => {
   expect(await run(runStatus, 'app2-down')).toMatch(
-    /back end app2 \(192.0.2.32:80\) is down on d1 and d2: connection refused for \d+ s. app1 serves all clients\n/,
+    /Back end app2 \(192.0.2.32:80\) is down on d1 and d2: connection refused for \d+ s. app1 serves all clients\n/,
   )
   expect(await run(runStatus, 'both-down')).toMatch(
-    /192.0.2.10:80 and :443 have no back end on d1 and d2: app1 and app2 are down \(connection refused for \d+ s\)\n/,
+    / 192.0.2.10:80 and :443\. d1 and d2 cannot use back ends app1 and app2: connection refused\n/,
   )
 })
 

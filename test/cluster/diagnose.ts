@@ -1,8 +1,17 @@
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { type Story, tellStory } from '../../lib/cluster/tell/story.ts'
+import { type Cause, type Story, tellStory } from '../../lib/cluster/tell/story.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 
 /** What `status` tells about a look. */
 export function diagnose(look: Look): Story {
   return tellStory(makeCluster(look))
+}
+
+/** All that `status` tells about a cause, after the sentence about clients. */
+export function describeWhole({ reason, explanation = [] }: Cause): string {
+  return [reason[0], ...explanation].join('. ')
+}
+
+export function describeFirst(look: Look): string {
+  return diagnose(look).causes.slice(0, 1).map(describeWhole).join()
 }

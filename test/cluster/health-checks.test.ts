@@ -11,7 +11,7 @@ import { addressOf, directors } from '../lab/network.ts'
 import { siteYaml } from '../lab/status/site.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { judge } from '../support/scenario.ts'
-import { diagnose } from './diagnose.ts'
+import { describeWhole, diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 const same: Change = text => text
@@ -34,7 +34,7 @@ function configure(facts: Look, { config = same, standby = config, site = same }
 
 function read(facts: Look): string {
   const [cause] = diagnose(facts).causes
-  return [cause?.sentence, ...(cause?.steps ?? []).map(({ text }) => text)].join('\n')
+  return [cause && describeWhole(cause), ...(cause?.steps ?? []).map(({ text }) => text)].join('\n')
 }
 
 function changeProblems(facts: Look, check: string, change: (problem: SentProblem) => SentProblem): Look {
@@ -164,7 +164,7 @@ describe('a UDP service', () => {
     const [direct, translated] = [same, nat].map(config =>
       diagnose(configure(facts, { config, site })).causes.find(({ cause }) => cause.rule === 'wrong-source'),
     )
-    expect(direct?.sentence).toBe('it fails')
+    expect(direct && describeWhole(direct)).toBe('it fails')
     expect(direct?.steps).toMatchObject([
       { label: 'fix it on r2', text: expect.stringContaining('listen on') },
     ])

@@ -6,7 +6,7 @@ import type { Report } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { clock, timed } from '../parsers/log/support.ts'
-import { diagnose } from './diagnose.ts'
+import { describeFirst, diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 type Logs = Readonly<Record<string, readonly string[] | undefined>>
@@ -86,7 +86,8 @@ describe('a role that comes and goes', () => {
     ],
   ])('%s', (_, texts, host, why) => {
     const facts = withLogs(withReports(healthy, flapping('d2')), { d1: [...master, ...texts], d2: standby })
-    expect(diagnose(facts).causes).toMatchObject([{ sentence: why + result, cause: { host } }])
+    expect(diagnose(facts).causes).toMatchObject([{ cause: { host } }])
+    expect(describeFirst(facts)).toBe(why + result)
   })
 
   test('is one fault, although both directors report it', () => {
@@ -96,7 +97,7 @@ describe('a role that comes and goes', () => {
   })
 
   test('without the log of the MASTER, the network is not blamed', () => {
-    expect(diagnose(withLogs(withReports(healthy, flapping('d2')), { d2: standby })).sentence).toBe(
+    expect(describeFirst(withLogs(withReports(healthy, flapping('d2')), { d2: standby }))).toBe(
       `the adverts of the MASTER stopped 3 times on d2${result}`,
     )
   })
@@ -114,8 +115,8 @@ describe('a role that comes and goes', () => {
 
 describe('no director is MASTER', () => {
   const ending = (logs: Logs): string | undefined =>
-    diagnose(withLogs(recorded('no-master'), logs))
-      .sentence.split('. ')
+    describeFirst(withLogs(recorded('no-master'), logs))
+      .split('. ')
       .at(-1)
   const d1 = [...master, '60 Stopping']
 

@@ -4,7 +4,7 @@ import type { Look } from '../../lib/cluster/wire/look.ts'
 import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
-import { diagnose } from './diagnose.ts'
+import { describeFirst, describeWhole, diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from './support.ts'
 
 const director = (host: string) => ({ host, check: 'check_lvs_director' })
@@ -74,9 +74,7 @@ describe('a cause explains only what it can cause', () => {
       clients: 'all fail',
       values: { connections: 8 },
     })
-    expect(
-      diagnose(withReports(healthy, serviceDown('r4'), outage)).causes.map(({ sentence }) => sentence),
-    ).toEqual([
+    expect(diagnose(withReports(healthy, serviceDown('r4'), outage)).causes.map(describeWhole)).toEqual([
       'all fail. Its cause is unknown, but other faults lie on its way',
       'on r4, nothing listens on port 80',
     ])
@@ -121,8 +119,8 @@ test('a certain consequence does not hide an outage that is only a possible one'
   const stray = reportOf(drift('d1'), 'real-server-stray', 'stray', {
     about: { services: ['TCP 192.0.2.10:80'] },
   })
-  expect(diagnose(withReports(healthy, broken, stray, refused(80), refused(8080))).sentence).toBe(
-    'on d1, a brace is missing. As a result, 192.0.2.10:80 fails. This may also be why 192.0.2.10:8080 fails',
+  expect(describeFirst(withReports(healthy, broken, stray, refused(80), refused(8080)))).toBe(
+    'on d1, a brace is missing. This may also be why 192.0.2.10:8080 fails',
   )
 })
 
@@ -140,8 +138,8 @@ test('a VIP that the file of the MASTER lacks is lost because of that', () => {
 })
 
 test('a real server is not the cause of an outage while no director has the VIPs', () => {
-  expect(diagnose(recorded('no-master+service-stopped')).causes.map(({ sentence }) => sentence)).toEqual([
-    expect.stringMatching(/^keepalived on d1 and d2 .*, so no host answers/),
+  expect(diagnose(recorded('no-master+service-stopped')).causes.map(describeWhole)).toEqual([
+    expect.stringMatching(/^keepalived on d1 and d2 .*\. As a result, no host answers/),
     expect.stringMatching(/^on r1, nothing listens (?!.*services fail)/),
   ])
 })
@@ -152,8 +150,8 @@ test('without a cause, it says what is certain, and advises only what sees more 
     'on d1, as root: Watch whether requests arrive and answers leave: tcpdump -ni any host 192.0.2.10 and port 8080',
     'on r1 and r2, as root: Find the program, and read its log: ss -lntp',
   ]
-  expect(show(facts).split('\n').slice(0, 3)).toEqual([
-    'shop is CRITICAL: 192.0.2.10:8080: connection refused. No check has found the cause',
+  expect(show(facts).split('\n').slice(1, 4)).toEqual([
+    '  No check has found the cause',
     `look next ${steps[0]}`,
     `then ${steps[1]}`,
   ])
@@ -161,7 +159,7 @@ test('without a cause, it says what is certain, and advises only what sees more 
   expect(
     show({ ...facts, reports })
       .split('\n')
-      .slice(1, 4),
+      .slice(2, 5),
   ).toEqual(['look next on r2, as root: lvs-checks status', ...steps.map(step => `then ${step}`)])
 })
 
@@ -186,20 +184,22 @@ test('services that fail in the same way are one sentence, and others are not', 
 test('agents that do not answer are one sentence, and not "down"', () => {
   expect(diagnose(withReports(healthy, silent('r1'), silent('r2')))).toMatchObject({
     state: 'UNKNOWN',
-    sentence: 'NRPE gets no results from r1 and r2: connection refused',
+    sentence: 'clients are served by d1. NRPE gets no results from r1 and r2: connection refused',
   })
 })
 
 describe('check_lvs_cluster', () => {
   const argv = ['--site', 'shop.yaml']
 
-  test('has the cause and its fix in the first line', async () => {
+  test('has the clients and the cause in the first line, and the fix if it has room', async () => {
+    expect((await judge(check, { argv, facts: recorded('keepalived-stopped') })).text).toMatch(
+      /^clients are served by d2\. keepalived on d1 .*\. Fix it on d1: systemctl start keepalived$/,
+    )
     expect(await judge(check, { argv, facts: recorded('keepalived-killed') })).toMatchObject({
       state: 'CRITICAL',
       rule: 'vip-bound-without-keepalived',
-      text: expect.stringMatching(
-        /^keepalived on d1 .*, so d1 and d2 both answer .*\. Fix it on d1: systemctl start keepalived$/,
-      ),
+      explanation: [expect.stringContaining('d1 and d2 both answer')],
+      text: expect.stringMatching(/^some clients .*\. keepalived on d1 has ended and left its VIPs behind$/),
     })
   })
 
@@ -217,7 +217,7 @@ describe('a rule that says nothing about its links', () => {
   const later = (host: string, more: Partial<SentProblem>, check = 'check_lvs_director') =>
     reportOf({ host, check }, 'later-rule', 'something is odd', { state: 'WARNING', ...more })
   const sentencesWith = (...reports: readonly Report[]) =>
-    diagnose(withReports(healthy, ...reports)).causes.map(({ sentence }) => sentence)
+    diagnose(withReports(healthy, ...reports)).causes.map(describeWhole)
 
   test.each([
     ['the holder', later('d1', {})],
@@ -229,7 +229,7 @@ describe('a rule that says nothing about its links', () => {
     ['its real server', later('r1', {}, 'check_lvs_realserver')],
   ])('may explain a service if it is about %s', (_, report) => {
     expect(sentencesWith(refused(8080), report)).toEqual([
-      `on ${report.host}, something is odd. This may be why 192.0.2.10:8080 fails`,
+      `A possible cause: on ${report.host}, something is odd`,
     ])
   })
 
@@ -261,7 +261,7 @@ describe('a rule that says nothing about its links', () => {
 
   test('is the cause if it says that clients fail', () => {
     expect(sentencesWith(refused(8080), later('d1', { clients: 'all fail' }))).toEqual([
-      'on d1, something is odd. As a result, 192.0.2.10:8080 fails',
+      'on d1, something is odd',
     ])
   })
 

@@ -55,7 +55,12 @@ function factsOf({ sockets = ['open', 'open'], answers = ['well', 'well'], repor
 /** Each fault as `HOST RULE`. */
 function diagnose(situation: Situation) {
   const { state, causes, sentence, remarks } = makeStatus(factsOf(situation))
-  return { state, sentence, remarks, faults: causes.map(({ cause }) => `${cause.host} ${cause.rule}`) }
+  return {
+    state,
+    sentence: [sentence, ...(causes[0]?.lines ?? [])].join('. '),
+    remarks,
+    faults: causes.map(({ cause }) => `${cause.host} ${cause.rule}`),
+  }
 }
 
 const onVip = { host: vip, check: 'check_vip_service', port: 80 } as const
@@ -186,7 +191,9 @@ describe('a standby', () => {
 
   test('a certificate that expires soon does not keep it from serving', () => {
     const soon = { rule: 'certificate-expires', symptom: 'expires in 9 days', doesHurt: false } as const
-    expect(diagnose({ answers: ['well', soon] }).sentence).toMatch(/^the standby d2 still answers/)
+    expect(diagnose({ answers: ['well', soon] }).sentence).toMatch(
+      /^clients are served by d1\. The standby d2 still answers/,
+    )
   })
 
   test.each<[string, Situation]>([

@@ -60,10 +60,14 @@ async function askStatus(config: Config, standby: Partial<Director>) {
     }),
   ]
   const reports = [...look.reports.filter(({ host }) => host !== vip), ...dead]
-  const { sentence, steps, stay } =
+  const { lines, steps, stay } =
     diagnose({ ...look, reports }).causes.find(each => each.stay) ?? expect.fail()
   const json = stay?.reason && describeReason(stay.reason)
-  return { sentence, fix: steps.find(({ label }) => label === 'for the next failover')?.text, json }
+  return {
+    sentence: lines.join('. '),
+    fix: steps.find(({ label }) => label === 'for the next failover')?.text,
+    json,
+  }
 }
 
 /** All is well on lvs1. */

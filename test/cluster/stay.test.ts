@@ -8,7 +8,7 @@ import type { LogLine } from '../../lib/parsers/log/event.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { changedConfig, known, master, runningFor } from '../checks/lvs-director/edits.ts'
 import { instance, modelOf } from './description/support.ts'
-import { diagnose } from './diagnose.ts'
+import { describeWhole, diagnose } from './diagnose.ts'
 import { reportOf } from './support.ts'
 
 const vip = '192.0.2.10'
@@ -220,8 +220,13 @@ const cases: Readonly<Record<string, Case>> = {
 
 test('the reasons why a VIP stays with a dead service', async () => {
   const lines = Object.entries(cases).flatMap(([title, each]) => {
-    const [{ sentence, steps } = expect.fail()] = diagnose(pairOf(each)).causes
-    return [`# ${title}`, sentence, ...steps.map(({ label, text }) => `${label}: ${text}`), '']
+    const [cause = expect.fail()] = diagnose(pairOf(each)).causes
+    return [
+      `# ${title}`,
+      describeWhole(cause),
+      ...cause.steps.map(({ label, text }) => `${label}: ${text}`),
+      '',
+    ]
   })
   expect(lines.join('\n')).not.toContain('secret')
   await expect(lines.join('\n')).toMatchFileSnapshot('stay-wording.txt')

@@ -27,7 +27,7 @@ function check(line: string, problem: Failure = refused, directors = pair(balanc
 test.each(['', ' --about redundancy'])('the service%s warns if it cannot store its look', async about => {
   const { exitCode, stdout } = await check(`check_lvs_cluster --shared 70${about}`)
   expect(exitCode).toBe(1)
-  expect(stdout.split('\n')[0]).toMatch(/cannot write to \/store: permission denied.*install -d \/store/)
+  expect(stdout).toMatch(/cannot write to \/store: permission denied.*install -d \/store/s)
 })
 
 test('this fault does not hide a weakness', async () => {

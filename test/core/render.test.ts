@@ -67,8 +67,8 @@ describe('text', () => {
     const span = { file: '/etc/keepalived/keepalived.conf', line: 42, column: 5 }
     const tree = group('', [state('WARNING', 'no such keyword', { span })])
     const [first, , second] = renderText(tree, plain).split('\n')
-    expect(first).toMatch(/WARNING - \/etc\/keepalived\/keepalived\.conf:42:5: no such keyword$/)
-    expect(second).toMatch(/\[WARNING\] \/etc\/keepalived\/keepalived\.conf:42:5: no such keyword$/)
+    expect(first).toMatch(/WARNING - no such keyword\. See \/etc\/keepalived\/keepalived\.conf:42:5$/)
+    expect(second).toMatch(/\[WARNING\] no such keyword\. See \/etc\/keepalived\/keepalived\.conf:42:5$/)
   })
   test('spaces at the start of a sentence are removed', () => {
     expect(renderText(state('OK', '\t\0 x'), plain)).toBe('VIP PING OK - \\x00 x\n')

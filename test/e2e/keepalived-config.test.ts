@@ -108,7 +108,7 @@ describe('a file', () => {
     for (let at = 0; at < 1000; at++) folder.write(`bomb/${at}.inc`, 'include *.inc\n')
     const { state, sentence } = await check([path, '-t', '20'])
     expect(state).toBe('CRITICAL')
-    expect(sentence).toMatch(/0\.inc:1:9: '\*\.inc' includes .*, which keepalived is reading already/)
+    expect(sentence).toMatch(/^'\*\.inc' includes .*\. See \S+\/0\.inc:1:9 /)
   })
 })
 
@@ -119,7 +119,7 @@ describe('with another file', () => {
     expect(await checkFile(goodConfig, '--peer', good)).toMatchObject({ state: 'OK' })
     const { state, sentence } = await checkFile(goodConfig, '--peer', bad)
     expect(state).toBe('CRITICAL')
-    expect(sentence).toMatch(/keepalived\.conf:18:9: .*192\.0\.2\.10.*VI_1/)
+    expect(sentence).toMatch(/192\.0\.2\.10.*VI_1.*keepalived\.conf:18:9 /)
   })
 
   test('ok, warning: a backup', async () => {

@@ -84,7 +84,7 @@ describe('lvs-checks objects', () => {
     made.folder.write('d1.conf', directorConfig('d1').replace('}\n', ''))
     const { exitCode, stdout } = await objects('nagios', ...made.pair, '-o', made.out)
     expect(exitCode).toBe(3)
-    expect(stdout).toMatch(/^LVS OBJECTS UNKNOWN - .*d1\.conf:\d+:\d+: /)
+    expect(stdout).toMatch(/^LVS OBJECTS UNKNOWN - .*d1\.conf:\d+:\d+/)
     expect(readdirSync(made.out)).toEqual([])
   })
   test('reports a mistake in one sentence', async () => {

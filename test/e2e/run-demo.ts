@@ -11,7 +11,7 @@ export function expectDemo(wrapper: readonly string[] = []): void {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
   const [, healthy, broken] = stdout.split('$ lvs-checks status --site shop.yaml\n')
   expect(healthy).toMatch(/^shop is OK: .*\n\nclients\n/)
-  expect(broken).toMatch(/^shop is CRITICAL: .* 1 of 3 real servers fails: 127\.0\.0\.12:\d+ \(503 /)
+  expect(broken).toMatch(/^shop is CRITICAL: .*\. 127\.0\.0\.12 fails a direct request too: 503 /)
   expect(broken).toMatch(/└─ 127\.0\.0\.10:\d+ {2}rr DR {2}<== CRITICAL, look here\n/)
   expect(stdout).toContain('\nnot safe: if chk_haproxy fails on lvs1, 192.0.2.10 stays there')
   expect(stdout).not.toContain('UNKNOWN')

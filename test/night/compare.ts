@@ -11,11 +11,12 @@ export interface Notification extends Pick<Mail, 'to' | 'subject'> {
   readonly state: string
   /** The first line of the check. */
   readonly info: string
+  readonly body: string
 }
 
 export function readMail({ to, subject, body }: Mail, system: System): Notification {
   const { type = '', service = '', state = '' } = system.subject.exec(subject)?.groups ?? {}
-  return { to, subject, type, service, state, info: system.info.exec(body)?.[1]?.trim() ?? '' }
+  return { to, subject, body, type, service, state, info: system.info.exec(body)?.[1]?.trim() ?? '' }
 }
 
 export function countMails({ mails }: Step): number {
@@ -74,7 +75,7 @@ type Rule = readonly [isMet: boolean, fault: string]
 const preview = 160
 
 function listProblemRules(
-  { state, info }: Notification,
+  { state, info, body }: Notification,
   { incident, remaining, sender }: ExpectedMail,
   world: World,
 ): Rule[] {
@@ -82,18 +83,19 @@ function listProblemRules(
   const fixes = incident.flatMap(each => listFaults(each, world)).map(each => commands[each])
   const isOther = (each: Trouble) => 'port' in each && !incident.some(own => nameOf(own) === nameOf(each))
   const others = sender === 'news' ? remaining.filter(isOther) : []
-  const [who = '', ...why] = info.slice(0, preview).split('. ')
+  const [who = '', ...why] = info.split('. ')
   return [
     [state === expected, `is not ${expected}`],
+    [info.length <= preview, `has a first line of more than ${preview} characters`],
     [who.startsWith(`LVS CLUSTER ${expected} - Clients `), 'does not start with the clients'],
     ...incident.map(
       (each): Rule => [
         names('port' in each ? who : why.join('. '), each),
-        `does not name ${nameOf(each)} in ${preview} characters`,
+        `does not name ${nameOf(each)} in its first line`,
       ],
     ),
     [!others.some(each => names(info, each)), 'names the port of another outage'],
-    [fixes.length === 0 || fixes.some(each => each.test(info)), `does not match ${fixes[0]}`],
+    [fixes.length === 0 || fixes.some(each => each.test(body)), `does not match ${fixes[0]}`],
   ]
 }
 
@@ -117,9 +119,9 @@ function names(text: string, trouble: Trouble): boolean {
 }
 
 const commands: Readonly<Record<DirectorFault, RegExp>> = {
-  'keepalived is stopped': /: systemctl start keepalived$/,
-  'HAProxy is stopped': /: systemctl start haproxy$/,
-  'the network is down': / ping 192\.0\.2\.\d \(2\) arping 192\.0\.2\.\d$/,
+  'keepalived is stopped': /: systemctl start keepalived$/m,
+  'HAProxy is stopped': /: systemctl start haproxy$/m,
+  'the network is down': / ping 192\.0\.2\.\d \(2\) arping 192\.0\.2\.\d$/m,
   'the agent is silent': /: systemctl restart nagios-nrpe-server /,
   'keepalived.conf has a mistake': / nopreempt\b/,
 }

@@ -98,5 +98,6 @@ async function install(host: Host, system: System): Promise<void> {
   const names = new Set(Object.values(contacts).flat())
   writeFileSync(host.path(`${etc}/conf.d/${contactFile}`), [...names].map(system.defineContact).join(''))
   writeSite(host)
-  await host.shell(`${builtChecks}/lvs-checks objects ${format} --site ${siteFile} -o ${etc}/conf.d`)
+  await host.shell(`${builtChecks}/lvs-checks objects ${format} --site ${siteFile} -o ${etc}/conf.d >/run/objects 2>&1
+    sed -n 's/^hint: Let it mail all lines: //p' /run/objects | sh -e`)
 }

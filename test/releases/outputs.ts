@@ -74,6 +74,7 @@ const sample: Required<Finding> = {
   memory: 'x',
   notes: [''],
   unchecked: [{ subject: 'x', reason: 'x', actions: [action] }],
+  explanation: [''],
   details: [],
   metrics: Object.keys(units).map(unit => ({ ...metric, unit: unit as Unit })),
   children: [],

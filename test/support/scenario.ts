@@ -3,13 +3,14 @@ import { hostname } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { spellAction } from '../../lib/core/action.ts'
-import { levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/core/finding.ts'
-import type { PublishedFinding } from '../../lib/core/render.ts'
+import { levelOf, metricsOf, statementsOf, withoutMetrics, worstFirst } from '../../lib/core/finding.ts'
+import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { run } from '../../lib/runtime/run.ts'
 import { describeLabels } from '../releases/labels.ts'
+import { isHardToRead } from './lines.ts'
 import { deafProbes } from './probes.ts'
 
 /** A situation, and what a check must report. The sentences themselves are reviewed in wording.txt. */
@@ -55,6 +56,9 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       })
       for (const name of scenario.names ?? []) expect(first.text).toContain(name)
       for (const hint of scenario.hints ?? []) expect(first.hint).toContain(hint)
+      const lines = renderText(withoutMetrics(finding), { service: check.service, verbosity: 0, colour: false }).split('\n')
+      expect(lines.filter(isHardToRead)).toEqual([])
+      if (finding.state !== 'OK') expect(lines[0]?.length).toBeLessThanOrEqual(160)
     })
 
     test('hints quote the names of interfaces, files and scripts for the shell', async () => {

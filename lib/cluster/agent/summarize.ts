@@ -3,8 +3,7 @@ import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
-import { spell } from '../../core/phrase.ts'
-import { placed } from '../../core/render.ts'
+import { say, spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
@@ -89,7 +88,9 @@ function toProblem(finding: Finding): SentProblem {
     clients = 'unknown',
     actions = [],
   } = finding
-  const phrase = placed(finding)
+  // Older monitoring hosts show only the text, so it contains the place.
+  const phrase =
+    span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = spell(phrase)
   // Half a command must not be pasted.
   const whole = (spellHint(actions)?.length ?? 0) > longestText ? [] : actions

@@ -1,5 +1,6 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
+import { tidy } from '../../core/fold.ts'
 import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
 import { shortenKey } from '../../core/service.ts'
 import { keyForClients } from '../site/address-index.ts'
@@ -19,8 +20,11 @@ export function listSockets(service: VirtualService): string {
   return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
 }
 
+/** `short` omits what clients would get. `terse` also omits the address of a host that has a name. */
+export type Length = 'whole' | 'short' | 'terse'
+
 /** The sentence of a check, for a reader who does not know where it ran. */
-export function describeStatement(statement: Statement, parts: Parts, isShort = false): string {
+export function describeStatement(statement: Statement, parts: Parts, length: Length = 'whole'): string {
   const { host, peer, place, text: phrase } = statement
   const { index, isOneHost } = parts
   const isOnHost = !index.isVip(host) && place !== 'monitoring host'
@@ -30,15 +34,17 @@ export function describeStatement(statement: Statement, parts: Parts, isShort = 
     if (of === 'asker') return 'the monitoring host'
     if (of === 'peer') return peer ?? text
     if (of === 'pair') return peer === undefined ? text : `${host} and ${peer}`
-    if (of === 'forecast') return isShort ? '' : text
+    if (of === 'forecast') return length === 'whole' ? text : ''
     const name = isOwnAddress(address, statement, parts) ? host : index.nameOf(address)
-    if (of !== 'address' || name === address || named.has(name)) return text
+    if (of !== 'address' || name === address) return text
+    if (length === 'terse') return name
+    if (named.has(name)) return text
     named.add(name)
     return `${name} at ${text}`
   })
   const isClear =
     !isOnHost || peer !== undefined || place === 'VIP' || isOneHost || namesHost(statement, parts)
-  return isClear ? text : `on ${host}, ${text}`
+  return isClear ? tidy(text) : `on ${host}, ${tidy(text)}`
 }
 
 export function namesHost(statement: Statement, parts: Parts): boolean {

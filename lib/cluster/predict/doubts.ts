@@ -24,7 +24,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'silent': {
       const silence = cluster.problems.find(each => each.host === director && each.state === 'UNKNOWN')
       return because(
-        silence ? describeStatement(silence, cluster, true) : `${director} has not reported its roles`,
+        silence ? describeStatement(silence, cluster, 'short') : `${director} has not reported its roles`,
         ...(silence?.actions ?? [findCause]),
       )
     }
@@ -74,7 +74,7 @@ export function listGeneralDoubts(cluster: Cluster): Problem[] {
   const doubt = (director: string, reason: string, because: string, actions: readonly Action[] = []) =>
     cannotPredict(because, actions, { values: { reason, director } })
   const fromProblem = (each: Statement) =>
-    doubt(each.host, each.rule, describeStatement(each, cluster, true), each.actions)
+    doubt(each.host, each.rule, describeStatement(each, cluster, 'short'), each.actions)
   if (isFilesOnly)
     return problems
       .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')

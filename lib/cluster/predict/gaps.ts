@@ -56,7 +56,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     .filter(({ host, state }) => host === director && state === 'UNKNOWN')
     .map(each => ({
       subject: `a part of ${each.check}`,
-      reason: describeStatement(each, cluster, true),
+      reason: describeStatement(each, cluster, 'short'),
       actions: each.actions,
     }))
   const unchecked = cluster.gaps.filter(({ host }) => host === director)

@@ -57,7 +57,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   const services = [...new Set(shown.flatMap(each => [...(each.services ?? [])]))]
   const names = services.map(nameService)
   const common = {
-    because: describeStatement(first, cluster, true),
+    because: describeStatement(first, cluster, 'short'),
     actions: [elsewhere(findCause)],
     about: { services: services.map(({ key }) => key) },
     values: { reason: first.rule, isPresent: true },

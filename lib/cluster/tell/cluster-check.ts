@@ -1,7 +1,7 @@
 import { spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
-import { count, joinWords, plural, shorten } from '../../core/text.ts'
+import { count, joinWords, plural } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
 import { aboutOf, type Statement } from '../model/problem.ts'
@@ -10,11 +10,10 @@ import { noteAge } from '../site/sharing.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
 import { type Cause, type Story, tellStory } from './story.ts'
+import { usualRoom } from './words/first-line.ts'
 import { describeUntested, listTestedStandbys } from './words/local-services.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
 
-/** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
-const firstLineLimit = 400
 const mostListed = 20
 
 /** The verdict on a whole cluster, with the advice about its site file. */
@@ -25,7 +24,7 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
-/** Notifications often show only the first line, so it contains the fix too. */
+/** Notifications often show only the first line, so it contains the fix if it has room. */
 function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about } = options
   const story = tellStory(cluster, about !== 'clients' && !options.standby)
@@ -46,8 +45,8 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     return state('OK', `${cluster.name}: ${sentence}`, { metrics, details, children: [...shown, ...history] })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
-  const head = shorten(sentence, firstLineLimit - more.length) + more
-  const [step] = first.steps.map(each => `${head}. ${spellAction(each.action)}`)
+  const { line, rest } = first.write(more)
+  const [step] = first.steps.map(each => `${line}. ${spellAction(each.action)}`)
   const main = reportCause(first, story)
   const others = causes
     .slice(1, mostListed)
@@ -55,14 +54,15 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   return {
     ...main,
     state: story.state,
-    text: step !== undefined && step.length <= firstLineLimit ? step : head,
+    text: step !== undefined && step.length <= usualRoom ? step : line,
+    explanation: rest,
     metrics,
     children: [...others, ...main.children, ...notes, ...history],
   }
 }
 
 function reportCause(
-  { cause, about, state: level, clients, sentence, steps, consequences }: Cause,
+  { cause, about, state: level, clients, sentence, lines, steps, consequences }: Cause,
   { cluster }: Story,
 ): Finding {
   const listed = consequences
@@ -76,6 +76,7 @@ function reportCause(
     state: level,
     about,
     clients,
+    explanation: lines,
     actions: steps.map(({ action }) => action),
     children: [...listed, ...more],
   }

@@ -1,20 +1,26 @@
 import { type About, aboutAll } from '../../core/finding.ts'
+import { type Folded, longestFirstLine } from '../../core/fold.ts'
+import type { NonEmpty } from '../../core/group-alike.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
-import { listAsked } from '../diagnose/clients.ts'
+import { isDoubt, listAsked } from '../diagnose/clients.ts'
 import { type Fault, findFaults } from '../diagnose/diagnose.ts'
+import { isGuess } from '../diagnose/incidents.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
+import { followClients } from '../predict/way/follow.ts'
+import { describeHarms, describeServed } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
+import { usualRoom, writeFirstLine } from './words/first-line.ts'
 import { describeUnchecked, describeUnknown } from './words/gaps.ts'
 import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeUntested } from './words/local-services.ts'
 import { describeOutlook } from './words/outlook.ts'
-import { describeCauseAlone, describeIncident, describeVacancy } from './words/sentence.ts'
-import { adviseStay } from './words/stay.ts'
+import { describeCause, describeEvidence, describeVacancy } from './words/sentence.ts'
+import { adviseStay, describeStay } from './words/stay.ts'
 import { listSteps, type NextStep } from './words/steps.ts'
 import { adviseOnServices } from './words/unchecked-services.ts'
 
@@ -45,15 +51,22 @@ export interface Account {
   readonly clients: Impact
   /** What the cause is about, on all hosts that have it. */
   readonly about: About
-  /** For a reader who has just been told what clients get. */
-  readonly reason: string
+  /** For a reader who has just been told what clients get: the whole cause, then shorter wordings. */
+  readonly reason: NonEmpty<string>
+  /** More sentences, such as why the VIP stays. */
+  readonly explanation?: readonly string[]
   readonly steps: readonly NextStep[]
 }
 
 /** The account of a fault. */
 export interface Cause extends Fault, Omit<Account, 'cause'> {
+  /** The first line: who is affected, then the cause. */
   readonly sentence: string
-  /** The consequence that the sentence names. */
+  /** The sentences that follow it. */
+  readonly lines: readonly string[]
+  /** Both again, with room for these words at the end of the first line. */
+  write(end: string): Folded
+  /** The main consequence. */
   readonly headline: Brief | undefined
   /** All other consequences. */
   readonly follows: readonly string[]
@@ -65,7 +78,9 @@ const mostPlanned = 10
 export function tellStory(cluster: Cluster, foresees = true): Story {
   const faults = findFaults(cluster)
   const { causes = [], planned = [] } = Object.groupBy(
-    faults.map(each => explain(each, cluster)),
+    faults.map((each, at) =>
+      explain(each, cluster, at === 0 && !each.isPlanned ? describeWell(cluster, faults) : undefined),
+    ),
     ({ isPlanned }) => (isPlanned ? 'planned' : 'causes'),
   )
   const outlook = foresees ? foreseeAtRest(cluster, faults) : undefined
@@ -80,7 +95,6 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
     remarks: [
       ...describePlanned(cluster, planned),
       ...describeOutlook(outlook, cluster),
-      ...describeServices(cluster, causes),
       ...describeUntested(cluster),
       ...describeShares(cluster),
       ...adviseOnServices(cluster),
@@ -90,34 +104,61 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
   }
 }
 
-function explain(fault: Fault, cluster: Cluster): Cause {
-  const { cause, alike, consequences, uncertain, stay, disagreement } = fault
+/** @param served the sentence about clients if none is hurt */
+export function explain(fault: Fault, cluster: Cluster, served?: string): Cause {
+  const { alike, consequences, uncertain, stay, disagreement, harms } = fault
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
       consequences.filter(each => uncertain.has(each) === is),
       cluster,
     ),
   )
-  // The sentence about a service already says what clients get.
   const [result, guess] = [certain, possible].map(all =>
-    all.find(({ isHeadline }) => isHeadline && cause.place !== 'service'),
+    all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
-  // A port without a back end obviously fails.
-  const isObvious: boolean =
-    cause.rule === 'no-back-end' &&
-    cause.clients === 'all fail' &&
-    result?.statements.every(({ services }) => services?.isSubsetOf(cause.services ?? new Set())) === true
+  // The sentence about clients covers the services that fail.
+  const isNews = ({ statements }: Brief): boolean =>
+    statements.some(each => each.place !== 'service' || !fault.hurting.includes(each))
+  const [who] = describeHarms(harms)
+  const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
+    text === who?.text ? [] : text,
+  )
+  const reason: NonEmpty<string> = describeCause(fault, cluster)
+  const explanation: string[] = [
+    ...(result && isNews(result) ? [`As a result, ${result.text}`] : []),
+    ...(guess && (isNews(guess) || !isGuess(fault))
+      ? [`This may ${result ? 'also ' : ''}be why ${guess.text}`]
+      : []),
+    ...describeEvidence(fault, cluster),
+    ...describeStay(stay),
+    ...describeVacancy(fault, cluster),
+    ...(disagreement ? [describeDisagreement(disagreement)] : []),
+  ]
+  const start: string[] = (who === undefined ? [served] : [who.text, who.brief]).flatMap(each =>
+    each === undefined ? [] : each.charAt(0).toLowerCase() + each.slice(1),
+  )
+  const room: number = Math.min(
+    usualRoom,
+    longestFirstLine - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
+  )
+  const write = (end: string): Folded => {
+    const { line, rest } = writeFirstLine(start, reason, [end], room)
+    return { line, rest: [...rest, ...others, ...explanation] }
+  }
+  const { line, rest } = write('')
   return {
     ...fault,
-    sentence:
-      describeIncident(fault, isObvious ? undefined : result?.text, guess?.text, cluster) +
-      describeVacancy(fault, cluster) +
-      (disagreement ? `. ${describeDisagreement(disagreement)}` : ''),
-    reason: describeCauseAlone(fault, cluster),
+    sentence: line,
+    lines: rest,
+    write,
+    reason,
+    explanation,
     about: aboutAll(alike.map(aboutOf)),
     headline: result ?? guess,
     follows: [
-      ...certain.filter(each => each !== result).map(({ text }) => text),
+      ...certain
+        .filter(each => each !== result && (!each.isHeadline || isNews(each)))
+        .map(({ text }) => text),
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
@@ -128,16 +169,14 @@ function explain(fault: Fault, cluster: Cluster): Cause {
   }
 }
 
-/** At night, this decides how urgent it is. */
-function describeServices(cluster: Cluster, causes: readonly Cause[]): string[] {
-  const asked = listAsked(cluster)
-  if (causes.length === 0 || asked.length === 0 || causes.some(({ hurtsUsers }) => hurtsUsers)) return []
-  if (!asked.every(({ answers }) => answers.or(false))) return []
-  return [
-    asked.length === 1
-      ? 'the checked service still answers'
-      : `all ${asked.length} checked services still answer`,
-  ]
+/** At night, this decides how urgent it is. undefined unless the services are known, and each that was asked has answered. */
+function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
+  const isWell: boolean =
+    listAsked(cluster).length > 0 &&
+    !faults.some(({ hurtsUsers, harms }) => hurtsUsers || harms.length > 0) &&
+    !cluster.problems.some(isDoubt) &&
+    followClients(cluster).ways.every(({ service, vip }) => service || vip)
+  return isWell ? describeServed(cluster) : undefined
 }
 
 function describePlanned({ planned: hosts }: Cluster, planned: readonly Cause[]): string[] {

@@ -9,6 +9,8 @@ export const alarmCount = 3
 export interface Notice {
   readonly state: State
   readonly text: string
+  /** They follow the first line. */
+  readonly lines?: readonly string[]
 }
 
 /** What a run leaves for the next one. The monitoring system keeps it, so the check writes no file. */
@@ -65,7 +67,7 @@ export const previousResults: Kind<Previous> = {
 /** One line that no monitoring system and no shell changes. */
 export function writeMemory(memory: Memory): string {
   const { stamp, seen, seenState, state, told, ended, notices, isChanging } = memory
-  const pairs = notices.map(each => each && [each.state, each.text])
+  const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
   const json = JSON.stringify([
     stamp,
     [...seen],
@@ -131,6 +133,6 @@ function toLevels(value: unknown): Levels {
 }
 
 function toNotice(value: unknown): Notice {
-  const [state, text] = toList(value)
-  return { state: toState(state), text: toText(text) }
+  const [state, text, ...lines] = toList(value)
+  return { state: toState(state), text: toText(text), ...(lines.length > 0 && { lines: lines.map(toText) }) }
 }

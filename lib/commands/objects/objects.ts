@@ -250,7 +250,7 @@ async function collectAdvice(
 function show(finding: Finding, { colour }: Program): Result {
   return {
     exitCode: exitCodes[finding.state],
-    stdout: renderText(finding, { service: 'LVS OBJECTS', verbosity: 1, colour }),
+    stdout: renderText(finding, { service: 'LVS OBJECTS', isWhole: true, verbosity: 1, colour }),
   }
 }
 

@@ -114,5 +114,5 @@ async function waitForUpgrade(): Promise<string> {
 
 function present(finding: Finding): Result {
   const style = { service: 'LVS SERVE', verbosity: 0, colour: mayColour() }
-  return { exitCode: exitCodes[finding.state], stdout: renderText(finding, style) }
+  return { exitCode: exitCodes[finding.state], stdout: renderText(finding, { ...style, isWhole: true }) }
 }

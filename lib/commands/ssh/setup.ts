@@ -55,7 +55,12 @@ export async function runSshSetup(
     const finding = state('UNKNOWN', error.message, {
       actions: error instanceof Refusal ? error.hint : undefined,
     })
-    const stderr: string = renderText(finding, { service: 'LVS SSH SETUP', verbosity: 0, colour: false })
+    const stderr: string = renderText(finding, {
+      service: 'LVS SSH SETUP',
+      isWhole: true,
+      verbosity: 0,
+      colour: false,
+    })
     // A shell may read the output, and must fail too.
     return { exitCode: exitCodes.UNKNOWN, stdout: words.includes('--run') ? '' : '(exit 3)\n', stderr }
   } finally {

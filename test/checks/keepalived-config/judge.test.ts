@@ -85,7 +85,9 @@ describe('the output', () => {
   test('-v shows the line, with a caret below the word', async () => {
     const { more } = await call(on(edit('advert_int 1', '\tadvert_intt 1')), '-v')
     expect(more.slice(1)).toEqual([
-      expect.stringMatching(/^ {2}\\_ \[WARNING\] \/etc\/keepalived\/keepalived\.conf:10:6: .*'advert_intt'/),
+      expect.stringMatching(
+        /^ {2}\\_ \[WARNING\] .*'advert_intt'.* See \/etc\/keepalived\/keepalived\.conf:10:6$/,
+      ),
       expect.stringMatching(/^ {4}hint: .*advert_int/),
       '    more: lvs-checks explain unknown-keyword',
       '      advert_intt 1',
@@ -97,7 +99,7 @@ describe('the output', () => {
     const peer = edit('virtual_router_id 51', 'virtual_router_id 52', peerConfig)
     const { more } = await call(pair(goodConfig, peer), '-v')
     expect(more.join('\n')).toMatch(
-      /virtual_router_id 51\n.*\n.*\/var\/backups\/lvs2\.conf:8:23: .*\n.*virtual_router_id 52/,
+      /virtual_router_id 51\n.*\n.*\/var\/backups\/lvs2\.conf:8:23\n.*virtual_router_id 52/,
     )
   })
 

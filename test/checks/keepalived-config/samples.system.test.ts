@@ -4,7 +4,6 @@ import { world } from '../../../lib/runtime/real-probes.ts'
 import { run } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
 import { need } from '../../support/need.ts'
-import { parseOutput } from '../../support/output.ts'
 import { samples } from '../../support/requirements.ts'
 
 /** What does not work in the samples of Debian's package. In all others nothing is wrong. */
@@ -21,11 +20,11 @@ const wrong: Readonly<Record<string, string>> = {
 need('samples')('the samples of keepalived', () => {
   const names = readdirSync(samples).filter(name => name.startsWith('keepalived.conf.'))
   test.each(names.map(name => name.slice('keepalived.conf.'.length)))('%s', async name => {
-    const argv = ['--copy', '--config', `${samples}/keepalived.conf.${name}`]
+    const argv = ['--output', 'json', '--copy', '--config', `${samples}/keepalived.conf.${name}`]
     const surroundings = { probes: world, colour: false }
     const { stdout } = await run(check, argv, new AbortController().signal, surroundings)
-    const { state, sentence } = parseOutput(stdout)
-    const found = `${state} ${sentence.replace(/^\S+:\d+:\d+: /, '')}`
+    const { state, text } = JSON.parse(stdout)
+    const found = `${state} ${text}`
     expect(found).toContain(wrong[name] ?? 'OK ')
   })
 })

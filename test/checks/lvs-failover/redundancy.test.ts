@@ -43,11 +43,11 @@ const web2 = '192.0.2.22'
 const swapped = [{ role: 'BACKUP' }, { role: 'MASTER' }] as const
 
 describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
-  test('its line names the failure, the reason and the fix', async () => {
+  test('its mail names the failure, the reason and the fix', async () => {
     expect(await askAbout(pair(weak))).toMatchObject({
       state: 'WARNING',
-      line: expect.stringMatching(
-        /\. If chk_haproxy fails on lvs1, .* -20 .*\. Use weight -60.*keepalived\.conf:3\)$/,
+      mail: expect.stringMatching(
+        /\. If chk_haproxy fails on lvs1, .*\n.* -20 .*\nhint: Use weight -60.*keepalived\.conf:3\)$/m,
       ),
     })
   })
@@ -60,7 +60,7 @@ describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
   ])('%s', async (words, directors) => {
     expect(await askAbout(directors)).toMatchObject({
       state: 'WARNING',
-      line: expect.stringContaining(words),
+      mail: expect.stringContaining(words),
     })
   })
 
@@ -123,12 +123,12 @@ describe('Redundancy stays OK', () => {
 })
 
 test('a preference that no director tracks is reported like another mistake in the site file', async () => {
-  const { state, line } = await askAbout(pair(sound), { site: 'preferences: [chk_haprox]' })
-  expect([state, line]).toEqual([
+  const { state, mail } = await askAbout(pair(sound), { site: 'preferences: [chk_haprox]' })
+  expect([state, mail]).toEqual([
     'WARNING',
-    expect.stringMatching(/preferences: .*did you mean chk_haproxy\?/),
+    expect.stringMatching(/preferences: .*did you mean chk_haproxy\?/s),
   ])
-  expect((await askAbout(pair(instance), { site: 'preferences: [chk]' })).line).toContain(
+  expect((await askAbout(pair(instance), { site: 'preferences: [chk]' })).mail).toContain(
     'no director tracks chk',
   )
 })

@@ -131,7 +131,7 @@ describe('all directors are compared with each other', () => {
     const output = await new Monitor(three, ...configs).compare()
     expect(output).toMatch(
       new RegExp(
-        `CRITICAL - d${odd + 1}:keepalived.conf:3:\\d+: WEB has virtual_router_id 52 on d${odd + 1}, but 51 on d\\d\\. `,
+        `CRITICAL - WEB has virtual_router_id 52 on d${odd + 1}, but 51 on d\\d\\. See d${odd + 1}:keepalived.conf:3:\\d+\\. `,
       ),
     )
     expect(output).toContain('faults=1;')
@@ -187,7 +187,7 @@ describe('a director that does not answer', () => {
     expect(hosts?.toSorted()).toEqual(['192.0.2.10', '192.0.2.21', '192.0.2.25', '192.0.2.26'])
     const output = await monitor.check()
     expect(monitor.connected).toContain('192.0.2.25:80')
-    expect(output).toContain('(and the same for 1 more VIP)')
+    expect(output).toContain('. The same for 1 more VIP')
   })
 
   test('is not compared: it may have changed since', async () => {
@@ -245,13 +245,15 @@ test('a difference that only needs a reload says so', async () => {
   await monitor.compare()
   const vips = ['192.0.2.10', '192.0.2.11']
   monitor.load(first, instance({ vips }))
-  expect(await monitor.compare()).toContain('is missing from d1. Add it to d1, or remove it from d2')
+  expect(await monitor.compare()).toContain(
+    '. Add it to d1, or remove it from d2',
+  )
   monitor.answers['192.0.2.1'] = describeConfig(instance({ priority: 150, vips }), {
     loaded: 'no',
     loadedAgo: 3600,
   })
   expect(await monitor.compare()).toContain(
-    'is missing from d1. Load the changed file on d1: systemctl reload keepalived',
+    '. Load the changed file on d1: systemctl reload keepalived',
   )
   monitor.answers['192.0.2.1'] = describeConfig(instance({ priority: 150, vips }), {
     loaded: 'no',
@@ -315,7 +317,7 @@ describe('a change on the directors', () => {
     expect(await monitor.compare(...old)).toContain('OK - ')
     monitor.load(first + web('192.0.2.22'), second + web('192.0.2.22'))
     expect(await monitor.compare(...old)).toContain(
-      `WARNING - the generated files do not monitor real server 192.0.2.22:80 (DR) of TCP 192.0.2.10:80. Generate them again: lvs-checks objects ${format} --site /etc/shop.yaml -o DIR`,
+      `WARNING - the generated files do not monitor real server 192.0.2.22:80 (DR) of TCP 192.0.2.10:80 | faults=1;;;0 alarms=1;;;0;2\nhint: Generate them again: lvs-checks objects ${format} --site /etc/shop.yaml -o DIR`,
     )
     expect(await monitor.compare(...(await generate()))).toContain('OK - ')
     monitor.load(first, second)
@@ -327,7 +329,7 @@ describe('a change on the directors', () => {
   test('does not end the checks of what the site file names', async () => {
     const site = `${names}real-servers: { web1: [192.0.2.21] }\nservices: { "192.0.2.11:80": {} }`
     const monitor = new Monitor(site, first + web('192.0.2.22'), second + web('192.0.2.22'))
-    expect(await monitor.check()).toContain('no director has 192.0.2.11:80 in its keepalived.conf')
+    expect(await monitor.check()).toContain('No director has 192.0.2.11:80 in its keepalived.conf')
     expect(monitor.connected).toEqual(expect.arrayContaining(['192.0.2.10:80', '192.0.2.11:80']))
     expect(await monitor.objects('nagios')).toContain(
       'UNKNOWN - services: the cluster does not have 192.0.2.11:80',

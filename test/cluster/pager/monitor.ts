@@ -17,6 +17,8 @@ interface Service {
 export class Monitor {
   /** `PROBLEM 2 CRITICAL: …`, with the number of the service. */
   mails: string[] = []
+  /** The further lines of the last mail about a problem. */
+  body = ''
   readonly services = [1, 2, 3].map(
     (): Service => ({ state: 'OK', isHard: true, isAcknowledged: false, number: 0, output: '' }),
   )
@@ -66,6 +68,7 @@ export class Monitor {
       if (this.isFiltered && (state !== 'CRITICAL' || service.isTold)) return
       service.isTold = this.isFiltered
       this.mails.push(`PROBLEM ${at} ${state}: ${line}`)
+      this.body = output
     }
   }
 }

@@ -35,7 +35,7 @@ describe('clients', () => {
       )
       expect(monitor.settle(withPorts({ [lasts]: 'refused' }))).toEqual(
         starting(
-          `RECOVERY 2: Clients get answers from 192.0.2.10:${ends} again. Not over yet: Clients get no answer from 192.0.2.10:${lasts}. `,
+          `RECOVERY 2: Clients get answers from 192.0.2.10:${ends} again. Not over yet: Clients get no answer from 192.0.2.10:${lasts}`,
         ),
       )
       expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Clients are served by d1. '))
@@ -140,7 +140,8 @@ describe('clients', () => {
     const proxy = { ...healthy, layout: { ...healthy.layout, services } }
     const monitor = new Monitor('clients')
     monitor.settle(withPorts({ 80: 'refused' }, proxy))
-    expect(monitor.settle(withPorts({ 80: 'refused', 443: 'refused' }, proxy))[0]).toMatch(/ sport = :443$/)
+    expect(monitor.settle(withPorts({ 80: 'refused', 443: 'refused' }, proxy))[0]).toMatch(/^PROBLEM 2 /)
+    expect(monitor.body).toMatch(/ sport = :443$/)
   })
 
   test('one check alone sends nothing during an alarm', () => {

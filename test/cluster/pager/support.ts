@@ -6,7 +6,7 @@ import { readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { healthy, reportOf, withReports } from '../support.ts'
 
-/** What check_lvs_cluster prints about these facts. `line` is its sentence: that is all that a mail of Nagios contains. */
+/** What check_lvs_cluster prints about these facts. `line` is its first line, without state and perfdata. */
 export function ask(facts: Look, ...words: readonly string[]) {
   const call = readCall(check, ['--site', '/etc/lvs-checks/shop.yaml', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
@@ -14,7 +14,8 @@ export function ask(facts: Look, ...words: readonly string[]) {
   const finding = call.mode.judge({ ...facts, ...planned }, call.values)
   const output = renderText(finding, { service: check.service, verbosity: 0, colour: false })
   const [first = '', ...rest] = output.trimEnd().split('\n')
-  return { state: finding.state, line: first.replace(/^.*? - | \| .*$/g, ''), rest }
+  const line = first.replace(/^.*? - | \| .*$/g, '')
+  return { state: finding.state, line, rest, mail: [line, ...rest].join('\n') }
 }
 
 export type Trouble = 'refused' | 'slow' | 'unasked'

@@ -65,7 +65,7 @@ describe('lvs-checks status on a monitoring host', () => {
     const result = await status(files, ['--html', page, '--planned', 'mx1'])
     expect(verdictsOf(result), result.stdout).toEqual(['shop is CRITICAL', 'b is UNKNOWN', 'mail is OK'])
     expect(result.exitCode).toBe(2)
-    expect(result.stdout).toMatch(/^b is UNKNOWN: \S+\/b\.yaml:1:\d+: invalid YAML/m)
+    expect(result.stdout).toMatch(/^b is UNKNOWN: invalid YAML/m)
     expect(result.stdout.match(/^clients$/gm)).toHaveLength(1)
     expect(readFileSync(page, 'utf8').match(/(?<=<title>|<h1>)[^<]+/g)).toEqual([
       'shop is CRITICAL',

@@ -21,7 +21,7 @@ export interface Scene {
   /** More options for `status`. */
   readonly argv?: readonly string[]
   /**
-   * The first line must name this host, and match each of these patterns. A harmless situation has no cause.
+   * The first line must name this host. With the indented lines that continue it, it must match each pattern. A harmless situation has no cause.
    * The host is a director, or a back end by its name in the proxy, or else by its address. Of a list, one is enough.
    */
   readonly cause?: { readonly host: string | readonly string[]; readonly words: readonly RegExp[] }
@@ -85,6 +85,7 @@ export function scoreOutput(
   if (exitCode === 0) return { score: 'missed', falseStatements }
   const patterns = [anyName(...[cause.host].flat()), ...cause.words]
   const isNamedIn = (text = '') => patterns.every(pattern => pattern.test(text))
-  if (isNamedIn(lines[0])) return { score: 'named', falseStatements }
+  const head = /^.*(?:\n {2}\S.*)*/.exec(output)?.[0]
+  if (patterns[0]?.test(lines[0] ?? '') && isNamedIn(head)) return { score: 'named', falseStatements }
   return { score: isNamedIn(output) ? 'named later' : 'noticed', falseStatements }
 }

@@ -59,7 +59,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   const findUnread = (isFilter: boolean): Hop | undefined => {
     const first = unread.find(({ rule }) => (rule === 'firewall-unreadable') === isFilter)
     return (
-      first && doubt(name, first.rule, describeStatement(first, cluster, true), { actions: first.actions })
+      first && doubt(name, first.rule, describeStatement(first, cluster, 'short'), { actions: first.actions })
     )
   }
   const gap = cluster.gaps.find(

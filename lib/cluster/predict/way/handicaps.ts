@@ -63,7 +63,7 @@ function judgeHandicap(
     because:
       rule === 'standby-unready' && values.symptom
         ? `on ${host}, ${values.symptom}`
-        : describeStatement(problem, cluster, true),
+        : describeStatement(problem, cluster, 'short'),
     actions: problem.actions.map(each => addHost(each, host)),
     about: { host, vips, services: concerned.map(({ key }) => key) },
     values: { reason: rule, director: host },

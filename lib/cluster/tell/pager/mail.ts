@@ -1,29 +1,15 @@
 import { type Action, spellAction } from '../../../core/action.ts'
-import { shorten } from '../../../core/text.ts'
+import { beginSentence } from '../words/first-line.ts'
 
 /** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
 const fragile = /[`~$&|'"<>;\\\u2026]/
 
-/** The renderer cuts a first line here. */
-const lineLimit = 400
 const longestStep = 200
 const mostCommands = 3
 
-/** The sentences of a notification in one line. The cause is cut if the line gets too long, but its end never is. */
-export function writeLine(who: string, cause: string, end = ''): string {
-  const start = shorten(`${makeRobust(who)}. ${makeRobust(cause)}`, lineLimit - end.length)
-  return start + (start.endsWith('?') ? end.replace(/^\./, '') : end)
-}
-
 /** A text that every monitoring system passes on as it is. */
 export function makeRobust(text: string): string {
-  return text
-    .replaceAll(';', ',')
-    .replace(/[`~$&|'"<>\\]/g, '')
-    .replace(
-      /^(?:on|if|the|this|no|an?|unknown|cannot|planned)\b(?![.-])/,
-      word => word.charAt(0).toUpperCase() + word.slice(1),
-    )
+  return beginSentence(text.replaceAll(';', ',').replace(/[`~$&|'"<>\\]/g, ''))
 }
 
 /**

@@ -18,7 +18,8 @@ export function judgeNumbered(
   { about }: ClusterOptions,
 ): Finding {
   const notice = memory?.notices[number - 2]
-  if (notice !== undefined) return state(notice.state, makeRobust(notice.text))
+  if (notice !== undefined)
+    return state(notice.state, makeRobust(notice.text), { explanation: notice.lines?.map(makeRobust) })
   const isOk: boolean = states[number - 1] === 'OK'
   if (states[0] === 'OK') return state('OK', isOk ? noNews : recoveries[about ?? 'clients'])
   if (memory !== undefined || isOk) return state('OK', 'No news: the main service has the alarm')

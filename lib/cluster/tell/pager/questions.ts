@@ -7,7 +7,8 @@ import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
 import type { Account, Cause, Story } from '../story.ts'
-import { describeAsked, describeHarms, describeServed, listTargets } from '../words/clients.ts'
+import { describeAsked, describeHarms, describeServed, listTargets, type Who } from '../words/clients.ts'
+import { beginSentence } from '../words/first-line.ts'
 import type { Present } from './news.ts'
 
 /** One thing to notify about. */
@@ -24,8 +25,8 @@ export interface Alarm {
 export interface Answer extends Present {
   readonly alarms: readonly Alarm[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
-  describeWho(alarms: readonly Alarm[]): NonEmpty<{ readonly state: State; readonly text: string }>
-  describeCause(cause: Account | undefined): string
+  describeWho(alarms: readonly Alarm[]): NonEmpty<Who>
+  describeCause(cause: Account | undefined): NonEmpty<string>
   /** The second sentence if nothing is wrong. */
   readonly allClear: string
   /** The beginning of a notification about an end, while something else lasts. */
@@ -98,7 +99,7 @@ function explainUndescribed(cause: Cause | undefined): Account {
   return {
     ...{ state: 'UNKNOWN', clients: 'unknown', about: {}, steps: cause?.steps ?? [] },
     cause: cause?.cause ?? { rule: 'description-missing', about: {} },
-    reason: cause === undefined ? reason : `${reason}: ${cause.reason}`,
+    reason: [cause === undefined ? reason : `${reason}. ${beginSentence(cause.reason[0])}`],
   }
 }
 
@@ -131,9 +132,11 @@ export function describeWho(alarms: readonly Alarm[], cluster: Cluster): ReturnT
   return [first ?? { state: 'OK', text: describeServed(cluster) }, ...others]
 }
 
-export function describeCause(cause: Account | undefined, { isOneHost }: Cluster): string {
+export function describeCause(cause: Account | undefined, { isOneHost }: Cluster): NonEmpty<string> {
   if (cause !== undefined) return cause.reason
-  return isOneHost
-    ? 'One host alone does not show it: use --site FILE on the monitoring host'
-    : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
+  return [
+    isOneHost
+      ? 'One host alone does not show it: use --site FILE on the monitoring host'
+      : 'No check connects to a service, and no director shows that it forwards: name a service in the site file',
+  ]
 }

@@ -70,7 +70,11 @@ export function askAboutRedundancy(story: Story, told: Levels): Answer {
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
     describeWho: () => [who],
-    describeCause: cause => (isOther(cause) ? 'Another fault: ' : '') + describeCause(cause, cluster),
+    describeCause(cause) {
+      const [whole, ...shorter] = describeCause(cause, cluster)
+      const start: string = isOther(cause) ? 'Another fault: ' : ''
+      return [start + whole, ...shorter.map(each => start + each)]
+    },
     allClear:
       planned.length > 0
         ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${unchecked}`
@@ -141,5 +145,12 @@ function listWeaknesses({ outlook, cluster }: Story, told: Levels): Alarm[] {
 
 function makeAccount(cause: Account['cause'], reason: string, actions: readonly Action[]): Account {
   const steps = actions.map(each => makeStep('fix it', each, false))
-  return { cause, state: 'WARNING', clients: 'nothing yet', about: aboutAll([cause.about]), reason, steps }
+  return {
+    cause,
+    state: 'WARNING',
+    clients: 'nothing yet',
+    about: aboutAll([cause.about]),
+    reason: [reason],
+    steps,
+  }
 }

@@ -4,12 +4,11 @@ import type { RuleId } from '../../../core/rule.ts'
 import { count } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { type Levels, weigh } from '../../wire/levels.ts'
-import type { Account, Cause } from '../story.ts'
+import { type Account, type Cause, explain } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
-import { describeCauseAlone } from '../words/sentence.ts'
+import { usualRoom, writeFirstLine } from '../words/first-line.ts'
 import { adviseStay } from '../words/stay.ts'
-import { listSteps } from '../words/steps.ts'
-import { makeRobust, writeLine, writeStep } from './mail.ts'
+import { makeRobust, writeStep } from './mail.ts'
 import { type Alarm, type Answer, listLevels } from './questions.ts'
 
 export const mostListed = 10
@@ -35,19 +34,26 @@ export function reportAlarms(
   const listHurt = (some: readonly Alarm[]) => new Set(some.flatMap(({ harm }) => harm?.target ?? []))
   const hurt = [...listHurt(others.flat()).difference(listHurt(first))]
   const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
-  const rest = others.length === 0 ? '' : ` (and ${count(others.length, 'more fault')}${which})`
-  const [step, ...steps] = writeSteps(cause, writer)
+  const ends: string[] =
+    others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
   const reportOther = (own: readonly Alarm[]): Finding => {
     const [whoElse] = writer.describeWho(own)
-    const why = writer.describeCause(own[0]?.cause)
-    const text = whoElse.text === who.text ? makeRobust(why) : writeLine(whoElse.text, why)
+    const [why] = writer.describeCause(own[0]?.cause)
+    const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
     return report(own, text, writeSteps(own[0]?.cause, writer).slice(0, 1), writer)
   }
-  const line = writeLine(begin(who.text), writer.describeCause(cause), rest + (step ? `. ${step}` : ''))
+  const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
+  const { line, rest } = writeFirstLine(starts, writer.describeCause(cause), ends)
+  const [step, ...steps] = writeSteps(cause, writer)
+  // The usual mail of Nagios has only the first line.
+  const whole: string = `${makeRobust(line)}. ${step}`
+  const hasStep: boolean = step !== undefined && whole.length <= usualRoom
   const forStay = adviseStay(findCause(first)?.stay).map(({ action }) => writeStep(action, writer.status))
+  const hints = new Set([...(hasStep || step === undefined ? [] : [step]), ...steps.slice(0, 1), ...forStay])
   return {
-    ...report(first, line, [...new Set([...steps.slice(0, 1), ...forStay])], writer),
+    ...report(first, hasStep ? whole : makeRobust(line), [...hints], writer),
     state: writer.stateOf(listLevels(alarms)),
+    explanation: [...rest, ...(cause?.explanation ?? [])].map(makeRobust),
     children: [
       ...more.map(each => state(each.state, makeRobust(each.text))),
       ...others.slice(0, mostListed).map(reportOther),
@@ -63,7 +69,7 @@ function focus(alarms: readonly Alarm[], { cluster }: Writer): Account | undefin
   const [cause] = alike
   if (whole === undefined || cause === undefined) return alarms[0]?.cause
   const narrow = { ...whole, cause, alike }
-  return { ...whole, reason: describeCauseAlone(narrow, cluster), steps: listSteps(narrow, cluster) }
+  return alike.length === whole.alike.length ? whole : explain(narrow, cluster)
 }
 
 function report(alarms: readonly Alarm[], text: string, steps: readonly string[], writer: Writer): Finding {

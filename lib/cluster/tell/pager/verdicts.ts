@@ -56,7 +56,7 @@ function judgeClients(answer: Answer, { cluster }: Story): Verdict {
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {
-    const reason = alarms.some(({ cause }) => cause) ? text : answer.describeCause(undefined)
+    const reason = alarms.some(({ cause }) => cause) ? text : answer.describeCause(undefined)[0]
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
   const harms = alarms.flatMap(({ harm }) => harm ?? [])

@@ -1,7 +1,7 @@
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
-import { severity } from '../../../core/state.ts'
+import { type State, severity } from '../../../core/state.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import { type Harm, listAsked, type Target } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -12,16 +12,35 @@ import { keyForClients } from '../../site/address-index.ts'
 
 /** The first sentence of a notification leaves room for its cause. */
 const longestList = 45
+const shortList = 23
+
+/** A sentence about clients. */
+export interface Who {
+  readonly state: State
+  readonly text: string
+  /** The same, but it only counts the services. */
+  readonly brief?: string
+}
 
 /** What clients get, in one sentence for each kind of harm. The worst comes first. */
-export function describeHarms(harms: readonly Harm[]): { state: Harm['state']; text: string }[] {
+export function describeHarms(harms: readonly Harm[]): Who[] {
   const ranked = harms.toSorted(
     (one, other) => severity(one.state) - severity(other.state) || Number(other.isSeen) - Number(one.isSeen),
   )
-  return groupAlike(ranked, describeEffect).map(own => ({
-    state: own[0].state,
-    text: `${describeEffect(own[0])} ${listTargets(own.map(({ target }) => target))}`,
-  }))
+  return groupAlike(ranked, describeEffect).map(own => {
+    const targets: Target[] = [...new Set(own.map(({ target }) => target))]
+    const effect: string = describeEffect(own[0])
+    const names: string = listTargets(targets)
+    const brief =
+      targets.length > 1 && names.length > shortList
+        ? `${effect} ${count(targets.length, nounOf(targets))}`
+        : undefined
+    return { state: own[0].state, text: `${effect} ${names}`, brief }
+  })
+}
+
+function nounOf(targets: readonly Target[]): string {
+  return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
 }
 
 function describeEffect({ statement: { rule, clients, values }, isSeen }: Harm): string {
@@ -41,7 +60,7 @@ export function listTargets(targets: readonly Target[]): string {
   const byVip = Map.groupBy(unique, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
   const names = [...byVip.values()].flatMap(own => own.map((each, at) => nameTarget(each, at > 0)))
   const vips = [...byVip.keys()]
-  const noun = unique.every(each => typeof each === 'string') ? 'VIP' : 'service'
+  const noun = nounOf(unique)
   const choices = [
     joinWords(names, names.length),
     ...(vips.length < unique.length

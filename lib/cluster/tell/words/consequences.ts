@@ -29,7 +29,7 @@ const headlines: readonly Kind[] = [
   {
     is: ({ rule, variant }) =>
       rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
-    say: ([first], cluster) => describeStatement(first, cluster, true),
+    say: ([first], cluster) => describeStatement(first, cluster, 'short'),
   },
   { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}` },
   { is: has('realserver-answers'), say: all => `a real server answers for ${listVips(all)}` },

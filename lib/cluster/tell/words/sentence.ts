@@ -1,36 +1,57 @@
 import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Fault } from '../../diagnose/diagnose.ts'
 import { type Incident, isGuess, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeStatement, namesHost } from '../../model/names.ts'
+import { describeStatement, type Length, nameService, namesHost } from '../../model/names.ts'
 import { hostsOf, type Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { describeStay } from './stay.ts'
 
 /** The short form of a frequent cause. It fits any number of hosts. */
-function describeBriefly({ cause, alike, consequences, stay }: Fault): string | undefined {
+function describeBriefly(fault: Fault): string | undefined {
+  const { cause, alike, consequences, stay } = fault
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
   if (cause.rule === 'keepalived-not-running')
     return `keepalived on ${hosts} ${describeEnd(alike)}${describeStopper(cause)}`
-  if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   const { program, holder } = cause.values
+  if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
     const isStuck = alike.length === 1 && holder === 'this host' && stay?.reason === undefined
     const stays = isStuck ? ', but no other director has taken over' : ''
     const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
-    return `${program} is not running on ${hosts}${error ? ` (${error})` : ''}${stays}`
+    return `${program} is not running on ${hosts}${stays}${error ? `: ${error}` : ''}`
   }
-  const scripts = [...cause.trackers]
-  // A long list of VIPs would push the reason why they stay out of a mail.
-  const isLong = stay?.reason !== undefined && (cause.vips?.size ?? 0) > 2
-  return alike.every(({ rule }) => rule === cause.rule) && !isLong
-    ? undefined
-    : `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
+  // The rule only tells who has the VIP afterwards.
+  const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
+  return isAlike ? undefined : describeTersely(fault)
+}
+
+/** Some checks name the cause at the end of a long sentence. This wording begins with it. */
+function describeTersely({ cause, alike }: Fault): string | undefined {
+  const { rule, shows, trackers = [], vips = [], servers = [], values } = cause
+  const hosts: string = joinWords(hostsOf(alike), 3)
+  const [scripts, names] = [[...trackers], [...servers]]
+  const [vip, ...more] = vips
+  const address: string = more.length > 0 ? 'the VIPs' : (vip ?? 'the VIP')
+  if (shows === 'tracker' && scripts.length > 0)
+    return `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
+  if (rule === 'vip-bound-on-backup')
+    return `${hosts} should be ${values.role}, but still answers for ${address}`
+  if (rule === 'service-not-on-vip') return `the service on ${hosts} does not listen on ${address}`
+  if (rule === 'not-accepted' && Number(values.waiting) > 0)
+    return `the service on ${hosts} hangs or is overloaded`
+  if (rule === 'no-back-end' && names.length > 0 && alike.every(each => each.values.cause === values.cause)) {
+    const reasons: string = joinWords([...new Set(`${values.cause}`.split(','))], 2)
+    return `${hosts} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${reasons}`
+  }
+  if (rule === 'gateway' && values.client) return `the answers of ${hosts} do not pass the director`
+  if ((rule === 'no-real-server' || rule === 'sorry-server-active') && values.failure && names.length > 0)
+    return `${withVerb(names, 'fails', 'fail', 3)} the health checks of ${hosts}${values.httpStatus ? ` with ${values.httpStatus}` : ''}`
+  return undefined
 }
 
 function describeStopper({ values: { stopper, ending } }: Statement): string {
@@ -47,44 +68,17 @@ function describeEnd(alike: readonly Statement[]): string {
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-/**
- * The cause of an incident, and its main consequence.
- * @param guess the main one of those that it may explain, but need not
- */
-export function describeIncident(
-  incident: Fault,
-  result: string | undefined,
-  guess: string | undefined,
-  cluster: Cluster,
-): string {
-  const { cause, hasOthersOnItsWay } = incident
-  const short = describeBriefly(incident)
-  const hasHeadline = (result ?? guess) !== undefined
-  const doubt = hasOthersOnItsWay
-    ? 'Its cause is unknown, but other faults lie on its way'
-    : 'No check has found the cause'
-  return [
-    // A check says what clients would get. The headline says what they do get.
-    short ?? describeCause(incident, cluster, hasHeadline),
-    result && `${short === undefined ? '. As a result, ' : ', so '}${result}`,
-    guess && `. This may ${result === undefined ? '' : 'also '}be why ${guess}`,
-    !hasHeadline && isUnexplained(cause) ? `. ${doubt}` : '',
-    describeStay(incident.stay),
-  ].join('')
-}
-
-/** The cause of an incident, for a reader who has just been told what clients get. */
-export function describeCauseAlone(incident: Fault, cluster: Cluster): string {
-  const { cause, hurting } = incident
-  if (
-    cause.place === 'service' &&
-    hurting.includes(cause) &&
-    cause.values.symptom &&
-    cause.rule !== 'wrong-source'
-  )
-    return describeSymptom(incident, cluster) + describeStay(incident.stay)
-  const text = describeBriefly(incident) ?? describeCause(incident, cluster, true)
-  return (isGuess(incident) ? `A possible cause: ${text}` : text) + describeStay(incident.stay)
+/** The cause of an incident, for a reader who has just been told what clients get. The second wording may be shorter. */
+export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> {
+  const { hurtsUsers, consequences } = fault
+  if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
+  const write = (text: string): string => (isGuess(fault) ? `A possible cause: ${text}` : text)
+  const brief: string | undefined = describeBriefly(fault)
+  if (brief !== undefined) return [write(brief)]
+  const terse: string = describeTersely(fault) ?? describeAlike(fault, cluster, 'terse')
+  // Without a consequence, the reader needs to know what it would be.
+  const length: Length = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
+  return [write(describeAlike(fault, cluster, length)), write(terse)]
 }
 
 /** Only the connections show this incident. */
@@ -95,22 +89,28 @@ function describeSymptom({ cause, alike }: Incident, { findVip }: Cluster): stri
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
     return `${withVerb(servers, 'fails', 'fail', 3)} a direct request too: ${values.symptom}`
-  if (values.comparison !== undefined) return `${values.comparison} (${values.symptom})`
-  if (hasTrait(values.reason, 'certificate')) return `The reason: ${values.symptom}`
-  const holding = findVip(host).holders
+  const holding: string = joinWords(findVip(host).holders, 3)
+  if (values.comparison !== undefined) {
+    if (values.reason === 'slow') return `${holding} answers too slowly. ${values.comparison}`
+    const [service] = cause.services ?? []
+    const same = service?.direct.flatMap(({ host, problem }) => (problem?.rule === values.reason ? host : []))
+    const failing: string[] = [...new Set([...findVip(host).holders, ...(same ?? [])])]
+    return `${withVerb(failing, 'fails', 'fail', 3)}: ${values.symptom}. ${values.comparison}`
+  }
+  if (hasTrait(values.reason, 'certificate')) return `${values.symptom}`
   if (values.namesCause)
-    return `${holding.length === 0 ? 'The' : `The VIP is on ${joinWords(holding, 3)}. The`} reason: ${values.symptom}`
-  const where = holding.length === 0 ? 'The' : `The VIP is on ${joinWords(holding, 3)}, but the`
+    return `The reason: ${values.symptom}${holding === '' ? '' : `. The VIP is on ${holding}`}`
+  const where = holding === '' ? 'The' : `The VIP is on ${holding}, but the`
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeCause({ cause, alike }: Incident, cluster: Cluster, isShort: boolean): string {
+function describeAlike({ cause, alike }: Incident, cluster: Cluster, length: Length): string {
   const hosts = hostsOf(alike)
-  const text = describeStatement(cause, cluster, isShort)
+  const text = describeStatement(cause, cluster, length)
   if (cause.place === 'service' || cause.place === 'VIP') {
     const others =
       cause.check === 'check_vip_conflict' ? 0 : alike.filter(({ place }) => place === cause.place).length - 1
-    return others === 0 ? text : `${text} (and the same for ${count(others, `more ${cause.place}`)})`
+    return others === 0 ? text : `${text}. The same for ${count(others, `more ${cause.place}`)}`
   }
   if (hosts.length === 1) return text
   const all = { ...cause, host: joinWords(hosts, 3) }
@@ -121,16 +121,41 @@ function describeCause({ cause, alike }: Incident, cluster: Cluster, isShort: bo
   const isOfAll: boolean =
     (hasTrait(cause.rule, 'of back end') || cause.rule === 'not-enabled') && alike.every(isShared)
   if (cause.rule === 'agent-silent' || isOfAll || (isSame && !namesHost(cause, cluster)))
-    return describeStatement(all, cluster, isShort)
-  return `${text} (and the same on ${joinWords(hosts.slice(1), 3)})`
+    return describeStatement(all, cluster, length)
+  return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
+}
+
+/** What the connections have shown if they are the only witness, and whether the cause is unknown. */
+export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
+  const { cause, consequences, hasOthersOnItsWay } = fault
+  const { values, servers, services: [service] = [] } = cause
+  const doubt: string[] = hasOthersOnItsWay ? ['Its cause is unknown, but other faults lie on its way'] : []
+  if (!isSymptom(fault)) {
+    const isOpen: boolean = isUnexplained(cause) && (cause.place === 'service' || consequences.length === 0)
+    return isOpen ? [doubt[0] ?? 'No check has found the cause'] : []
+  }
+  if (values.comparison !== undefined || values.namesCause || cause.shows !== 'service') return []
+  if (servers === undefined || service === undefined || !values.failed)
+    return [describeAlike(fault, cluster, 'whole'), ...(isUnexplained(cause) ? doubt : [])]
+  const effect: string = values.reason === 'slow' ? 'were too slow' : 'failed'
+  return [`${values.failed} of ${values.connections} connections to ${nameService(service)} ${effect}`]
+}
+
+function isSymptom({ cause, hurting }: Fault): boolean {
+  return (
+    cause.place === 'service' &&
+    hurting.includes(cause) &&
+    Boolean(cause.values.symptom) &&
+    cause.rule !== 'wrong-source'
+  )
 }
 
 /** If an incident leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Incident, cluster: Cluster): string {
+export function describeVacancy({ alike, consequences }: Incident, cluster: Cluster): string[] {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))
-  if (vip === undefined) return ''
+  if (vip === undefined) return []
   const { instances } = cluster.findVip(vip)
   const directors = cluster.directors.map(({ name }) => ({ name, idle: instances.get(name)?.past?.idle }))
   const lasts = directors
@@ -140,12 +165,12 @@ export function describeVacancy({ alike, consequences }: Incident, cluster: Clus
   const events = groupAlike(lasts, ({ text, age }) => `${text} ${age}`).map(
     same => `${same[0].text} on ${joinWords(same.map(({ name }) => name))} ${same[0].age} ago`,
   )
-  if (events.length === 0) return ''
+  if (events.length === 0) return []
   const known = directors.flatMap(({ idle }) => idle ?? [])
   const [latest] = known.toSorted((one, other) => one.seconds - other.seconds)
   // A director without a log may have been MASTER until a moment ago.
   if (latest === undefined || known.length < directors.length)
-    return `. According to the log, ${joinClauses(events)}`
+    return [`According to the log, ${joinClauses(events)}`]
   const age = `${latest.isExact ? '' : 'at least '}${describeAge(latest.seconds)}`
-  return `. No director has been MASTER for ${age}: ${joinClauses(events)}`
+  return [`No director has been MASTER for ${age}: ${joinClauses(events)}`]
 }

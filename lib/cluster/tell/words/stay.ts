@@ -10,13 +10,12 @@ function explain(reason: Reason, { instance, vip }: Stay): ReturnType<typeof exp
   return explainStay(reason, { instance, vips: [vip], trackers: [], ...reason })
 }
 
-/** The sentences that follow that of the cause, each after a full stop. */
-export function describeStay(stay: Stay | undefined): string {
-  if (stay === undefined) return ''
+/** The sentences that follow that of the cause. */
+export function describeStay(stay: Stay | undefined): string[] {
+  if (stay === undefined) return []
   const { holder, reason } = stay
-  return [describeNotify(stay), reason && `The VIP stays on ${holder}, because ${explain(reason, stay)[0]}`]
-    .map(each => (each === undefined ? '' : `. ${each}`))
-    .join('')
+  const why: string | undefined = reason && `The VIP stays on ${holder}, because ${explain(reason, stay)[0]}`
+  return [describeNotify(stay), why].filter(each => each !== undefined)
 }
 
 /** keepalived neither waits for a notify script nor logs its exit code. */

@@ -6,7 +6,7 @@ import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { findFamily } from '../../../probe/this-host.ts'
 import { findId } from './account.ts'
-import { exchangeFiles, readVariable } from './nagios-main.ts'
+import { exchangeFiles, listIncluded, readVariable } from './nagios-main.ts'
 import type { Publication } from './publication.ts'
 import { makeScratch } from './scratch.ts'
 import { nameFinalPaths } from './temporary-files.ts'
@@ -61,7 +61,11 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   const current = new Set(warningsIn(before.stdout))
   const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
   if (added.length === 0)
-    return { kind: 'verified', command, remarks: adviseRetention(text, main, publication) }
+    return {
+      kind: 'verified',
+      command,
+      remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main)],
+    }
   throw new Refusal(
     'Nagios warns about the new files',
     [
@@ -80,6 +84,29 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
   return [
     'After each reload, Nagios repeats its alarms, and may miss their end.',
     `hint: Set retain_state_information=1 in ${main}`,
+  ]
+}
+
+/** The sample command of Nagios mails only the first line, which often has no room for the fix. */
+function adviseLongMails(text: string, main: string): string[] {
+  const isShort = (line: string): boolean =>
+    /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&
+    !line.includes('$LONGSERVICEOUTPUT$')
+  const file: string | undefined = listIncluded(text, resolve(main)).find(path => {
+    const content = readFile(path, 1024 * 1024)
+    return (
+      content.ok &&
+      content.value
+        .toString()
+        .split('\n')
+        .some(each => each.length < 4_000 && isShort(each))
+    )
+  })
+  if (file === undefined) return []
+  const edit: string = String.raw`/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/`
+  return [
+    'Nagios mails only the first line of an alarm, but the fix often follows below it.',
+    `hint: Let it mail all lines: ${commandLine('sed', '-i', edit, file)}`,
   ]
 }
 

@@ -47,6 +47,7 @@ function describeStatus({
   }
   const describeCause = (each: Cause) => ({
     sentence: each.sentence,
+    explanation: each.lines,
     state: each.state,
     rule: each.cause.rule,
     hosts: hostsOf(each.alike),

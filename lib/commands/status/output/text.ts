@@ -44,6 +44,7 @@ function renderCause(cause: Cause, status: Status, { isVerbose }: Style): string
   const rest = follows.length - most.follows
   const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
   return [
+    ...cause.lines.map(each => `  ${each}`),
     ...cause.steps.map(({ label, text }) => `${label}: ${text}`),
     `why, and what not to do: lvs-checks explain ${cause.cause.rule}`,
     ...(isVerbose

@@ -18,11 +18,12 @@ ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</secti
 }
 
 function renderFault(cause: Cause, number: number, status: Status): Markup {
-  const { state, sentence, steps, follows } = cause
+  const { state, sentence, lines, steps, follows } = cause
   const evidence = listEvidence(cause, status)
   const rest = evidence.length - most.evidence
   const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
+${lines.map(each => html`<p>${each}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
 <p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>
 ${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}

@@ -26,7 +26,8 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
 export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined) return html`<p class="calm"><b>No fault.</b> ${status.sentence}</p>`
-  const describe = ({ reason }: Account) => shorten(reason, most.characters)
+  const describe = ({ reason, explanation = [] }: Account) =>
+    shorten([reason[0], ...explanation].join('. '), most.characters)
   const [step] = first.steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
   const rest = others.length - listed

@@ -56,7 +56,7 @@ function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
     ...(mark === undefined ? [] : showLine(mark, lines)),
     ...related.slice(0, placeLimit).flatMap(each => {
       const { file, line, column } = each.mark
-      return [`${file}:${line}:${column}: ${each.text}`, ...showLine(each.mark, lines)]
+      return [`${each.text}. See ${file}:${line}:${column}`, ...showLine(each.mark, lines)]
     }),
     ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
   ]

@@ -1,0 +1,90 @@
+/** The layout of the first line of an alarm. It only looks at punctuation, as a line break looks at blanks. */
+
+import type { NonEmpty } from './group-alike.ts'
+import { shorten } from './text.ts'
+
+/** A phone shows so many characters of a notification. */
+export const longestFirstLine: number = 160
+
+export interface Folded {
+  readonly line: string
+  /** The sentences that the line lacks, or has only in part. */
+  readonly rest: readonly string[]
+}
+
+/** A shorter clause is often only a subject. */
+const shortestClause: number = 45
+const longestText: number = 2_000
+
+/**
+ * Fits a text into one line. Nothing is lost: the rest continues the first sentence, or repeats it in full.
+ * @param wordings the whole text, then shorter ways to say the same
+ */
+export function fold(wordings: NonEmpty<string>, room: number): Folded {
+  const [whole] = wordings
+  if (whole.length <= room) return { line: whole, rest: [] }
+  const [first = '', ...rest] = splitSentences(whole)
+  if (first.length <= room) {
+    const join = (number: number): string => [first, ...rest.slice(0, number)].join('. ')
+    const fitting: number = rest.findLastIndex((_, at) => join(at + 1).length <= room) + 1
+    return { line: join(fitting), rest: rest.slice(fitting) }
+  }
+  const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
+  const line: string = sentences.find(({ length }) => length <= room) ?? cut(sentences.at(-1) ?? '', room)
+  const start: string = line.replace(/\.{3}$/, '')
+  const end: string = first.slice(start.length).replace(/^[,:;]? /, '')
+  const lacking: string = first.startsWith(start) && !/^'?\//.test(end) ? `... ${end}` : `In full: ${first}`
+  return { line, rest: [lacking, ...rest] }
+}
+
+export function splitSentences(text: string): string[] {
+  const bounded: string = shorten(text, longestText)
+  const ends: number[] = findBreaks(bounded, /\. /g)
+  return [-2, ...ends].map((end, at) => bounded.slice(end + 2, ends[at]))
+}
+
+/** Omits the last clauses and what stands in brackets. "but" and "expected" are no place for a cut: the fault follows them. */
+function cut(sentence: string, room: number): string {
+  // One word between colons only announces what follows.
+  const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)
+  const plain: string = removeBrackets(sentence)
+  const choices: string[] = [sentence.length, ...ends.toReversed()].flatMap(end => {
+    const start: string = sentence.slice(0, end)
+    return [start, removeBrackets(start)]
+  })
+  const isUsable = ({ length }: string): boolean =>
+    length <= room && length >= Math.min(shortestClause, room / 2, plain.length)
+  const start: string = plain.slice(0, room - 2)
+  const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
+  const end: number = [comma, blank].find(each => each > room * 0.75) ?? room - 3
+  const words: string = start.slice(0, end).replace(/[,:;]$/, '')
+  return choices.find(isUsable) ?? `${words.toWellFormed()}...`
+}
+
+/** The positions of a pattern outside of quotes and brackets. */
+function findBreaks(text: string, pattern: RegExp): number[] {
+  const hide = (part: string): string => 'x'.repeat(part.length)
+  const masked: string = text.replace(/(?<!\w)'[^']*'(?!\w)/g, hide).replace(brackets, hide)
+  return [...masked.matchAll(pattern)].map(({ index }) => index)
+}
+
+const brackets: RegExp = / \((?:[^()]|\([^()]*\))*\)/g
+
+function removeBrackets(text: string): string {
+  return text.replace(brackets, '')
+}
+
+/** `it fails (timeout) (and 2 more)` becomes `it fails (timeout), and 2 more`. */
+export function separateBrackets(text: string): string {
+  return text.includes(') (') ? text.replace(/(?<=\)) \(((?:[^()]|\([^()]*\))*)\)/g, ', $1') : text
+}
+
+/** A sentence that does not begin with a path, and has no brackets in a row. */
+export function tidy(sentence: string): string {
+  const place: string | undefined = leadingPlace.exec(sentence.slice(0, longestText))?.[0]
+  const text: string = place === undefined ? sentence : `${sentence.slice(place.length + 2)}. See ${place}`
+  return separateBrackets(/^'?\//.test(text) ? `the file ${text}` : text)
+}
+
+/** `lvs1:/etc/keepalived/keepalived.conf:5:1`, as agents and parsers write it before a sentence. */
+const leadingPlace: RegExp = /^(?:[\w.-]+:)?(?:\/[^:]*|[^\s:]+):\d+:\d+(?=: )/

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+import { listRecorded, recorded } from '../lab/status/recordings.ts'
+import { isHardToRead } from '../support/lines.ts'
+import { diagnose } from './diagnose.ts'
+import { ask } from './pager/support.ts'
+import { show } from './support.ts'
+
+const scenes = listRecorded().map(name => {
+  const look = recorded(name)
+  const mails = ['clients', 'redundancy'].flatMap(about => {
+    const { state, line, rest } = ask(look, '--about', about)
+    return state === 'OK' ? [] : [[`LVS CLUSTER ${state} - ${line}`, ...rest]]
+  })
+  const whole = ask(look)
+  return {
+    name,
+    look,
+    status: show(look).split('\n'),
+    mails,
+    whole: `LVS CLUSTER ${whole.state} - ${whole.line}`,
+  }
+})
+const alarms = scenes.filter(({ look }) => diagnose(look).state !== 'OK')
+
+test('first-lines.txt has the beginning of status and the mails of each scene: read a change aloud', async () => {
+  const texts = alarms
+    .filter(({ name }) => !name.includes('+'))
+    .map(({ name, status, mails }) => {
+      const head = status.slice(
+        0,
+        status.findIndex((each, at) => at > 0 && !each.startsWith('  ')),
+      )
+      const mailed = mails.flat().filter(each => !/^ *more: /.test(each))
+      return [`# ${name}`, ...head, '', ...mailed, '', ''].join('\n')
+    })
+  await expect(texts.join('')).toMatchFileSnapshot('first-lines.txt')
+})
+
+test('each first line has at most 160 characters', () => {
+  const lines = alarms.flatMap(({ status, mails, whole }) => [
+    status[0],
+    whole,
+    ...mails.map(([first]) => first),
+  ])
+  expect(lines.length).toBeGreaterThan(400)
+  expect(lines.filter((each = '') => each.length > 160)).toEqual([])
+})
+
+test('each first line begins with the clients, and names the host of the cause', () => {
+  for (const { name, look, status, mails } of alarms) {
+    const { causes, cluster } = diagnose(look)
+    const { host, peer, place } = causes[0]?.cause ?? {}
+    expect(status[0], name).toMatch(/^shop is [A-Z]+: (?:(?:some )?clients |.* accepts? connections\. )/)
+    if (place !== 'director' && place !== 'real server') continue
+    const hosts = [host, peer, 'both directors', ...(cluster.isOneHost ? [''] : [])].filter(
+      each => each !== undefined,
+    )
+    for (const line of [status[0] ?? '', mails[0]?.[0] ?? '']) {
+      const cause = line.slice(line.indexOf('. '))
+      expect(
+        hosts.some(each => cause.includes(each)),
+        `${name}: ${line}`,
+      ).toBe(true)
+    }
+  }
+})
+
+test('no line begins with a path, and none has brackets in a row', () => {
+  expect(
+    isHardToRead('shop is WARNING: on d1, /etc/keepalived/keepalived.conf:2:1: a brace is missing'),
+  ).toBe(true)
+  expect(scenes.flatMap(({ status, mails }) => [...status, ...mails.flat()]).filter(isHardToRead)).toEqual([])
+})
