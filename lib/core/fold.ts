@@ -32,7 +32,7 @@ export function fold(wordings: NonEmpty<string>, room: number): Folded {
   const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
   const line: string = sentences.find(({ length }) => length <= room) ?? cut(sentences.at(-1) ?? '', room)
   const start: string = line.replace(/\.{3}$/, '')
-  const end: string = first.slice(start.length).replace(/^[,:;]? /, '')
+  const end: string = first.slice(start.length).replace(/^ ?[,:;]? /, '')
   const lacking: string = first.startsWith(start) && !/^'?\//.test(end) ? `... ${end}` : `In full: ${first}`
   return { line, rest: [lacking, ...rest] }
 }
@@ -49,7 +49,7 @@ function cut(sentence: string, room: number): string {
   const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)
   const plain: string = removeBrackets(sentence)
   const choices: string[] = [sentence.length, ...ends.toReversed()].flatMap(end => {
-    const start: string = sentence.slice(0, end)
+    const start: string = sentence.slice(0, end).trimEnd()
     return [start, removeBrackets(start)]
   })
   const isUsable = ({ length }: string): boolean =>
@@ -64,7 +64,9 @@ function cut(sentence: string, room: number): string {
 /** The positions of a pattern outside of quotes and brackets. */
 function findBreaks(text: string, pattern: RegExp): number[] {
   const hide = (part: string): string => 'x'.repeat(part.length)
-  const masked: string = text.replace(/(?<!\w)'[^']*'(?!\w)/g, hide).replace(brackets, hide)
+  const masked: string = text
+    .replace(/(?<!\w)'(?:[^']|(?<=\w)'(?=\w))*'(?!\w)|"[^"]*"/g, hide)
+    .replace(brackets, hide)
   return [...masked.matchAll(pattern)].map(({ index }) => index)
 }
 
@@ -83,7 +85,9 @@ export function separateBrackets(text: string): string {
 export function tidy(sentence: string): string {
   const place: string | undefined = leadingPlace.exec(sentence.slice(0, longestText))?.[0]
   const text: string = place === undefined ? sentence : `${sentence.slice(place.length + 2)}. See ${place}`
-  return separateBrackets(/^'?\//.test(text) ? `the file ${text}` : text)
+  const path: string | undefined = /^'?\/\S*/.exec(text)?.[0]
+  const noun: string = /\.\w\w[^/]*$/.test(path?.slice(-300) ?? '') ? 'file' : 'path'
+  return separateBrackets(path === undefined ? text : `the ${noun} ${text}`)
 }
 
 /** `lvs1:/etc/keepalived/keepalived.conf:5:1`, as agents and parsers write it before a sentence. */

@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest'
-import { listRecorded, recorded } from '../lab/status/recordings.ts'
+import { labRecordings, pairRecordings } from '../lab/status/recordings.ts'
 import { isHardToRead } from '../support/lines.ts'
 import { diagnose } from './diagnose.ts'
 import { ask } from './pager/support.ts'
 import { show } from './support.ts'
 
-const scenes = listRecorded().map(name => {
-  const look = recorded(name)
+const looks = [labRecordings, pairRecordings].flatMap(all =>
+  all.list().map(name => ({ name, look: all.open(name) })),
+)
+const scenes = looks.map(({ name, look }) => {
   const mails = ['clients', 'redundancy'].flatMap(about => {
     const { state, line, rest } = ask(look, '--about', about)
     return state === 'OK' ? [] : [[`LVS CLUSTER ${state} - ${line}`, ...rest]]

@@ -57,7 +57,6 @@ const action: Required<Omit<Action, symbol>> = {
   isAlternative: true,
   isElsewhere: true,
   isComparison: true,
-  isLasting: true,
 }
 const sample: Required<Finding> = {
   kind: 'statement',

@@ -93,8 +93,7 @@ function toProblem(finding: Finding): SentProblem {
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = spell(phrase)
   // Half a command must not be pasted.
-  const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
-  const whole = fitting.find(each => (spellHint(each)?.length ?? 0) <= longestText) ?? []
+  const whole = (spellHint(actions)?.length ?? 0) > longestText ? [] : actions
   return {
     rule,
     variant,

@@ -7,14 +7,14 @@ import { count, withVerb } from '../../core/text.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
 import { isDoubt, listAsked } from '../diagnose/clients.ts'
 import { type Fault, findFaults } from '../diagnose/diagnose.ts'
-import { isGuess } from '../diagnose/incidents.ts'
+import { isGuess, isUnexplained } from '../diagnose/incidents.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
 import { describeHarms, describeServed } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
-import { describeUnchecked, describeUnknown } from './words/gaps.ts'
+import { describeUnchecked, describeUnknown, describeUnreadProxies } from './words/gaps.ts'
 import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeUntested } from './words/local-services.ts'
@@ -99,6 +99,7 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
       ...describeShares(cluster),
       ...adviseOnServices(cluster),
       ...describeUnchecked(cluster),
+      ...(causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : []),
     ],
     unknowns: describeUnknown(cluster),
   }

@@ -1,4 +1,3 @@
-import type { Unstarted } from '../../../probe/host/systemd.ts'
 export interface SenderFacts {
   readonly instance: string
   readonly address: string
@@ -21,5 +20,4 @@ export interface StoppedProgram {
   readonly program: string
   /** systemd has a service with its name. */
   readonly hasUnit: boolean
-  readonly unstarted?: Unstarted
 }

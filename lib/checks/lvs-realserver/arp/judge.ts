@@ -1,4 +1,4 @@
-import { joinCommands, runCommand } from '../../../core/action.ts'
+import { runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { plural } from '../../../core/text.ts'
@@ -11,13 +11,12 @@ import {
   sysctlName,
 } from '../../../parsers/host/arp-settings.ts'
 import { isLoopback } from '../../../parsers/host/interface.ts'
-import { keepNetwork, type Setting, setSysctls } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { isInNetwork } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
-import { nameVips } from '../words.ts'
+import { nameVips, setSysctls } from '../words.ts'
 import { report } from './rules.ts'
 
 interface ArpProblem {
@@ -98,8 +97,8 @@ function reportAnswers(
   const setting = settings.find(each => each.interface === name)
   if (prefix !== undefined || setting === undefined) {
     const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
-    const moves = vips.map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
-    const actions = [keepNetwork(runCommand(joinCommands(moves)))]
+    const moves = vips.slice(0, 3).map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
+    const actions = [runCommand(moves.join(' && '))]
     return report('arp-answers', `${text}: ${where}`, { about, values, actions })
   }
   const reasons = [
@@ -130,17 +129,19 @@ function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalFacts): 
   return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))
 }
 
-/** The settings that make `value` the effective one: the larger of all and own counts. */
+/** The assignments that make `value` the effective one: the larger of all and own counts. */
 function change(
   name: string,
   setting: string,
   value: number,
   { all, own }: InterfaceSetting,
   good: readonly number[],
-): Setting[] {
+): string[] {
   const isAllGood = all === value || (good.includes(all) && all > own)
-  const links = [...(isAllGood ? [] : ['all']), ...(own > value && !good.includes(own) ? [name] : [])]
-  return links.map(link => [sysctlName(4, link, setting), value])
+  return [
+    ...(isAllGood ? [] : [`${sysctlName(4, 'all', setting)}=${value}`]),
+    ...(own > value && !good.includes(own) ? [`${sysctlName(4, name, setting)}=${value}`] : []),
+  ]
 }
 
 function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
@@ -151,13 +152,14 @@ function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
   })
 }
 
-/** Whether a VIP can be added to lo without a change of the settings. */
-export function isArpQuiet({ arp, facing }: LocalFacts): boolean {
+/** The command that keeps ARP quiet before a VIP is added; empty if all interfaces are quiet already. */
+export function quietArpCommand({ arp, facing }: LocalFacts): string {
   const names = Object.values(facing).flat()
   const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
-  return settings.every(
+  const isQuiet = settings.every(
     ({ ignore, announce }) =>
       !answersArp(effective(ignore), { onInterface: false, scope: 'global' }) &&
       !announcesArp(effective(announce), true),
   )
+  return isQuiet ? '' : 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2'
 }

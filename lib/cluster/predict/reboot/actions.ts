@@ -1,5 +1,4 @@
 import { posix } from 'node:path'
-import { type File, toFileName, writeFiles, writeModules, writeSettings } from '../../../checks/lasting.ts'
 import { fixFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
 import { type Action, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
@@ -47,9 +46,9 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
         ),
       ]
     case 'other value':
-      return [saveSettings(facts), orElse(fix(`Correct ${name}`))]
+      return [writeSettings(facts), orElse(fix(`Correct ${name}`))]
     case 'not read':
-      return [saveSettings(facts)]
+      return [writeSettings(facts)]
     case 'no module':
       return [loadModule(name)]
     case 'no restart policy':
@@ -96,7 +95,7 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
         `ss -lnp --${name.startsWith('UDP') ? 'udp' : 'tcp'} sport = :${Number(name.split(' ')[1])}`,
       )
     case 'setting':
-      return saveSettings(facts)
+      return writeSettings(facts)
     case 'module':
       return loadModule(name)
     case 'vip': {
@@ -114,12 +113,21 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
   }
 }
 
-function saveSettings(facts: readonly BootFact[]): Action {
-  return fix('Write it into sysctl.d', writeSettings(facts.map(({ name, value = '' }) => [name, value])))
+function writeSettings(facts: readonly BootFact[]): Action {
+  // These names sort after 99-sysctl.conf, so their lines win.
+  const files = facts.map(
+    ({ name, value }): File => [`/etc/sysctl.d/99-zz-${toFileName(name)}.conf`, `${name} = ${value}`],
+  )
+  const isOfIpvs: boolean = facts.some(({ name }) => name.startsWith('net.ipv4.vs.'))
+  return fix('Write it into sysctl.d', writeFiles(...files, ...(isOfIpvs ? [listModule('ip_vs')] : [])))
 }
 
 function loadModule(name: string): Action {
-  return fix(`Load ${name} at boot`, writeModules([name]))
+  return fix(`Load ${name} at boot`, writeFiles(listModule(name)))
+}
+
+function listModule(name: string): File {
+  return [`/etc/modules-load.d/${toFileName(name)}.conf`, name]
 }
 
 /** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks, and also a unit with its name. */
@@ -132,4 +140,19 @@ function writeUnit(name: string, ...commands: readonly string[]): string {
     ...['[Install]', 'WantedBy=multi-user.target'],
   ]
   return `${writeFiles(file)} && systemctl enable ${unit}`
+}
+
+type File = readonly [path: string, ...lines: string[]]
+
+/** No output may contain `>` or `|`. find can write a file without them. */
+function writeFiles(...files: readonly File[]): string {
+  const words = files.flatMap(([path, ...lines]) => [
+    ...['-fprintf', path],
+    lines.map(line => `${line.replace(/[%\\]/g, '$&$&')}\\n`).join(''),
+  ])
+  return `find / -maxdepth 0 ${words.map(quoteWord).join(' ')}`
+}
+
+function toFileName(name: string): string {
+  return name.replace(/[^\w.-]/g, '-')
 }

@@ -41,7 +41,6 @@ export function describeUnchecked(cluster: Cluster): string[] {
       directors.flatMap(({ origin }) => (origin && origin.from !== 'nothing' ? origin : [])),
     ),
     ...describeUnreadFilters(cluster),
-    ...describeUnreadProxies(cluster),
     ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
   ]
 }
@@ -54,7 +53,8 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
   })
 }
 
-function describeUnreadProxies({ directors }: Cluster): string[] {
+/** Optional advice. It would distract from a fault whose cause is known. */
+export function describeUnreadProxies({ directors }: Cluster): string[] {
   const hosts: string[] = directors.flatMap(({ name, programs }) =>
     programs.some(({ lacksStatistics, pools }) => lacksStatistics && pools.length > 0) ? name : [],
   )

@@ -19,10 +19,7 @@ export function describeOutlook(outlook: RestingOutlook | undefined, { naming }:
   return [
     ...weaknesses
       .slice(0, mostShown)
-      .map(
-        each =>
-          `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command).filter(({ isLasting }) => !isLasting))}`,
-      ),
+      .map(each => `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command))}`),
     ...(weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
     ...unseen.map(describeGap),
   ]

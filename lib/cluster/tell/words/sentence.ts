@@ -2,8 +2,10 @@ import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import { listServing } from '../../../parsers/proxy/proxy.ts'
 import type { Fault } from '../../diagnose/diagnose.ts'
 import { type Incident, isGuess, isUnexplained } from '../../diagnose/incidents.ts'
+import { listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement, type Length, nameService, namesHost } from '../../model/names.ts'
 import { hostsOf, type Statement } from '../../model/problem.ts'
@@ -23,7 +25,7 @@ function describeBriefly(fault: Fault): string | undefined {
     const isStuck = alike.length === 1 && holder === 'this host' && stay?.reason === undefined
     const stays = isStuck ? ', but no other director has taken over' : ''
     const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
-    return `${program} is not running on ${hosts}${stays}${error ? `: ${error}` : ''}`
+    return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
   // The rule only tells who has the VIP afterwards.
   const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
@@ -44,10 +46,18 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   if (rule === 'service-not-on-vip') return `the service on ${hosts} does not listen on ${address}`
   if (rule === 'not-accepted' && Number(values.waiting) > 0)
     return `the service on ${hosts} hangs or is overloaded`
-  if (rule === 'no-back-end' && names.length > 0 && alike.every(each => each.values.cause === values.cause)) {
-    const reasons: string = joinWords([...new Set(`${values.cause}`.split(','))], 2)
-    return `${hosts} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${reasons}`
+  if (rule === 'no-back-end' && names.length > 0) {
+    const same: string[] = hostsOf(alike.filter(each => each.values.cause === values.cause))
+    const reasons: string = joinWords([...new Set(`${values.cause}`.split(/,(?! )/))], 2)
+    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${reasons}`
   }
+  if (
+    (values.reason ?? rule) === 'service-down' &&
+    values.unit &&
+    alike.every(each => each.values.unit === values.unit)
+  )
+    return `${values.unit} is not running on ${values.role === 'standby' ? 'the standby ' : ''}${hosts}`
+  if (rule === 'standby-failed' && values.symptom) return `the standby ${cause.host} fails: ${values.symptom}`
   if (rule === 'gateway' && values.client) return `the answers of ${hosts} do not pass the director`
   if ((rule === 'no-real-server' || rule === 'sorry-server-active') && values.failure && names.length > 0)
     return `${withVerb(names, 'fails', 'fail', 3)} the health checks of ${hosts}${values.httpStatus ? ` with ${values.httpStatus}` : ''}`
@@ -82,7 +92,7 @@ export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> 
 }
 
 /** Only the connections show this incident. */
-function describeSymptom({ cause, alike }: Incident, { findVip }: Cluster): string {
+function describeSymptom({ cause, alike }: Incident, { findVip, findDirector }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -94,7 +104,15 @@ function describeSymptom({ cause, alike }: Incident, { findVip }: Cluster): stri
     if (values.reason === 'slow') return `${holding} answers too slowly. ${values.comparison}`
     const [service] = cause.services ?? []
     const same = service?.direct.flatMap(({ host, problem }) => (problem?.rule === values.reason ? host : []))
-    const failing: string[] = [...new Set([...findVip(host).holders, ...(same ?? [])])]
+    const { holders } = findVip(host)
+    const behind = listPools(findDirector(holders[0]), service?.key ?? '').flatMap(each =>
+      listServing(each.servers),
+    )
+    // A proxy only passes on the words of a database.
+    const failing: string[] =
+      values.namesCause && behind.length === 1
+        ? behind.map(({ name }) => name)
+        : [...new Set([...holders, ...(same ?? [])])]
     return `${withVerb(failing, 'fails', 'fail', 3)}: ${values.symptom}. ${values.comparison}`
   }
   if (hasTrait(values.reason, 'certificate')) return `${values.symptom}`

@@ -108,7 +108,13 @@ function placeMarks({ causes }: Story): Marks {
       for (const key of listPlaces(statement, isCause))
         marks.getOrInsert(key, { state: statement.state, fault, isCause })
   }
-  for (const [at, { alike }] of causes.entries()) add(alike, at + 1, true)
+  // A cause is as bad as its consequences.
+  for (const [at, { cause, alike, state }] of causes.entries())
+    add(
+      alike.map(each => (each.state === cause.state ? { ...each, state } : each)),
+      at + 1,
+      true,
+    )
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
   // A service must not look better than in the alarm about clients.
   for (const [at, { harms }] of causes.entries()) {

@@ -3,7 +3,6 @@ import type { Finding } from '../../../../core/finding.ts'
 import type { Service } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
-import { keepModules } from '../../../lasting.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
 import type { TableFacts } from '../../facts.ts'
 import { aboutServices, nameService, placeOf } from '../../names.ts'
@@ -64,9 +63,7 @@ export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts,
 
 function adviseStart({ noModule, pid }: TableFacts): Action {
   if (noModule === true)
-    return keepModules(fix('Load the module, then restart keepalived', ['modprobe ip_vs', daemon.restart]), [
-      'ip_vs',
-    ])
+    return fix('Load the module, then restart keepalived', ['modprobe ip_vs', daemon.restart])
   if (pid === undefined) return runCommand(daemon.start, 'Start keepalived')
   return fix('Restart keepalived, because a reload does not restore the table', daemon.restart)
 }
