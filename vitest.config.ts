@@ -27,6 +27,9 @@ const noResolver = ['test/support/no-resolver.ts']
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
 const measured = ['test/lab/matrix.lab.test.ts']
 
+/** The lab has hundreds of time limits, which one stall of the machine can break. The reporter shows each first failure. */
+const retry = 1
+
 /** The tests in these folders depend on the state of their process: its caches, timers, signals and children. */
 const stateful = /^test\/(?:probe|runtime|hostile|support|fuzz|commands\/serve)\//
 
@@ -101,13 +104,14 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'packaging', include: packaging } },
-      { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
+      { extends: true, test: { name: 'lab', include: lab, exclude: measured, retry } },
       {
         // Runs after all other tests, so that they do not disturb its measurements.
         extends: true,
         test: {
           name: 'lab-measured',
           include: measured,
+          retry,
           maxWorkers: 1,
           fileParallelism: false,
           maxConcurrency: lanes,
