@@ -3,6 +3,7 @@ import type { Finding } from '../core/finding.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { joinWords } from '../core/text.ts'
 import type { Manager } from '../probe/host/keepalived-manager.ts'
+import { commandToStart } from './lasting.ts'
 
 /** Writes the commands about keepalived for its container or unit. */
 export function fitHints(finding: Finding, manager: Manager | undefined): Finding {
@@ -72,10 +73,14 @@ const inWords = {
 
 const listContainers = 'crictl ps -a --name keepalived'
 
-function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Manager): string | undefined {
+function control(
+  verb: Verb,
+  { isContainer, unit, engine, id, pid, words, unstarted }: Manager,
+): string | undefined {
   if (verb === 'reload' && pid !== undefined && (isContainer || unit === undefined)) return `kill -HUP ${pid}`
   const step = verb === 'reload' && (isContainer || unit === undefined) ? 'restart' : verb
   const isLook = step === 'status' || step === 'cat'
+  if (unit !== undefined && step === 'start') return commandToStart(unit.replace(/\.service$/, ''), unstarted)
   if (unit !== undefined) return `systemctl ${step} ${nameUnit(unit)}`
   if (words !== undefined) {
     const start = words.map(quoteWord).join(' ')
@@ -93,7 +98,7 @@ function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Mana
   return `${engine} ${isLook ? 'inspect' : step} ${shorten(id)}`
 }
 
-function showLog({ options, pattern }: DaemonStep & { wants: 'log' }, manager: Manager): string | undefined {
+function showLog({ options }: DaemonStep & { wants: 'log' }, manager: Manager): string | undefined {
   const { isContainer, unit, engine, id, instance, logNamespace } = manager
   const namespace = logNamespace === undefined ? '' : ` --namespace=+${logNamespace}`
   if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)} ${options}`
@@ -102,10 +107,8 @@ function showLog({ options, pattern }: DaemonStep & { wants: 'log' }, manager: M
     return `journalctl ${instance === undefined ? '-u keepalived' : `-t ${tags.join(' -t ')}`} ${options}`
   }
   if (engine === undefined || id === undefined) return undefined
-  const logs = `${engine === 'cri' ? 'crictl' : engine} logs`
-  return pattern === undefined
-    ? `${logs} --tail 100 ${shorten(id)}`
-    : `${logs} ${shorten(id)} 2>&1 | grep ${pattern}`
+  // No output may contain a pipe, so grep cannot select the lines.
+  return `${engine === 'cri' ? 'crictl' : engine} logs --tail 100 ${shorten(id)}`
 }
 
 function nameUnit(unit: string): string {

@@ -14,6 +14,10 @@ export interface Action {
   readonly isElsewhere?: true
   /** It compares the files of the directors, which `lvs-checks status` may have done already. */
   readonly isComparison?: true
+  /** It makes an earlier fix survive a reboot. It is not urgent. */
+  readonly isLasting?: true
+  /** addLastingSteps() lists these after all other actions. */
+  readonly [lasting]?: Hint
   /** From this, fit-hints.ts writes the command for a container or another unit. Without one, words follow `lead`. */
   readonly [intent]?: { readonly steps: Steps; readonly lead: string }
 }
@@ -21,12 +25,14 @@ export interface Action {
 /** A symbol, so that no JSON contains it. */
 export const intent: unique symbol = Symbol('intent')
 
+const lasting: unique symbol = Symbol('lasting')
+
 export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
 /** What a command wants from keepalived. `usual` is the command for keepalived.service. */
 export type DaemonStep = { readonly usual: string } & (
   | { readonly wants: Verb | 'lint' | 'files' }
-  | { readonly wants: 'log'; readonly options: string; readonly pattern?: string }
+  | { readonly wants: 'log'; readonly options: string }
   | { readonly wants: 'search'; readonly grep: string }
 )
 
@@ -46,7 +52,7 @@ export const daemon = {
   cat: control('cat'),
   log(limits: string, pattern?: string): DaemonStep {
     const options = [pattern && `-g ${pattern}`, limits].filter(Boolean).join(' ')
-    return { wants: 'log', options, pattern, usual: `journalctl -u keepalived ${options}` }
+    return { wants: 'log', options, usual: `journalctl -u keepalived ${options}` }
   },
   lint: { wants: 'lint', usual: 'check_keepalived_config' } satisfies DaemonStep,
   search: (grep: string): DaemonStep => ({ wants: 'search', grep, usual: `${grep} /etc/keepalived` }),
@@ -54,7 +60,7 @@ export const daemon = {
   inFiles: (usual: string): DaemonStep => ({ wants: 'files', usual }),
 }
 
-/** One or two actions. */
+/** One or two actions, and the steps that make them last. */
 export type Hint = readonly Action[]
 
 export function fix(text: string, command?: Command, lead = `${text}: `): Action {
@@ -84,6 +90,60 @@ export function orElse(action: Action): Action {
 
 export function elsewhere(action: Action): Action {
   return { ...action, isElsewhere: true }
+}
+
+/** A fix that does not last without `step`. lib/checks/lasting.ts has the usual steps. */
+export function untilReboot(action: Action, step: Action): Action {
+  return { ...action, [lasting]: [...(action[lasting] ?? []), { ...step, isLasting: true }] }
+}
+
+export function addLastingSteps(hint: Hint): Hint {
+  const steps = hint.flatMap(action => action[lasting] ?? [])
+  return steps.length === 0 ? hint : [...hint.map(({ [lasting]: _, ...action }) => action), ...steps]
+}
+
+/** A hint must fit into the answer of an agent. */
+const longestCommands = 600
+const andAgain = 'echo Run the check again for the rest'
+
+/** The same command for each of these words, which need no quotes. Many words make a loop. */
+export function repeatFor(words: readonly string[], write: (word: string) => string): string {
+  if (words.length <= 3) return words.map(write).join('; ')
+  const shown = fit(words)
+  const loop = `for each in ${shown.join(' ')}; do ${write('$each')}; done`
+  return shown.length < words.length ? `${loop}; ${andAgain}` : loop
+}
+
+/** Each of these commands once. One that fails does not stop the others. */
+export function joinCommands(commands: readonly string[]): string {
+  const all = [...new Set(commands)]
+  const shown = fit(all)
+  return [...shown, ...(shown.length < all.length ? [andAgain] : [])].join('; ')
+}
+
+function fit(parts: readonly string[]): readonly string[] {
+  let size = 0
+  return parts.filter((part, at) => {
+    size += part.length + 2
+    return at === 0 || size <= longestCommands
+  })
+}
+
+/** One hint for several findings of one fault on one host: the first one, with the fixes of all. */
+export function mergeHints([first = [], ...others]: readonly Hint[]): Hint {
+  const isFix = ({ kind, command }: Action) => kind === 'fix' && command !== undefined
+  const keyOf = ({ text, isAlternative }: Action) => `${isAlternative} ${text}`
+  const known = new Set(first.map(keyOf))
+  const added = others.flat().filter(each => each.isLasting || (isFix(each) && !each.isAlternative))
+  const all = [...first, ...others.flat().filter(each => known.has(keyOf(each)) || added.includes(each))]
+  const merged = [...Map.groupBy(all, keyOf).values()].flatMap(([action, ...same]) => {
+    if (action === undefined || !isFix(action)) return action ?? []
+    const commands = [action, ...same].flatMap(({ command }) => command ?? [])
+    // fit-hints.ts would write the command again from its intent.
+    if (action[intent] !== undefined || new Set(commands).size === 1) return action
+    return { ...action, command: joinCommands(commands) }
+  })
+  return merged.toSorted((one, other) => Number(one.isLasting ?? 0) - Number(other.isLasting ?? 0))
 }
 
 /** An action as a sentence without a full stop, so that its command can be pasted. */

@@ -1,4 +1,4 @@
-import type { Action } from './action.ts'
+import { type Action, addLastingSteps, mergeHints } from './action.ts'
 import type { Gap } from './gap.ts'
 import { judgeMetric, type Metric } from './metric.ts'
 import { type Phrase, say } from './phrase.ts'
@@ -123,7 +123,7 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
         : measure(text, metric, extras)
     const impact =
       made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : (clients ?? expected)
-    const { actions = [] } = made
+    const actions = addLastingSteps(made.actions ?? [])
     return Object.assign(made, { actions, rule: rule as RuleId, variant, about, clients: impact, values })
   }
 }
@@ -220,10 +220,9 @@ export function joinAlike(
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined || others.length === 0) return first ?? []
     const text = say`${first.text} (and ${more(others.length)})`
-    return withEffects(
-      { ...first, text, about: aboutAll([first, ...others].map(each => each.about)) },
-      others,
-    )
+    const about = aboutAll([first, ...others].map(each => each.about))
+    const actions = mergeHints([first, ...others].map(each => each.actions ?? []))
+    return withEffects({ ...first, text, about, actions }, others)
   })
 }
 

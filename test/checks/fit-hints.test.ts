@@ -10,7 +10,17 @@ test.each<[Command, Manager, string]>([
   [daemon.start, docker, 'Run: docker start abababababab'],
   [daemon.reload, docker, 'Run: kill -HUP 7'],
   [daemon.reload, { ...docker, isCopied: true }, 'Run: docker restart abababababab'],
-  [daemon.log('-n 20', 'Removing'), docker, 'Run: docker logs abababababab 2>&1 | grep Removing'],
+  [daemon.log('-n 20', 'Removing'), docker, 'Run: docker logs --tail 100 abababababab'],
+  [
+    daemon.start,
+    { unit: 'keepalived.service', unstarted: 'disabled' },
+    'Run: systemctl enable --now keepalived',
+  ],
+  [
+    daemon.start,
+    { unit: 'lb.service', unstarted: 'masked' },
+    'Run: systemctl unmask lb && systemctl enable --now lb',
+  ],
   [daemon.restart, { ...docker, engine: 'cri' }, 'Run: crictl stop abababababab'],
   [daemon.start, { ...docker, unit: 'ceph.service' }, 'Run: systemctl start ceph'],
   [daemon.start, { isContainer: true }, 'Start the container of keepalived'],

@@ -57,6 +57,7 @@ const action: Required<Omit<Action, symbol>> = {
   isAlternative: true,
   isElsewhere: true,
   isComparison: true,
+  isLasting: true,
 }
 const sample: Required<Finding> = {
   kind: 'statement',

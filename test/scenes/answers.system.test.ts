@@ -65,7 +65,7 @@ need(...sceneNeeds)('a real server', () => {
       expect(await hasAnswer(), title).toBe(false)
       const seen = await look()
       expectVerdict(seen, expected)
-      const command = fix.exec(seen.problems[0]?.hint ?? '')?.[0]
+      const command = fix.exec(seen.problems[0]?.actions?.[0]?.command ?? '')?.[0]
       await r1.shell(command ?? `ip rule del from ${vips[4]} table 100`)
       expect(await hasAnswer(), `${title}: ${command}`).toBe(true)
     }

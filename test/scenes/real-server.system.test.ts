@@ -26,7 +26,7 @@ need(...sceneNeeds)('a real server', () => {
       state: 'CRITICAL',
       rule: 'arp-answers',
       names: ['eth0', vips[6]],
-      hint: `ip address del ${vips[6]}/128 dev eth0 && ip address add ${vips[6]}/128 dev lo`,
+      hint: `ip address del ${vips[6]}/128 dev eth0 && ip address replace ${vips[6]}/128 dev lo`,
     })
     const seen = await see('realserver-answers', m, 'check_vip_conflict', allOptions, {
       state: 'CRITICAL',
@@ -38,7 +38,7 @@ need(...sceneNeeds)('a real server', () => {
     expect(other.hint).toContain(`check_lvs_realserver --vip ${vips[6]}`)
     // The commands of the hints.
     await r1.shell('sysctl -qw net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2')
-    await r1.shell(`ip address del ${vips[6]}/128 dev eth0 && ip address add ${vips[6]}/128 dev lo`)
+    await r1.shell(`ip address del ${vips[6]}/128 dev eth0 && ip address replace ${vips[6]}/128 dev lo`)
     await see('fixed', r1, 'check_lvs_realserver', ['--vip', vips[4], '--vip', vips[6], '-p', '80'], {
       state: 'OK',
       names: [vips[4], vips[6], 'port 80', 'eth0'],

@@ -10,6 +10,7 @@ import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { run } from '../../lib/runtime/run.ts'
 import { describeLabels } from '../releases/labels.ts'
+import { listFlaws } from './hint.ts'
 import { isHardToRead } from './lines.ts'
 import { deafProbes } from './probes.ts'
 
@@ -56,9 +57,18 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       })
       for (const name of scenario.names ?? []) expect(first.text).toContain(name)
       for (const hint of scenario.hints ?? []) expect(first.hint).toContain(hint)
-      const lines = renderText(withoutMetrics(finding), { service: check.service, verbosity: 0, colour: false }).split('\n')
+      const lines = renderText(withoutMetrics(finding), {
+        service: check.service,
+        verbosity: 0,
+        colour: false,
+      }).split('\n')
       expect(lines.filter(isHardToRead)).toEqual([])
       if (finding.state !== 'OK') expect(lines[0]?.length).toBeLessThanOrEqual(160)
+    })
+
+    test('each command works as printed, and its fix lasts', async () => {
+      const findings = await Promise.all(Object.values(scenarios).map(judgeOnce))
+      expect([...new Set(findings.flatMap(remarksOf).flatMap(listFlaws))]).toEqual([])
     })
 
     test('hints quote the names of interfaces, files and scripts for the shell', async () => {

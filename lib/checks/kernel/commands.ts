@@ -2,18 +2,25 @@ import { type Action, look } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sysctlName } from '../../parsers/host/arp-settings.ts'
+import type { Setting } from '../lasting.ts'
 
-/** The assignment for sysctl that doubles the connection tracking table. */
-export function largerConntrack(limit: number): string {
-  return `net.netfilter.nf_conntrack_max=${limit * 2}`
+/** Doubles the connection tracking table. */
+export function largerConntrack(limit: number): Setting {
+  return ['net.netfilter.nf_conntrack_max', limit * 2]
 }
 
 export const listConntrack: Action = look('Find out what fills it', 'conntrack -L')
 
-/** The assignment for sysctl that accepts packets whose sender has any route. */
-export function looseRpFilter(link: string): string {
-  return `${sysctlName(4, link, 'rp_filter')}=2`
+/** Accepts packets whose sender has any route. */
+export function looseRpFilter(link: string): Setting {
+  return [sysctlName(4, link, 'rp_filter'), 2]
 }
+
+/** A real server neither answers ARP for a VIP on lo, nor announces it. */
+export const quietArp: readonly Setting[] = [
+  ['net.ipv4.conf.all.arp_ignore', 1],
+  ['net.ipv4.conf.all.arp_announce', 2],
+]
 
 export function neighbourRemoval(address: string, link: string): string {
   return `ip neigh del ${address} dev ${quoteWord(link)}`

@@ -2,6 +2,7 @@ import { fix } from '../../core/action.ts'
 import { type Finding, makeReporter } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Shaper } from '../../probe/host/traffic-control.ts'
+import { keepNetwork } from '../lasting.ts'
 import type { SlowLink } from './facts.ts'
 import { kernelRules } from './rules.ts'
 
@@ -13,7 +14,7 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   if ('halfDuplex' in link) {
     const text = `${name} has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`
     const negotiate = `ethtool -s ${quoteWord(name)} autoneg on`
-    const actions = [fix('Use autonegotiation on this host and on the switch port', negotiate)]
+    const actions = [keepNetwork(fix('Use autonegotiation on this host and on the switch port', negotiate))]
     const values = { duplex: 'half', megabits: link.halfDuplex }
     return [report('slow-link', text, { about, values, actions })]
   }

@@ -9,6 +9,7 @@ import {
   findManager,
   locateConfig,
 } from '../../probe/host/keepalived-config.ts'
+import { addUnstarted } from '../../probe/host/keepalived-manager.ts'
 import { readUptime } from '../../probe/host/processes.ts'
 import { readLastReload } from '../../probe/host/systemd.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
@@ -77,7 +78,9 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     : await findKeepalived({ pidFile }, probes)
   const [uptime, now] = [await readUptime(probes), deadline.today()]
   const running = keepalived.ok ? keepalived.value.running : undefined
-  const manager = located.ok ? findManager(located.value, read?.model.global, running) : undefined
+  const managed = located.ok ? findManager(located.value, read?.model.global, running) : undefined
+  const manager =
+    keepalived.ok && running === undefined ? await addUnstarted(managed, probes, deadline) : managed
   const [vrrp, table] = await Promise.all([
     findNamespace('vrrp', running, probes),
     findTable(known?.ipvsNamespace, running, probes),
@@ -96,6 +99,8 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     intervals,
     droppableScripts: read && listDroppableScripts(read.model),
     interfaces: new Map(instances.map(each => [each.name, each.interface])),
+    vips: new Map(instances.map(({ name, vips }) => [name, vips[0]?.address])),
+    schedulers: read?.model.virtualServers.map(({ scheduler }) => scheduler),
   }
   const lastRun = describeLastRun({ now, uptime, keepalived }, instances)
   const addFiles = async (found: Outcome<LogFacts>): Promise<Outcome<LogFacts>> =>

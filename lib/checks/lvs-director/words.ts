@@ -1,3 +1,4 @@
+import { type Command, daemon, joinCommands, repeatFor } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
@@ -52,8 +53,9 @@ export function describeLocation({ vip, holding }: VipLocation): string {
 
 /** `ip addr del 192.0.2.10/24 dev eth0; ip addr del 2001:db8::10/128 dev eth0` */
 export function removalCommand(held: readonly Holding[]): string {
-  return joinCommands(
-    held.map(({ address, prefix, interface: device }) => `ip addr del ${formatVip(address, prefix, device)}`),
+  // In another network namespace, the interface is unknown.
+  return repeatForVips(held, ({ interface: device }, vip) =>
+    device === undefined ? `ip addr flush to ${vip}` : `ip addr del ${vip} dev ${quoteWord(device)}`,
   )
 }
 
@@ -61,21 +63,21 @@ export function removalCommand(held: readonly Holding[]): string {
  * Adds VIPs as keepalived does. With another lifetime, this host would use an IPv6 VIP for its own connections.
  * @param usual the interface of the instance
  */
-export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): string {
-  return joinCommands(
-    vips.map(({ address, prefix, device = usual }) => {
-      const lifetime = familyOf(address) === 6 ? ' nodad preferred_lft 0' : ''
-      return `ip addr add ${formatVip(address, prefix, device)}${lifetime}`
-    }),
-  )
+export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): Command {
+  if (vips.some(({ device = usual }) => device === undefined)) return daemon.restart
+  return repeatForVips(vips, ({ address, device = usual }, vip) => {
+    const lifetime = familyOf(address) === 6 ? ' nodad preferred_lft 0' : ''
+    return `ip addr add ${vip} dev ${quoteWord(device)}${lifetime}`
+  })
 }
 
-function formatVip(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
-  return `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)} dev ${quoteWord(device)}`
-}
-
-function joinCommands(commands: readonly string[]): string {
-  return `${commands.slice(0, 3).join('; ')}${commands.length > 3 ? '; …' : ''}`
+function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'>>(
+  vips: readonly Vip[],
+  write: (vip: Vip, word: string) => string,
+): string {
+  const spell = ({ address, prefix }: Vip) => `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)}`
+  const alike = [...Map.groupBy(vips, each => write(each, '')).values()]
+  return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0] as Vip, word))))
 }
 
 export function describeLeaderHint(script: string): string {

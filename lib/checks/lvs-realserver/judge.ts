@@ -3,7 +3,7 @@ import { type Finding, joinAlike } from '../../core/finding.ts'
 import type { RuleId } from '../../core/rule.ts'
 import { count } from '../../core/text.ts'
 import { judgeDirectorLoop } from './also-director/judge.ts'
-import { judgeArp, quietArpCommand } from './arp/judge.ts'
+import { isArpQuiet, judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.ts'
 import type { LocalFacts, RealServerFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
@@ -53,7 +53,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     isInUse(vip) || !(unshared.includes(vip.address) && facts.director?.vips.includes(vip.address))
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
-    ...judgeMissingVips(possible.filter(isNeeded), ports, quietArpCommand(facts)),
+    ...judgeMissingVips(possible.filter(isNeeded), ports, isArpQuiet(facts)),
     ...way.arriving,
     ...(sockets === undefined ? [] : judgeClosedPorts(reachable, sockets)),
     ...serving,

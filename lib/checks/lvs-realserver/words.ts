@@ -1,4 +1,3 @@
-import { type Action, fix } from '../../core/action.ts'
 import { type Phrase, placeholder } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
@@ -30,15 +29,6 @@ export function nameVips(vips: readonly string[]): string {
 export function forecast(effect: string, checksPass?: boolean, link = ':'): Phrase {
   const checks = checksPass ? ', but health checks pass' : ' until the directors stop sending them here'
   return placeholder('forecast', `${link} clients ${effect}${checksPass === undefined ? '' : checks}`)
-}
-
-/**
- * Changes settings of the kernel, each as `NAME=VALUE`.
- * @param first a command that must come before, with `&&`
- */
-export function setSysctls(assignments: readonly string[], first = ''): Action {
-  const command = `${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
-  return fix('Run this, and add the settings to /etc/sysctl.d', command)
 }
 
 /** The kernel looks for duplicates of an address, and makes its local route, only when the address is added. */

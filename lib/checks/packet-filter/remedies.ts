@@ -9,7 +9,7 @@ const showRules: readonly Step[] = [
   { run: 'ip xfrm policy list', text: 'The policies of IPsec.' },
 ]
 const makeLasting: Step = {
-  text: 'Change the file of the packet filter too, or the program that manages it: ufw, firewalld, Docker.',
+  text: 'Change the saved rules too. If a program has written the rule, change it there: ufw, firewalld, fail2ban, Docker or keepalived.',
 }
 const removeRule: Step = { text: 'Run the command from the hint of the alarm.' }
 const never =

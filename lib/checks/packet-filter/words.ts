@@ -6,7 +6,9 @@ import { describeRule as summarizeRule } from '../../parsers/firewall/describe-r
 import type { Stop } from '../../parsers/firewall/follow.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Rule, removalOf } from '../../parsers/firewall/ruleset.ts'
+import { keepFilterRule } from '../lasting.ts'
 import type { FirewallFacts } from './facts.ts'
+import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
 
 /** The rule that decides, or only its chain if that is a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
 export function nameRule(stop: Stop): string {
@@ -33,8 +35,18 @@ export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses'
   return isMissing ? 'firewall' : 'firewall-refuses'
 }
 
+/** The rules of keepalived.conf explain what keepalived drops itself. */
+export function variantOfStop({ chain, rule }: Stop): 'keepalived' | undefined {
+  return rule !== undefined && findOwner({ chain, rule }) === 'keepalived' ? 'keepalived' : undefined
+}
+
 export function hintToRaise({ chain, rule }: { readonly chain: Chain; readonly rule: Rule }): Action[] {
-  return [fix(`Raise the limit of this rule: ${nameContent(chain, rule)}`)]
+  const owner = findOwner({ chain, rule })
+  return [
+    fix(
+      `Raise the limit of this rule${owner === undefined ? '' : ` in ${owner}`}: ${nameContent(chain, rule)}`,
+    ),
+  ]
 }
 
 /** nft and tc change a rule by its number. */
@@ -51,24 +63,37 @@ export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): stri
 /** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */
 export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): Action[] {
   const { chain, rule, isMissing } = stop
-  if (!isMissing && rule !== undefined) return [fix('Remove the rule', removalOf(chain, rule))]
-  return [runCommand(commandToAllow(chain, packets))]
+  if (!isMissing && rule !== undefined)
+    return (
+      adviseOwner({ chain, rule }, packets[0]) ?? [
+        keepFilterRule(fix('Remove the rule', removalOf(chain, rule))),
+      ]
+    )
+  return [allow(chain, packets)]
 }
 
-function commandToAllow(chain: Chain, packets: readonly [Packet, ...Packet[]]): string {
+function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
   const [{ protocol, port }] = packets
   const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
-  if (manager === 'ufw') return `ufw allow ${ports.join(',')}/${protocol}`
-  if (manager === 'firewalld')
-    return `firewall-cmd ${ports.map(each => `--add-port=${each}/${protocol}`).join(' ')}; firewall-cmd --runtime-to-permanent`
+  if (manager === 'ufw') return runCommand(`ufw allow ${ports.join(',')}/${protocol}`)
+  if (manager === 'firewalld') {
+    const zone = findZoneOf(chain)
+    const add = [
+      ...(zone === undefined ? [] : [`--zone=${quoteWord(zone)}`]),
+      ...ports.map(each => `--add-port=${each}/${protocol}`),
+    ].join(' ')
+    return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
+  }
   const [packet] = packets
   const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
-  return program === 'nft'
-    ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
-    : `${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
+  const command =
+    program === 'nft'
+      ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
+      : `${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
+  return keepFilterRule(runCommand(command))
 }
 
 /** The program that manages the rules for incoming packets. */

@@ -8,6 +8,7 @@ import { isPermanent, isUnanswered } from '../../parsers/host/neighbour.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
 import { ipFor, neighbourRemoval } from '../kernel/commands.ts'
+import { keepNetwork } from '../lasting.ts'
 import { addressOf, type TargetFacts } from './facts.ts'
 import { report } from './rules.ts'
 
@@ -48,7 +49,7 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   if (hop.answersDirectly === true && route?.gateway !== undefined) {
     const text = `this monitoring host sends packets for ${address} to the router ${route.gateway}, but ${address} answers directly on ${ownLink}`
     const removal = `${ip} route del ${route.destination} via ${route.gateway} dev ${quoteWord(route.device)}`
-    return { text, hint: [fix('Remove the route', removal)] }
+    return { text, hint: [keepNetwork(fix('Remove the route', removal))] }
   }
   if (hop.isHeld === true) {
     const text = `this monitoring host drops its own packets for ${address}: they do not reach ${route?.device}`

@@ -4,11 +4,9 @@ import { runCommand } from '../../core/action.ts'
 import type { Finding } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { readUnitProperties } from '../../probe/host/systemd.ts'
+import { findUnstarted } from '../../probe/host/systemd.ts'
 import { report } from '../rules/cluster.ts'
 import type { Context } from './run-check.ts'
-
-const starters: readonly string[] = ['WantedBy', 'RequiredBy', 'UpheldBy', 'BoundBy', 'TriggeredBy']
 
 /** The units of keepalived, and of the programs that no notify script may start. */
 export function listUnits(director: LocalFacts | undefined, programs: readonly ProgramFacts[]): string[] {
@@ -17,23 +15,13 @@ export function listUnits(director: LocalFacts | undefined, programs: readonly P
   return [own ?? [], ...programs.map(({ unit, isScripted }) => (isScripted ? [] : (unit ?? [])))].flat()
 }
 
-/** Reports those of these running units that no boot starts. The usual link spares the call of systemctl. */
+/** Reports those of these running units that no boot starts. */
 export async function judgeUnits(
   units: readonly string[],
   { probes, deadline }: Context,
 ): Promise<Finding[]> {
-  if (units.length === 0 || !(await probes.describeFile('/run/systemd/system')).ok) return []
-  const links = await probes.listFolder('/etc/systemd/system/multi-user.target.wants', 10_000)
   const found = [...new Set(units)].map(async (unit): Promise<Finding[]> => {
-    if (links.ok && links.value.includes(unit)) return []
-    const shown = await readUnitProperties(
-      unit,
-      ['UnitFileState', 'ActiveState', ...starters],
-      probes,
-      deadline,
-    )
-    const isAlone: boolean = shown.get('ActiveState') === 'active' && starters.every(each => !shown.get(each))
-    if (!isAlone || shown.get('UnitFileState') !== 'disabled') return []
+    if ((await findUnstarted(unit, true, probes, deadline)) !== 'disabled') return []
     const text = say`${unit} runs on ${thisHost}, but is not enabled: systemd does not start it after a reboot`
     const actions = [runCommand(`systemctl enable ${quoteWord(unit)}`)]
     return [

@@ -93,7 +93,8 @@ function toProblem(finding: Finding): SentProblem {
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = spell(phrase)
   // Half a command must not be pasted.
-  const whole = (spellHint(actions)?.length ?? 0) > longestText ? [] : actions
+  const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
+  const whole = fitting.find(each => (spellHint(each)?.length ?? 0) <= longestText) ?? []
   return {
     rule,
     variant,

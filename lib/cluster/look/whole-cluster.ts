@@ -1,4 +1,5 @@
 import { look } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { shareRoutes } from '../../probe/share-routes.ts'
 import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
@@ -148,7 +149,7 @@ async function runRound(sources: readonly DirectorSource[], asking: Asking): Pro
     const layout = describeCluster(plan, sources, site)
     if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
       throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
-        look('Check the file', 'check_keepalived_config --copy FILE'),
+        look('Check the file', `check_keepalived_config --copy ${quoteWord(sources[0]?.copy?.path)}`),
       ])
     if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
     return { plan, gathered: await runPlan(choosePlan(plan, sources, asking), layout, asking) }

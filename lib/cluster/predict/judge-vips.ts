@@ -1,6 +1,6 @@
 /** Do clients reach each VIP afterwards? */
 
-import { daemon, elsewhere, fix } from '../../core/action.ts'
+import { daemon, elsewhere, fix, joinCommands, repeatFor } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -80,19 +80,21 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
 
 /** Clients follow the last gratuitous ARP, and nobody knows which director has sent that. */
 function judgeEndOfSplit(
-  { before, after: [holder = ''], vips: [vip], instance }: Move,
+  { before, after: [holder = ''], vips, instance }: Move,
   cluster: Cluster,
 ): Fate | undefined {
   const others: string[] = before.filter(each => each !== holder)
-  if (vip === undefined || others.length === 0 || others.length === before.length) return undefined
+  if (vips.length === 0 || others.length === 0 || others.length === before.length) return undefined
   const { instances = [] } = findSimulated(cluster.situation, holder)?.model ?? {}
-  const device = instances.find(({ name }) => name === instance)?.interface?.value
-  const announce =
-    device === undefined || familyOf(vip) === 6
-      ? fitToHost(cluster, holder, fix(`Afterwards, restart keepalived on ${holder}`, daemon.restart))
-      : elsewhere(
-          fix(`Afterwards, announce each VIP on ${holder}`, `arping -A -c 3 -I ${quoteWord(device)} ${vip}`),
-        )
+  const own = instances.find(({ name }) => name === instance)
+  const deviceOf = (vip: string) =>
+    own?.vips.find(({ address }) => address === vip)?.device ?? own?.interface?.value
+  const commands = [...Map.groupBy(vips, deviceOf)].map(([device, same]) =>
+    repeatFor(same, vip => `arping -A -c 3 -I ${quoteWord(device)} ${vip}`),
+  )
+  const announce = vips.some(vip => deviceOf(vip) === undefined || familyOf(vip) === 6)
+    ? fitToHost(cluster, holder, fix(`Afterwards, restart keepalived on ${holder}`, daemon.restart))
+    : elsewhere(fix(`Afterwards, announce each VIP on ${holder}`, joinCommands(commands)))
   return {
     rule: 'cannot-predict',
     state: 'UNKNOWN',

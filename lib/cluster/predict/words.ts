@@ -1,7 +1,8 @@
 /** The words and the advice that several concerns share. */
 
 import { fitToDirectors } from '../../checks/fit-hints.ts'
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { type Setting, setSysctls } from '../../checks/lasting.ts'
+import { type Action, addLastingSteps, elsewhere, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
 import type { About } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
@@ -48,9 +49,12 @@ export function aboutServices(
 
 export const findCause: Action = look('Find the cause', 'lvs-checks status')
 
-export const expireTemplates: Action = elsewhere(
-  fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'),
-)
+/** A prediction is not a finding, so no reporter adds the lasting step. */
+export function setOnDirectors(settings: readonly Setting[], text = 'Run on all directors'): Action[] {
+  return addLastingSteps([setSysctls(settings, text)]).map(elsewhere)
+}
+
+export const expireTemplates: Action[] = setOnDirectors([['net.ipv4.vs.expire_quiescent_template', 1]])
 
 export function checkDrift(director: string): Action {
   return elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))

@@ -46,6 +46,7 @@ export const actions = z
       isAlternative: flag,
       isElsewhere: flag,
       isComparison: flag,
+      isLasting: flag,
     } satisfies KeysOf<Action>),
   )
   .max(10)
@@ -77,6 +78,7 @@ export const managerSchema = z
     folder: word,
     logNamespace: word,
     instance: word,
+    unstarted: z.enum(['disabled', 'masked']),
   } satisfies KeysOf<Manager>)
   .partial()
   .optional()

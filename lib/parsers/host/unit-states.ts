@@ -6,6 +6,8 @@ export interface IdleUnit {
   /** Seconds from the boot to its end. */
   readonly ended?: number
   readonly command: string
+  /** No boot starts it. */
+  readonly isDisabled?: true
 }
 
 export const unitProperties: readonly string[] = [
@@ -23,7 +25,10 @@ export function parseIdleUnits(text: string): IdleUnit[] {
     const state = findState(get, hasRun)
     if (state === undefined || !/^\w[\w:.@\\-]{0,200}\.service$/.test(unit)) return []
     const [, command = ''] = /argv\[\]=([^;]*)/.exec(get('ExecStart')) ?? []
-    return [{ unit, state, ...(hasRun && { ended }), command: command.trim() }]
+    const isDisabled: boolean = get('UnitFileState') === 'disabled'
+    return [
+      { unit, state, ...(hasRun && { ended }), ...(isDisabled && { isDisabled }), command: command.trim() },
+    ]
   })
   return [...new Map(units.map(each => [each.unit, each])).values()]
 }

@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { daemon, fix, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -71,9 +71,13 @@ function findDroppedVips({ instances, virtualServers }: Model): Diagnostic[] {
       target.kind === 'address' && (addresses.has(target.first) || addresses.has(target.last))
     const [first, ...others] = virtualServers.filter(({ targets }) => targets.some(isHit))
     const why = drops.value
-    const restart =
-      'On a MASTER that has loaded this file, restart keepalived: a reload may keep its drop rule'
-    const hint = [adviseOnDrops(drops), restart].map(each => fix(each))
+    const hint = [
+      fix(adviseOnDrops(drops)),
+      fix(
+        'If keepalived has loaded this file, restart it, because a reload may keep its drop rule',
+        daemon.restart,
+      ),
+    ]
     const common = { mark: drops.mark, affected: [mark], values: { reason: why }, hint }
     if (first === undefined) {
       const text = `the VIPs of ${nameOf(name)} answer neither pings nor connections, because of ${why}`

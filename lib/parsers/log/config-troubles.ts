@@ -205,8 +205,12 @@ export const configTroubles: readonly TroubleKind[] = [
     text: service =>
       `${service ? `the virtual server ${service}` : 'a virtual server'} is missing from the IPVS table: the kernel cannot load its scheduler`,
     hint: [
-      fix('Load the module for its lb_algo', 'modprobe ip_vs_SCHEDULER'),
-      runAfter('Then', daemon.restart),
+      ({ modules }) =>
+        fix(
+          'Load the module for its lb_algo',
+          modules.length === 0 ? undefined : `modprobe -a ${modules.join(' ')}`,
+        ),
+      runAfter('If a module is missing, correct lb_algo. Then', daemon.restart),
     ],
   },
   {

@@ -15,6 +15,9 @@ export interface Present {
   readonly droppableScripts?: ReadonlySet<string>
   /** The interface of each instance. */
   readonly interfaces?: ReadonlyMap<string, string | undefined>
+  /** The first VIP of each instance. */
+  readonly vips?: ReadonlyMap<string, string | undefined>
+  readonly schedulers?: readonly string[]
 }
 
 /** `unsure`: keepalived has logged its beginning, and would not log its end. */

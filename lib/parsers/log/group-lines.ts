@@ -1,6 +1,5 @@
-import { quoteWord } from '../../core/shell-word.ts'
 import type { LogLine, Trouble } from './event.ts'
-import type { TroubleKind } from './trouble-kind.ts'
+import type { Configured, TroubleKind } from './trouble-kind.ts'
 
 export type Groups = readonly (string | undefined)[]
 
@@ -83,8 +82,10 @@ function isAtOnce(bundle: Bundle, other: Bundle): boolean {
   return since >= otherSince - atOnce && time <= otherTime + atOnce
 }
 
-/** @param device the interface of its instance */
-export function describe(bundle: Bundle, device = 'INTERFACE'): Trouble {
+export function describe(
+  bundle: Bundle,
+  configured: Configured = { device: 'any', vip: undefined, modules: [] },
+): Trouble {
   const { kind, subject, groups, sender, count, since, time } = bundle
   const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
   const named = [subject, ...subject.split(' '), sender]
@@ -96,7 +97,7 @@ export function describe(bundle: Bundle, device = 'INTERFACE'): Trouble {
     state: count >= (kind.criticalFrom ?? Number.POSITIVE_INFINITY) ? 'critical' : kind.state,
     text: kind.text(...groups),
     logged: logged.length === 0 ? undefined : logged,
-    hint: hint?.map(action => (typeof action === 'function' ? action(quoteWord(device)) : action)),
+    hint: hint?.map(action => (typeof action === 'function' ? action(configured) : action)),
     count,
     lasts: kind.lasts === undefined ? undefined : true,
     since,

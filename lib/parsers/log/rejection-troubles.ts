@@ -6,7 +6,7 @@ import { aboutInstance, aboutInterface } from './subjects.ts'
 import type { LogAction, TroubleKind } from './trouble-kind.ts'
 
 function listen(text: string): LogAction {
-  return device => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
+  return ({ device }) => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
 }
 
 export function compareFiles(text: string): Action {
@@ -16,7 +16,7 @@ export function compareFiles(text: string): Action {
 /** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
 export function orOtherCluster(address: string | undefined): LogAction {
   return address === undefined
-    ? listen('If they agree, find the other cluster with this virtual_router_id')
+    ? listen('If both directors agree, find the other cluster with this virtual_router_id')
     : listen(`If ${address} is not the other director, find out who uses this virtual_router_id`)
 }
 

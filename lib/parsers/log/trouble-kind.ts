@@ -6,8 +6,16 @@ import type { LogChild, LogLine } from './event.ts'
 /** Makes a value from the groups of a pattern. They are safe and short enough for the output. */
 type Describe<T = string> = (...groups: (string | undefined)[]) => T
 
-/** The log does not name the interface of an instance. A function gets it as a word for the shell. */
-export type LogAction = Action | ((device: string) => Action)
+/** What keepalived.conf adds to a line of the log, as words for the shell. */
+export interface Configured {
+  /** The interface of its instance, or `any`. */
+  readonly device: string
+  readonly vip: string | undefined
+  /** The modules of all schedulers. */
+  readonly modules: readonly string[]
+}
+
+export type LogAction = Action | ((configured: Configured) => Action)
 
 /** How to recognize a trouble in the log, and how to report it. */
 export interface TroubleKind {

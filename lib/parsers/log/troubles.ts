@@ -1,5 +1,6 @@
 import { daemon, look } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { clean, shorten } from '../../core/text.ts'
 import { maskMessage } from '../keepalived/file/messages.ts'
 import { configTroubles } from './config-troubles.ts'
@@ -13,7 +14,7 @@ import { findMaster, refresh } from './masters.ts'
 import { processTroubles } from './process-troubles.ts'
 import { rejectionTroubles } from './rejection-troubles.ts'
 import { aboutInstance } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
+import type { Configured, TroubleKind } from './trouble-kind.ts'
 import { vrrpTroubles } from './vrrp-troubles.ts'
 
 /** An error, according to its priority in the journal, that is in none of the tables. */
@@ -91,7 +92,7 @@ export function findTroubles(
     if (course === 'over') return []
     // Only one of the two messages about other VIPs contains the sender.
     const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
-    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender }, findInterface(bundle, present))
+    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender }, findConfigured(bundle, present))
     return [course === 'unsure' ? { ...trouble, unsure: true as const } : trouble]
   })
   const rank = ({ state }: Trouble) => (state === 'critical' ? 0 : 1)
@@ -99,9 +100,14 @@ export function findTroubles(
 }
 
 /** Some lines do not name their instance. Then the interface is known if all instances use the same. */
-function findInterface({ subject }: Bundle, { interfaces }: Present): string | undefined {
+function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = [] }: Present): Configured {
+  const [instance = ''] = subject.split(' ')
   const [first, ...others] = new Set(interfaces?.values())
-  return interfaces?.get(subject.split(' ')[0] ?? '') ?? (others.length === 0 ? first : undefined)
+  return {
+    device: quoteWord(interfaces?.get(instance) ?? (others.length === 0 ? first : undefined) ?? 'any'),
+    vip: vips?.get(instance),
+    modules: [...new Set(schedulers)].map(each => quoteWord(`ip_vs_${each}`)),
+  }
 }
 
 /** A trouble that is logged again within so many milliseconds has not ended. */

@@ -58,7 +58,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       say`${name} was MASTER here and on ${nameOther(other)} at the same time: adverts do not arrive there, or are rejected`,
     hint: [
       look('Check that packet filters and switches let VRRP through (IP protocol 112, multicast)'),
-      look('Find out who answers now', 'check_vip_conflict -H VIP'),
+      ({ vip }) => look('Find out who answers for the VIP now', vip && `check_vip_conflict -H ${vip}`),
     ],
     // Two directors that start at the same time cause one such line.
     atLeast: 2,
@@ -91,7 +91,11 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
     hint: [
       look('Check unicast_peer', daemon.lint),
-      device => look('Find the other host', `arping -D -c 3 -I ${device} ADDRESS`),
+      ({ device }) =>
+        look(
+          'Find the MAC address of the sender',
+          `tcpdump -nne -c 20 -i ${device} ip proto 112 or ip6 proto 112`,
+        ),
     ],
   },
   {

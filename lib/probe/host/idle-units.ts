@@ -9,7 +9,7 @@ import { findLastError, readUnitLog } from './unit-log.ts'
 type Asking = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 
 /** A service that does not run. */
-export interface Unit extends Pick<IdleUnit, 'unit' | 'state'> {
+export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
   /** Since its end. */
   readonly seconds?: number
   /** Its last one before a failure, without secrets. */
@@ -62,7 +62,7 @@ export async function findIdleUnits(
       order.indexOf(one.state) - order.indexOf(other.state) || (other.ended ?? 0) - (one.ended ?? 0),
   )
   const found: Unit[] = []
-  for (const { unit, state, ended, command } of idle) {
+  for (const { unit, state, ended, command, isDisabled } of idle) {
     if (deadline.signal.aborted || found.length >= unitLimit) break
     const settings = await readSettings(
       settingsOf(unit).map(name => `/etc/${name}`),
@@ -75,7 +75,14 @@ export async function findIdleUnits(
     const lines = hasFailed ? await readUnitLog(unit, true, probes, deadline) : []
     const error = findLastError(lines, end - 5_000, end)?.text
     if (own.length > 0 || state === 'failed')
-      found.push({ unit, state, ...(seconds >= 0 && { seconds }), ...(error && { error }), ports: own })
+      found.push({
+        unit,
+        state,
+        ...(seconds >= 0 && { seconds }),
+        ...(error && { error }),
+        ...(isDisabled && { isDisabled }),
+        ports: own,
+      })
   }
   return found
 }

@@ -1,7 +1,9 @@
 import { resolve } from 'node:path'
 import { type ContainerName, parseContainerName, parseStarter } from '../../parsers/host/cgroup.ts'
+import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
+import { findUnstarted, type Unstarted } from './systemd.ts'
 import { readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'describeFile'>
@@ -25,6 +27,8 @@ export interface Manager extends Partial<ContainerName> {
   readonly logNamespace?: string
   /** What keepalived appends to its tags in the log. */
   readonly instance?: string
+  /** It does not run, and no boot starts its unit. */
+  readonly unstarted?: Unstarted
 }
 
 /** Their control groups contain containers, but these units do not start them. */
@@ -55,6 +59,17 @@ export async function guessManager(path: string, probes: Asking): Promise<Manage
   if (file.startsWith('/etc/kolla/')) return { isContainer: true, isCopied: true }
   const isPod = file.startsWith('/etc/keepalived/') && (await probes.readFile(podFile, 1_000_000)).ok
   return isPod ? { isContainer: true, engine: 'cri' } : undefined
+}
+
+/** For a keepalived that does not run. */
+export async function addUnstarted(
+  manager: Manager | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Manager | undefined> {
+  const { unit } = manager ?? { unit: 'keepalived.service' }
+  const unstarted = unit === undefined ? undefined : await findUnstarted(unit, false, probes, deadline)
+  return unstarted === undefined ? manager : { ...manager, unit, unstarted }
 }
 
 const podFile = '/etc/kubernetes/manifests/keepalived.yaml'

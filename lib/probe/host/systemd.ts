@@ -55,6 +55,36 @@ export async function readUnitProperties(
   return new Map(answer.ok ? listAssignments(answer.value.stdout) : [])
 }
 
+/** Why no boot starts a unit. */
+export type Unstarted = 'disabled' | 'masked'
+
+const starters: readonly string[] = ['WantedBy', 'RequiredBy', 'UpheldBy', 'BoundBy', 'TriggeredBy']
+
+/** undefined if a boot may start the unit, or without systemd. The usual link spares the call of systemctl. */
+export async function findUnstarted(
+  unit: string,
+  isRunning: boolean,
+  probes: Pick<Probes, 'command' | 'describeFile' | 'listFolder'>,
+  deadline: Deadline,
+): Promise<Unstarted | undefined> {
+  if (!(await probes.describeFile('/run/systemd/system')).ok) return undefined
+  const links = await probes.listFolder('/etc/systemd/system/multi-user.target.wants', 10_000)
+  // A masked unit keeps its link.
+  if (isRunning && links.ok && links.value.includes(unit)) return undefined
+  const shown = await readUnitProperties(
+    unit,
+    ['UnitFileState', 'ActiveState', ...starters],
+    probes,
+    deadline,
+  )
+  const state = shown.get('UnitFileState')
+  // Somebody may have started the program without its unit.
+  if (isRunning && shown.get('ActiveState') !== 'active') return undefined
+  return state === 'masked' || (state === 'disabled' && starters.every(each => !shown.get(each)))
+    ? state
+    : undefined
+}
+
 export const unitFolders: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(
   root => `${root}/systemd/system`,
 )

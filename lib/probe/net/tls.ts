@@ -10,9 +10,10 @@ import {
   type SecureContext,
   type TLSSocket,
 } from 'node:tls'
-import { fix, type Hint } from '../../core/action.ts'
+import { fix, type Hint, orElse } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { describeDays, months } from '../../core/days.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
@@ -238,8 +239,16 @@ function explainProblem(
   certificate: DetailedPeerCertificate,
   request: TlsRequest,
 ): { problem: string; hint?: Hint } {
+  // Clients may fail in the same way, so the server comes first.
   const ca = [
-    fix('Use --ca-cert FILE with the certificate of its issuer, or --no-verify to accept any certificate'),
+    fix(
+      code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE'
+        ? 'Give the server the full chain, with the intermediate certificate, and reload the service'
+        : 'Install a certificate that clients trust, with its full chain, and reload the service',
+    ),
+    orElse(
+      fix('If clients trust this issuer, use --ca-cert FILE. If no client verifies it, use --no-verify'),
+    ),
   ]
   switch (code) {
     case 'CERT_HAS_EXPIRED': {
@@ -258,7 +267,12 @@ function explainProblem(
       const shown = about.names.length === 0 ? about.subject : about.names.slice(0, 3).join(', ')
       return {
         problem: `the certificate is for ${quote(shown)}, not for ${request.serverName}`,
-        hint: [fix('Use the name that clients use: -H NAME -I ADDRESS, or --server-name NAME')],
+        hint: [
+          fix(
+            `If clients use ${quoteWord(request.serverName)}, install a certificate for it, and reload the service`,
+          ),
+          orElse(fix('Give the check the name that clients use: -H NAME -I ADDRESS, or --server-name NAME')),
+        ],
       }
     }
     default:

@@ -71,7 +71,7 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
     IPv4: {
       facts: master(withSetting('forward4', 0)),
       names: ['net.ipv4.ip_forward', '1 real server'],
-      hints: ['sysctl -w net.ipv4.ip_forward=1', '/etc/sysctl.d/lvs.conf'],
+      hints: ['sysctl -w net.ipv4.ip_forward=1', '/etc/sysctl.d/99-zz-net.ipv4.ip_forward.conf'],
     },
     IPv6: {
       facts: master(withNat(0, 3), withSetting('forward6', 0)),

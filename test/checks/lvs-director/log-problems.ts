@@ -278,7 +278,7 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
           silence: {
             cause: 'full',
             text: 'the file system of /var/log is full',
-            hint: [look('Find out what fills it', 'df -h /var/log; du -xah /var | sort -h | tail')],
+            hint: [look('Find out what fills it', 'df -h /var/log; du -xh --threshold=100M /var')],
           },
         }),
       ),

@@ -490,12 +490,12 @@ export const pathProblems = {
     'all ports are reserved': {
       facts: master(noSockets, withPath({ settings: { localPorts: 0, reservedPorts: 28_232 } })),
       names: ['no port', 'ip_local_reserved_ports'],
-      hints: ['ip_local_reserved_ports=""'],
+      hints: ["ip_local_reserved_ports=''"],
     },
     'keepalived cannot check anything': {
       facts: master(noSockets, withPath({ settings: { localPorts: 2 } })),
       names: ['2 ports'],
-      hints: ['ip_local_port_range="32768 60999"'],
+      hints: ["ip_local_port_range='32768 60999'"],
     },
     'nothing has failed yet': {
       facts: master(withPath({ settings: { localPorts: 20 } })),

@@ -61,14 +61,14 @@ export const arpScenarios: Scenarios = {
     state: 'CRITICAL',
     rules: ['arp-answers'],
     names: ['eth0', vip],
-    hints: [`ip address del ${vip}/24 dev eth0 && ip address add ${vip}/32 dev lo`],
+    hints: [`ip address del ${vip}/24 dev eth0 && ip address replace ${vip}/32 dev lo`],
   },
   'the IPv6 VIP is on the interface itself': {
     facts: scene('dr-ipv6-on-eth0'),
     state: 'CRITICAL',
     rules: ['arp-answers'],
     names: ['eth0', vip6],
-    hints: [`ip address del ${vip6}/64 dev eth0 && ip address add ${vip6}/128 dev lo`],
+    hints: [`ip address del ${vip6}/64 dev eth0 && ip address replace ${vip6}/128 dev lo`],
   },
   'arp_ignore 8: no answer at all': {
     facts: scene('dr-well', setArp('eth0', [8, 0])),

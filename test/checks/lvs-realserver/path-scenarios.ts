@@ -105,7 +105,7 @@ export const pathScenarios: Scenarios = {
     state: 'CRITICAL',
     rules: ['no-route-back'],
     names: ['203.0.113.5', vip],
-    hints: ['ip route add default via GATEWAY'],
+    hints: ['Find the gateway in the network settings'],
   },
   'no default route, and no client has ever had an answer': {
     facts: withPath({ beyond: [{ family: 4, link: 'eth0' }], rises: { ListenDrops: 9, OutNoRoutes: 7 } }),
@@ -389,7 +389,7 @@ export const pathScenarios: Scenarios = {
     state: 'CRITICAL',
     rules: ['link-down'],
     names: ['lo is down', vip6],
-    hints: [`ip link set lo up && ip address replace ${vip6}/128 dev lo`],
+    hints: [`ip link set lo up; ip address replace ${vip6}/128 dev lo`],
   },
   'the VIP has the prefix length of the network, and a client gets no answer': {
     facts: scene(

@@ -20,8 +20,8 @@ export const serviceScenarios: Scenarios = {
         ['restarting', 'waits for its restart', 'systemctl reset-failed proxy.service'],
         ['stopped', 'was stopped 2 min ago', 'systemctl start proxy.service'],
         ['masked', 'is masked', 'systemctl unmask proxy.service'],
-        ['disabled', 'is not enabled', 'systemctl start proxy.service'],
-        ['not started', 'has not been started', 'systemctl start proxy.service'],
+        ['disabled', 'is not enabled', 'systemctl enable --now proxy.service'],
+        ['not started', 'is not running', 'systemctl start proxy.service'],
       ] as const
     ).map(([state, words, hint]) => [
       `the unit of the service: ${state}`,
@@ -98,7 +98,7 @@ export const serviceScenarios: Scenarios = {
     state: 'WARNING',
     rules: ['not-accepted'],
     names: ['12', '80', '2 s'],
-    hints: ['ss -lntp sport = :80', 'ps -o pid,stat,wchan,cmd -p PID'],
+    hints: ['ss -lntp sport = :80', 'pgrep -a -r D,T'],
   },
   'NAT: the service is stopped': {
     facts: scene('nat-well', ({ sockets }) => {

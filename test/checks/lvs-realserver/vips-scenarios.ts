@@ -31,7 +31,7 @@ export const vipScenarios: Scenarios = {
     rules: ['vip-not-bound'],
     names: [vip],
     hints: [
-      `sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2 && ip address add ${vip}/32 dev lo`,
+      `sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2; ip address add ${vip}/32 dev lo`,
     ],
   },
   'the service is stopped and the VIPs are removed': {
@@ -39,7 +39,7 @@ export const vipScenarios: Scenarios = {
     state: 'WARNING',
     rules: ['drained'],
     names: [vip, vip6, '80'],
-    hints: [`ip address add ${vip}/32 dev lo && ip address add ${vip6}/128 dev lo`, '--state drained=ok'],
+    hints: [`ip address add ${vip}/32 dev lo; ip address add ${vip6}/128 dev lo`, '--state drained=ok'],
   },
   'the VIP is missing, and a container has the service': {
     facts: scene('dr-drained', expectOnly(vip), connections({ '10.99.0.21:80': 'answers' })),

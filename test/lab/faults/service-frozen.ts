@@ -13,7 +13,7 @@ export const fault: Fault = {
       rule: 'not-accepted',
       state: 'WARNING',
       names: ['80'],
-      advice: 'ps -o pid,stat,wchan,cmd -p PID',
+      advice: 'pgrep -a -r D,T',
       within: 12,
     },
     {

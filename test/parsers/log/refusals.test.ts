@@ -95,7 +95,7 @@ describe('the interface in a command', () => {
   test.each([
     ['is that of the instance', named, [first, second], "-i 'lan 2' "],
     ['is the only one, if the line names no instance', nameless, [first], '-i eth0 '],
-    ['is unknown otherwise', nameless, [first, second], '-i INTERFACE '],
+    ['is unknown otherwise', nameless, [first, second], '-i any '],
     [
       'does not replace a word from the log',
       'Script /bin/INTERFACE cannot be accessed',

@@ -28,7 +28,7 @@ export const hostRules = {
     state: 'CRITICAL',
     breaks: ['tracker'],
     traits: ['script cannot run'],
-    when: 'a folder in the path of a script is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
+    when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {

@@ -41,10 +41,7 @@ export function joinClauses(clauses: readonly string[]): string {
 const readLog = daemon.log('-n 100')
 
 /** What to do about the cause of a role that comes and goes. */
-export function adviseOnCause(
-  { kind, name = '' }: Pick<Cause, 'kind' | 'name'>,
-  device = 'INTERFACE',
-): Action[] {
+export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device = 'any'): Action[] {
   // Nagios removes quotes from a notification, so a dot stands for the blank.
   const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
   const findStarter = look('Find out what stops or reloads keepalived', readLog)

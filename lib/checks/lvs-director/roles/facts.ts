@@ -1,3 +1,4 @@
+import type { Unstarted } from '../../../probe/host/systemd.ts'
 export interface SenderFacts {
   readonly instance: string
   readonly address: string
@@ -20,4 +21,5 @@ export interface StoppedProgram {
   readonly program: string
   /** systemd has a service with its name. */
   readonly hasUnit: boolean
+  readonly unstarted?: Unstarted
 }

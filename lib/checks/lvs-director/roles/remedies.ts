@@ -152,7 +152,10 @@ export const rolesRemedies = {
         text: 'FILE is a copy from the other director. The check compares priorities and groups.',
       },
     ],
-    fix: [restart, { text: 'Restart keepalived on the director that should be BACKUP.' }, keepalivedLog],
+    fix: [
+      { run: 'systemctl restart keepalived', text: 'Run this on the director that should be BACKUP.' },
+      keepalivedLog,
+    ],
   },
   'vip-missing-on-master': {
     means:

@@ -1,7 +1,7 @@
-import { fix } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { placeholder, say } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
+import { setSysctls } from '../../lasting.ts'
 import type { LocalFacts } from '../facts.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
@@ -19,9 +19,9 @@ export function judgeDirectorLoop(vips: readonly Vip[], { director, facing }: Lo
   if (balanced.length === 0) return []
   const addresses = joinWords(balanced.map(({ address }) => address))
   const text = say`net.ipv4.vs.backup_only is 0 on ${placeholder('host', 'this backup director')}, expected 1: requests for ${addresses} may loop between the directors`
-  const action = fix(
+  const action = setSysctls(
+    [['net.ipv4.vs.backup_only', 1]],
     'Make sure that the sync daemon runs (lvs_sync_daemon in keepalived.conf), then',
-    'sysctl -w net.ipv4.vs.backup_only=1',
   )
   return [
     report('director-loop', text, {

@@ -1,4 +1,4 @@
-import { runCommand } from '../../../core/action.ts'
+import { joinCommands, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { plural } from '../../../core/text.ts'
@@ -11,12 +11,13 @@ import {
   sysctlName,
 } from '../../../parsers/host/arp-settings.ts'
 import { isLoopback } from '../../../parsers/host/interface.ts'
+import { keepNetwork, type Setting, setSysctls } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { isInNetwork } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
-import { nameVips, setSysctls } from '../words.ts'
+import { nameVips } from '../words.ts'
 import { report } from './rules.ts'
 
 interface ArpProblem {
@@ -97,8 +98,8 @@ function reportAnswers(
   const setting = settings.find(each => each.interface === name)
   if (prefix !== undefined || setting === undefined) {
     const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
-    const moves = vips.slice(0, 3).map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
-    const actions = [runCommand(moves.join(' && '))]
+    const moves = vips.map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
+    const actions = [keepNetwork(runCommand(joinCommands(moves)))]
     return report('arp-answers', `${text}: ${where}`, { about, values, actions })
   }
   const reasons = [
@@ -129,19 +130,17 @@ function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalFacts): 
   return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))
 }
 
-/** The assignments that make `value` the effective one: the larger of all and own counts. */
+/** The settings that make `value` the effective one: the larger of all and own counts. */
 function change(
   name: string,
   setting: string,
   value: number,
   { all, own }: InterfaceSetting,
   good: readonly number[],
-): string[] {
+): Setting[] {
   const isAllGood = all === value || (good.includes(all) && all > own)
-  return [
-    ...(isAllGood ? [] : [`${sysctlName(4, 'all', setting)}=${value}`]),
-    ...(own > value && !good.includes(own) ? [`${sysctlName(4, name, setting)}=${value}`] : []),
-  ]
+  const links = [...(isAllGood ? [] : ['all']), ...(own > value && !good.includes(own) ? [name] : [])]
+  return links.map(link => [sysctlName(4, link, setting), value])
 }
 
 function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
@@ -152,14 +151,13 @@ function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
   })
 }
 
-/** The command that keeps ARP quiet before a VIP is added; empty if all interfaces are quiet already. */
-export function quietArpCommand({ arp, facing }: LocalFacts): string {
+/** Whether a VIP can be added to lo without a change of the settings. */
+export function isArpQuiet({ arp, facing }: LocalFacts): boolean {
   const names = Object.values(facing).flat()
   const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
-  const isQuiet = settings.every(
+  return settings.every(
     ({ ignore, announce }) =>
       !answersArp(effective(ignore), { onInterface: false, scope: 'global' }) &&
       !announcesArp(effective(announce), true),
   )
-  return isQuiet ? '' : 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2'
 }

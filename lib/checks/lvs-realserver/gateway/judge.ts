@@ -7,6 +7,7 @@ import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
 import { ipFor, neighbourRemoval } from '../../kernel/commands.ts'
+import { keepNetwork } from '../../lasting.ts'
 import { aboutTargets } from '../about.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
@@ -69,7 +70,7 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
   if (pinned === undefined) return []
   const { address, mac, device } = pinned
   const text = `a permanent neighbour entry binds the gateway ${address} to ${mac}: answers do not follow a failover`
-  const actions = [runCommand(neighbourRemoval(address, device))]
+  const actions = [keepNetwork(runCommand(neighbourRemoval(address, device)))]
   return [report('gateway', text, { clients: 'nothing yet', values: { gateway: address, mac }, actions })]
 }
 
@@ -88,7 +89,7 @@ function judgeDetours(gateways: readonly string[], rips: readonly string[], fact
     const action =
       special === undefined
         ? look('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
-        : fix('Remove the route', `${ip} route del ${special}${via} dev ${quoteWord(device)}`)
+        : keepNetwork(fix('Remove the route', `${ip} route del ${special}${via} dev ${quoteWord(device)}`))
     const values = { client, gateway, interface: device }
     return { place: gateway ?? device, finding: report('gateway', text, { values, actions: [action] }) }
   })
@@ -117,17 +118,21 @@ function judgeRoute(
   expected: readonly string[],
   about: About,
 ): Partial<GatewayVerdict> {
-  const [first = 'DIRECTOR'] = expected
+  const [first] = expected
   const ip = family === 6 ? 'ip -6' : 'ip'
   const director = expected.length === 0 ? 'the director' : `the director at ${joinWords(expected)}`
   const values = { family, gateway: route?.gateway, interface: route?.device }
-  const reportRoute = (text: Phrase, command: string) => ({
-    findings: [report('gateway', text, { about, values, actions: [runCommand(command)] })],
-  })
+  const reportRoute = (text: Phrase, verb: 'add' | 'replace') => {
+    const action =
+      first === undefined
+        ? fix('Add a default route through the address of the directors in this network')
+        : keepNetwork(runCommand(`${ip} route ${verb} default via ${first}`))
+    return { findings: [report('gateway', text, { about, values, actions: [action] })] }
+  }
   if (route === undefined)
     return reportRoute(
       say`${thisHost} has no IPv${family} default route, expected ${director}: its answers do not reach clients`,
-      `${ip} route add default via ${first}`,
+      'add',
     )
   const { gateway, device } = route
   const place = gateway ?? device ?? 'nowhere'
@@ -138,6 +143,6 @@ function judgeRoute(
   const through = gateway === undefined || device === undefined ? '' : ` (${device})`
   return reportRoute(
     say`the default route leads to ${place}${through}, expected ${director}${bypassed}`,
-    `${ip} route replace default via ${first}`,
+    'replace',
   )
 }

@@ -1,10 +1,11 @@
-import { fix, look, runCommand } from '../../../core/action.ts'
+import { fix, look, repeatFor, runCommand } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Failure } from '../../../probe/outcome.ts'
+import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { belongsHere, fullLength, isInUse, type Vip } from '../vips/vip-state.ts'
 import { addAgain } from '../words.ts'
@@ -30,7 +31,7 @@ function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
     const text = say`${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach ${thisHost}`
     const action = isUp
       ? look('Check the cable and the switch port', `ethtool ${quoteWord(name)}`)
-      : runCommand(`ip link set ${quoteWord(name)} up`)
+      : keepNetwork(runCommand(`ip link set ${quoteWord(name)} up`))
     const values = { interface: name, status: isUp ? 'no link' : 'down' }
     return report('link-down', text, { values, actions: [action] })
   })
@@ -46,12 +47,15 @@ function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   const lost = vips.filter(each => belongsHere(each) && !isInUse(each)).map(({ address }) => address)
   const shown = lost.length === 0 ? '' : `, and it drops packets for ${joinWords(lost)}`
   const text = say`lo is down: programs on ${thisHost} cannot reach each other${shown}`
-  const add = lost.map(vip => `ip address replace ${vip}/${fullLength(vip)} dev lo`)
+  const add = repeatFor(
+    lost.map(vip => `${vip}/${fullLength(vip)}`),
+    vip => `ip address replace ${vip} dev lo`,
+  )
   return [
     report('link-down', text, {
       clients: lost.length > 0 ? 'some fail' : undefined,
       values: { interface: 'lo', status: 'down', lostVips: lost.length },
-      actions: [runCommand(['ip link set lo up', ...add.slice(0, 5)].join(' && '))],
+      actions: [keepNetwork(runCommand(`ip link set lo up${add && `; ${add}`}`))],
     }),
   ]
 }
@@ -77,7 +81,7 @@ function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Findi
     ...[...new Set(mute.map(each => each.interface.name))].map(name =>
       report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
         values: { interface: name, status: 'no ARP' },
-        actions: [runCommand(`ip link set ${quoteWord(name)} arp on`)],
+        actions: [keepNetwork(runCommand(`ip link set ${quoteWord(name)} arp on`))],
       }),
     ),
   ]

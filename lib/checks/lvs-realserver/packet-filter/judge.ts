@@ -5,7 +5,7 @@ import type { Ruleset } from '../../../parsers/firewall/ruleset.ts'
 import { judgeLimits } from '../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import { reportUnreadable } from '../../packet-filter/unreadable.ts'
-import { describeRule, hintToPass, nameRule } from '../../packet-filter/words.ts'
+import { describeRule, hintToPass, nameRule, variantOfStop } from '../../packet-filter/words.ts'
 import { aboutTargets, impactOf } from '../about.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -99,5 +99,5 @@ function describeBlockade(
       ? ': health checks fail, so clients are sent to other real servers'
       : forecast('do not reach the service', checksPass)
   const found = { about, clients: impactOf(checksPass), values: { ...values, checksPass }, actions }
-  return report(rule, say`${problem}${effect}`, found)
+  return report(rule, say`${problem}${effect}`, { ...found, variant: variantOfStop(stop) })
 }

@@ -10,6 +10,7 @@ import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
 import { locateFailure } from '../../../parsers/proxy/haproxy-state.ts'
 import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
+import { isBlocked, unblock } from '../../blocked-host.ts'
 import type { ProgramFacts, ServedPool } from './facts.ts'
 import { report } from './rules.ts'
 
@@ -125,6 +126,7 @@ function advise({ address, reason = '' }: BackEnd, all: readonly BackEnd[]): Act
   if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
+  if (isBlocked(reason)) return place(unblock(isHere ? 'the database server' : host))
   if (failure === 'program') return place(look(`Read the log of ${service}`))
   return look(
     `Check whether ${host} runs, and whether a firewall blocks ${where}`,

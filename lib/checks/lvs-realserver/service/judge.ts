@@ -4,11 +4,12 @@ import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
+import { setSysctls } from '../../lasting.ts'
 import { aboutTargets, impactOf } from '../about.ts'
 import { type LocalFacts, type SocketFacts, servedAddress, type Target, waitingSeconds } from '../facts.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { groupByProblem } from '../vips/vip-state.ts'
-import { forecast, listPorts, namePorts, setSysctls } from '../words.ts'
+import { forecast, listPorts, namePorts } from '../words.ts'
 import type { Listening } from './listening.ts'
 import { explainClosed, nameProgram, programOf } from './program.ts'
 import { report } from './rules.ts'
@@ -81,10 +82,7 @@ export function judgeQueues(
         ? [fix('Let it continue', `kill -CONT ${program.suspended.join(' ')}`)]
         : [
             look('Find the process', `sudo ss -lntp ${filter}`),
-            look(
-              'Check whether it is stopped (T) or waits for a disk (D)',
-              'ps -o pid,stat,wchan,cmd -p PID',
-            ),
+            look('Check whether it is among those that are stopped or wait for a disk', 'pgrep -a -r D,T'),
           ],
     }),
   ]
@@ -95,7 +93,7 @@ export function judgeBacklog(rises: PathFacts['rises']): Finding[] {
   const dropped = rises?.TCPReqQFullDrop ?? 0
   if (dropped === 0) return []
   const text = say`half-open connections fill the backlog of a port, and SYN cookies are off: ${thisHost} dropped ${count(dropped, 'new connection')} just now`
-  const actions = [setSysctls(['net.ipv4.tcp_syncookies=1'])]
+  const actions = [setSysctls([['net.ipv4.tcp_syncookies', 1]])]
   return [report('not-accepted', text, { clients: 'some fail', values: { dropped }, actions })]
 }
 

@@ -4,6 +4,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Unit } from '../../../probe/host/idle-units.ts'
 import type { Program } from '../../../probe/host/listeners.ts'
+import { commandToStart } from '../../lasting.ts'
 import type { SocketFacts } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 
@@ -53,18 +54,21 @@ function describeUnit({ unit, state, seconds }: Unit): string {
     stopped: ago === undefined ? 'was stopped' : `was stopped ${ago}`,
     masked: 'is masked',
     disabled: 'is not running, and is not enabled',
-    'not started': 'has not been started',
+    'not started': 'is not running',
   }
   return `${unit} ${endings[state]}`
 }
 
-function adviseUnit({ unit, state }: Unit): Action[] {
+function adviseUnit({ unit, state, isDisabled }: Unit): Action[] {
   const name = quoteWord(unit)
-  if (state === 'masked') return [runCommand(`systemctl unmask ${name} && systemctl start ${name}`)]
-  if (state !== 'failed' && state !== 'restarting') return [runCommand(`systemctl start ${name}`)]
+  const start = commandToStart(
+    unit,
+    state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
+  )
+  if (state !== 'failed' && state !== 'restarting') return [runCommand(start)]
   return [
     look('Read why it has failed', `journalctl -n 30 -u ${name}`),
     // After several failures, systemd refuses to start a unit.
-    fix('Fix that, then start it', `systemctl reset-failed ${name}; systemctl start ${name}`),
+    fix('Fix that, then start it', `systemctl reset-failed ${name}; ${start}`),
   ]
 }

@@ -7,11 +7,11 @@ import { joinWords } from '../../../core/text.ts'
 import { effective } from '../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import { looseRpFilter } from '../../kernel/commands.ts'
+import { commandToSet, keepNetwork, keepSysctls, setSysctls } from '../../lasting.ts'
 import { aboutTargets } from '../about.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
-import { setSysctls } from '../words.ts'
 import { report } from './rules.ts'
 
 /** The interface that unpacks packets of one family from packets of another, as the kernel makes it for all peers. */
@@ -63,7 +63,7 @@ function judgeTunnel(tunnel: Tunnel, tunnelled: Tunnelled, facts: LocalFacts): F
     report('tunnel-down', text, {
       about,
       values: { interface: name, status },
-      actions: [runCommand(command)],
+      actions: [keepNetwork(runCommand(command))],
     }),
   ]
   const start = `ip link set ${quoteWord(name)} up`
@@ -102,8 +102,11 @@ function judgeRpFilter(
   if (value === 0 || (value !== 1 && hasAddress)) return []
   const expected = hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
   const text = `${name} drops packets for ${joinWords(vips)}: rp_filter is ${value} (all ${setting.value.all}, ${name} ${setting.value.own}), expected ${expected}`
-  const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
-  const actions = [setSysctls([looseRpFilter(name)], first)]
+  const settings = [looseRpFilter(name)]
+  const withAddress = runCommand(
+    `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && ${commandToSet(settings)}`,
+  )
+  const actions = [hasAddress ? setSysctls(settings) : keepNetwork(keepSysctls(withAddress, settings))]
   return [reportPath('rp-filter', text, { about, values: { interface: name, rpFilter: value }, actions })]
 }
 
@@ -121,7 +124,7 @@ function judgeMtu(
   if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
   const expected = narrowest.mtu - header
   const text = `${name} has an MTU of ${mtu}, expected at most ${expected}: ${narrowest.name} has ${narrowest.mtu}, and the tunnel header needs ${header} bytes`
-  const actions = [runCommand(`ip link set ${quoteWord(name)} mtu ${expected}`)]
+  const actions = [keepNetwork(runCommand(`ip link set ${quoteWord(name)} mtu ${expected}`))]
   return [report('mtu', text, { about, values: { interface: name, mtu, expected }, actions })]
 }
 
@@ -129,6 +132,6 @@ function judgeMtu(
 export function adviseOnTunnels(targets: readonly Target[]): string[] {
   if (!targets.some(({ method }) => method === 'TUN')) return []
   return [
-    'TUN adds a header to each packet from clients. To avoid fragments, announce a smaller segment size: ip route change default via GATEWAY advmss 1440',
+    'TUN adds a header to each packet from clients. To avoid fragments, announce a smaller segment size: add advmss 1440 to the default route',
   ]
 }

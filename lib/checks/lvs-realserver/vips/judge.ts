@@ -1,10 +1,12 @@
-import { fix, runCommand } from '../../../core/action.ts'
+import { fix, joinCommands, repeatFor, runCommand } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { placeholder, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet, networkOf } from '../../../core/subnet.ts'
 import { plural } from '../../../core/text.ts'
 import { isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+import { quietArp } from '../../kernel/commands.ts'
+import { commandToSet, keepNetwork, keepSysctls, keepVips } from '../../lasting.ts'
 import { impactOf } from '../about.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { Way } from '../path/facts.ts'
@@ -24,12 +26,11 @@ import {
 /**
  * Without its VIP the host drops what the directors send. If the service is stopped too, they send nothing any more: this
  * is the right way to remove a real server, first the service, then the VIP.
- * @param quietArp the command that keeps ARP quiet before a VIP is added; empty if it is quiet already
  */
 export function judgeMissingVips(
   vips: readonly Vip[],
   ports: readonly Listening[],
-  quietArp: string,
+  isArpQuiet: boolean,
 ): Finding[] {
   const missing = vips.filter(
     each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each),
@@ -46,14 +47,16 @@ export function judgeMissingVips(
     const where = say`${nameVips(addresses)} ${plural(addresses.length, 'is', 'are')} ${describeLocation(location)}`
     const about = aboutVips(things)
     const values = { status: location.status, interface: location.interfaces[0] }
-    const needsQuiet = quietArp !== '' && addresses.some(address => fullLength(address) === 32)
-    const activating = things.map(activateVip)
-    const command = [...new Set([...(needsQuiet ? [quietArp] : []), ...activating.slice(0, 5)])].join(' && ')
+    const settings = !isArpQuiet && addresses.some(address => fullLength(address) === 32) ? quietArp : []
+    const command = [...(settings.length === 0 ? [] : [commandToSet(settings)]), activateVips(things)].join(
+      '; ',
+    )
+    const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
     if (closed.length > 0) {
       const text = say`${placeholder('host', 'this real server')} is drained: nothing listens on ${namePorts(closed)}, and ${where}`
       const actions = [
         fix('If this is planned, schedule a downtime or use --state drained=ok'),
-        fix('Otherwise run this, then start the service', command),
+        restore('Otherwise run this, then start the service'),
       ]
       return report('drained', text, { about, values, actions })
     }
@@ -61,7 +64,7 @@ export function judgeMissingVips(
       about,
       clients: impactOf(checksPass),
       values: { ...values, checksPass },
-      actions: [fix('Restore the VIP, or stop the service if you are removing this real server', command)],
+      actions: [restore('Restore the VIP, or stop the service if you are removing this real server')],
     })
   })
 }
@@ -71,10 +74,20 @@ function isOnDeadLoopback({ holdings }: Vip): boolean {
   return holdings.length > 0 && holdings.every(({ interface: own }) => isLoopback(own) && !isRunning(own))
 }
 
-/** The command after which the kernel accepts packets for the VIP. */
-function activateVip({ address, holdings }: Vip): string {
-  const [holding] = holdings
-  if (holding === undefined) return `ip address add ${address}/${fullLength(address)} dev lo`
+/** The command after which the kernel accepts packets for these VIPs. */
+function activateVips(vips: readonly Vip[]): string {
+  const absent = vips.flatMap(({ address, holdings }) =>
+    holdings.length === 0 ? `${address}/${fullLength(address)}` : [],
+  )
+  return joinCommands([
+    ...(absent.length === 0 ? [] : [repeatFor(absent, vip => `ip address add ${vip} dev lo`)]),
+    ...vips.flatMap(({ address, holdings: [holding] }) =>
+      holding === undefined ? [] : activateVip(address, holding),
+    ),
+  ])
+}
+
+function activateVip(address: string, holding: Vip['holdings'][number]): string {
   const { name } = holding.interface
   const { prefix } = holding.address
   if (!isLoopback(holding.interface) && !isTunnel(holding.interface))
@@ -84,7 +97,7 @@ function activateVip({ address, holdings }: Vip): string {
 
 /** On other interfaces than lo this host would answer ARP for the VIP. */
 export function moveToLoopback(vip: string, prefix: number, name: string): string {
-  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address add ${vip}/${fullLength(vip)} dev lo`
+  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address replace ${vip}/${fullLength(vip)} dev lo`
 }
 
 /** On lo, an address with a shorter prefix makes its whole network local. */
@@ -106,7 +119,11 @@ export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): 
       return report('vip-netmask', text, {
         ...(lost && { case: 'if answers get lost', clients: 'some fail' }),
         values: { vip, prefix, interface: name, client: lost?.client },
-        actions: [runCommand(steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && '))],
+        actions: [
+          keepNetwork(
+            runCommand(steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')),
+          ),
+        ],
       })
     })
   })

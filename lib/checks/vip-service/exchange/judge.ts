@@ -3,6 +3,7 @@ import type { About, Finding } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
 import { type Protocol, productNames, type Standing } from '../../../parsers/exchange/standing.ts'
+import { isBlocked, unblock } from '../../blocked-host.ts'
 import type { Server } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
@@ -42,7 +43,7 @@ export function judgeStanding(
     return judge('login-refused', `${subject} answers, but refuses the check: ${error}`, {
       case: isHarmless ? 'without --auth-file, if the error only concerns the check' : undefined,
       values: kind === 'unclear' ? { error } : {},
-      actions: [adviseOnLogin(protocol, options)],
+      actions: [isBlocked(words) ? unblock('the database server') : adviseOnLogin(protocol, options)],
     })
   }
   if (options['read-only'] || about.host !== undefined) return undefined
@@ -70,8 +71,7 @@ const limits: Readonly<Record<Protocol, string>> = {
 
 function adviseOnRejection(protocol: Protocol, words: string): Action {
   const subject: string = subjects[protocol]
-  if (/is blocked/.test(words))
-    return fix('On the database server, unblock the address', 'mysqladmin flush-hosts')
+  if (isBlocked(words)) return unblock('the database server')
   if (/too many|slots|max number|no more conn|ports are busy/i.test(words))
     return fix(`End idle connections to ${subject}, or raise ${limits[protocol]}`)
   if (/^MISCONF/.test(words))

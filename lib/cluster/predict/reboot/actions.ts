@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { type File, toFileName, writeFiles, writeModules, writeSettings } from '../../../checks/lasting.ts'
 import { fixFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
 import { type Action, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
@@ -46,9 +47,9 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
         ),
       ]
     case 'other value':
-      return [writeSettings(facts), orElse(fix(`Correct ${name}`))]
+      return [saveSettings(facts), orElse(fix(`Correct ${name}`))]
     case 'not read':
-      return [writeSettings(facts)]
+      return [saveSettings(facts)]
     case 'no module':
       return [loadModule(name)]
     case 'no restart policy':
@@ -95,7 +96,7 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
         `ss -lnp --${name.startsWith('UDP') ? 'udp' : 'tcp'} sport = :${Number(name.split(' ')[1])}`,
       )
     case 'setting':
-      return writeSettings(facts)
+      return saveSettings(facts)
     case 'module':
       return loadModule(name)
     case 'vip': {
@@ -113,21 +114,12 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
   }
 }
 
-function writeSettings(facts: readonly BootFact[]): Action {
-  // These names sort after 99-sysctl.conf, so their lines win.
-  const files = facts.map(
-    ({ name, value }): File => [`/etc/sysctl.d/99-zz-${toFileName(name)}.conf`, `${name} = ${value}`],
-  )
-  const isOfIpvs: boolean = facts.some(({ name }) => name.startsWith('net.ipv4.vs.'))
-  return fix('Write it into sysctl.d', writeFiles(...files, ...(isOfIpvs ? [listModule('ip_vs')] : [])))
+function saveSettings(facts: readonly BootFact[]): Action {
+  return fix('Write it into sysctl.d', writeSettings(facts.map(({ name, value = '' }) => [name, value])))
 }
 
 function loadModule(name: string): Action {
-  return fix(`Load ${name} at boot`, writeFiles(listModule(name)))
-}
-
-function listModule(name: string): File {
-  return [`/etc/modules-load.d/${toFileName(name)}.conf`, name]
+  return fix(`Load ${name} at boot`, writeModules([name]))
 }
 
 /** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks, and also a unit with its name. */
@@ -140,19 +132,4 @@ function writeUnit(name: string, ...commands: readonly string[]): string {
     ...['[Install]', 'WantedBy=multi-user.target'],
   ]
   return `${writeFiles(file)} && systemctl enable ${unit}`
-}
-
-type File = readonly [path: string, ...lines: string[]]
-
-/** No output may contain `>` or `|`. find can write a file without them. */
-function writeFiles(...files: readonly File[]): string {
-  const words = files.flatMap(([path, ...lines]) => [
-    ...['-fprintf', path],
-    lines.map(line => `${line.replace(/[%\\]/g, '$&$&')}\\n`).join(''),
-  ])
-  return `find / -maxdepth 0 ${words.map(quoteWord).join(' ')}`
-}
-
-function toFileName(name: string): string {
-  return name.replace(/[^\w.-]/g, '-')
 }

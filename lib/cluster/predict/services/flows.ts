@@ -4,7 +4,7 @@ import { elsewhere, fix } from '../../../core/action.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { isForNames } from '../../../simulation/ipvs/pool.ts'
 import type { Problem } from '../../model/problem.ts'
-import { aboutServices, nameServices } from '../words.ts'
+import { aboutServices, nameServices, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
 
 export function judgeFlows(courses: readonly ServiceCourse[], server: string): Problem[] {
@@ -12,7 +12,7 @@ export function judgeFlows(courses: readonly ServiceCourse[], server: string): P
   return judgeGroups(courses, keyOf, group => {
     const [{ director, flows, key }] = group
     const clients = `UDP clients of ${nameServices(group)} that keep their port`
-    const expire = elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_nodest_conn=1'))
+    const expire = setOnDirectors([['net.ipv4.vs.expire_nodest_conn', 1]])
     const remove = elsewhere(fix('Remove inhibit_on_failure on all directors'))
     const words =
       flows === 'stay'
@@ -20,12 +20,12 @@ export function judgeFlows(courses: readonly ServiceCourse[], server: string): P
             text: `${clients} stay on ${server}, and get no answer`,
             because:
               'inhibit_on_failure keeps it in the table, and each datagram renews the entry of its client',
-            actions: [remove, expire],
+            actions: [remove, ...expire],
           }
         : {
             text: `${clients} ${flows === 'wait' ? 'get' : 'may get'} no answer for up to 5 min`,
             because: `${director} drops their datagrams until their entries expire, unless net.ipv4.vs.expire_nodest_conn is 1`,
-            actions: [expire],
+            actions: expire,
           }
     return {
       rule: 'clients-would-stay',

@@ -8,7 +8,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findSimulated } from '../moves.ts'
 import { addUp } from '../prediction.ts'
-import { aboutServices } from '../words.ts'
+import { aboutServices, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
 
 /** In a failure, they are only a concern if a configured sync does not work. Planned work can wait. */
@@ -56,9 +56,12 @@ function describeLoss(
 ): [because: string, ...Action[]] {
   const addSync = fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour')
   const period = findSimulated(cluster.situation, from)?.kernel?.settings.sync_refresh_period
-  const refresh = fix(
+  const refresh = setOnDirectors(
+    [
+      ['net.ipv4.vs.sync_threshold', '0 0'],
+      ['net.ipv4.vs.sync_refresh_period', 60],
+    ],
     'To copy future connections sooner and more often, run on all directors',
-    "sysctl -w net.ipv4.vs.sync_threshold='0 0' net.ipv4.vs.sync_refresh_period=60",
   )
   switch (loss) {
     case 'no sync':
@@ -83,7 +86,7 @@ function describeLoss(
       return [
         `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
         fix('Wait until they have ended'),
-        ...(period === 0 ? [refresh] : []),
+        ...(period === 0 ? [...refresh] : []),
       ]
   }
 }

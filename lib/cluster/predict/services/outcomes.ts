@@ -172,7 +172,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
       rule: 'clients-would-stay',
       text: `persistent clients of ${services} stay on ${wrong}, and get no answer`,
       because: `inhibit_on_failure keeps it in the table, and net.ipv4.vs.expire_quiescent_template is 0 on ${director}`,
-      actions: [expireTemplates],
+      actions: expireTemplates,
     }
   if (outcome === 'some fail')
     return {

@@ -25,6 +25,7 @@ export function writeStep({ command, ...action }: Action, status: string): strin
   // Words may contain a line to write, but their apostrophes and semicolons do not matter.
   const isRobust = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
   if (isRobust && commands.length <= mostCommands && step.length <= longestStep) return step
+  if (action.isLasting) return makeRobust(words)
   const isUsable = !fragile.test(status) && status.length < longestStep - 50
   return `To see what to do, run on the monitoring host: ${isUsable ? status : 'lvs-checks status'}`
 }

@@ -19,7 +19,10 @@ export function describeOutlook(outlook: RestingOutlook | undefined, { naming }:
   return [
     ...weaknesses
       .slice(0, mostShown)
-      .map(each => `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command))}`),
+      .map(
+        each =>
+          `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command).filter(({ isLasting }) => !isLasting))}`,
+      ),
     ...(weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
     ...unseen.map(describeGap),
   ]

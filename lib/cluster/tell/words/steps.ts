@@ -1,12 +1,13 @@
-import { type Action, fix, look } from '../../../core/action.ts'
+import { fitToDirectors } from '../../../checks/fit-hints.ts'
+import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../core/action.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
-import { hostsOf, type Statement } from '../../model/problem.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
+import type { Statement } from '../../model/problem.ts'
+import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command'> {
@@ -28,26 +29,60 @@ export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
     return [...listPlacesToLook(alike, cluster), ...adviseOnProxy(cause)]
   const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
   if (ofSource !== undefined) return [ofSource]
-  // A command for one host may be wrong for another one.
-  const commandsOf = ({ actions }: Statement) => actions.map(({ command }) => command).join()
-  const hosts = hostsOf(alike.filter(each => commandsOf(each) === commandsOf(cause)))
-  const where = isOnItsHost(cause, cluster) ? ` on ${joinWords(hosts, 3)}` : ''
-  const areCompared =
-    cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
-  const useful = cause.actions.filter(({ isComparison }) => !(isComparison && areCompared))
-  const actions = [useful, cause.actions].find(({ length }) => length > 0) ?? adviseSilent(cause, cluster)
-  const steps = actions.map((action, at) => {
-    if (at > 0) return makeStep(action.isAlternative ? 'or' : 'also', action, false)
-    const place = action.isElsewhere ? '' : where
-    return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
-  })
+  const steps = listOwnSteps(incident, cluster)
   const open = consequences.filter(each => uncertain.has(each))
   return [
     ...steps,
+    ...adviseLoading(incident, cluster),
     ...(open.length === 0 || isOneHost
       ? []
       : listPlacesToLook(open, cluster, 'if that does not help,').slice(0, 1)),
   ]
+}
+
+/** keepalived reads its file and tests its scripts only at a start or a reload. */
+function adviseLoading({ cause, alike }: Incident, { directors }: Cluster): NextStep[] {
+  const { check, rule, state, actions } = cause
+  const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
+  if (!isChange || actions.some(({ command }) => command === daemon.restart.usual)) return []
+  const hosts: string[] = alike.flatMap(({ host, peer }) => [host, peer ?? []].flat())
+  const changed = directors.filter(({ name }) => hosts.includes(name))
+  return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
+    fitToDirectors(
+      same.map(({ name, manager }) => ({ host: name, manager })),
+      names => fix(`Load the change on ${names}`, isRunning ? daemon.reload : daemon.start),
+    ).map(action => makeStep('then', action, false)),
+  )
+}
+
+const mostGroups = 4
+
+/** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
+function listOwnSteps({ cause, alike }: Incident, cluster: Cluster): NextStep[] {
+  const areCompared =
+    cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
+  const isLocal: boolean = isOnItsHost(cause, cluster)
+  const same = [cause, ...alike.filter(each => isLocal && each !== cause && isOnItsHost(each, cluster))]
+  const hints = [...Map.groupBy(same, ({ host }) => host)].map(([host, own]) => {
+    const all: Hint = mergeHints(own.map(({ actions }) => actions))
+    const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
+    return { host, actions: useful.length > 0 ? useful : all }
+  })
+  const groups = [
+    ...Map.groupBy(hints, ({ actions }) => actions.map(({ command }) => command).join()).values(),
+  ]
+  const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
+  return groups.slice(0, mostGroups).flatMap((group, number) => {
+    const own: Hint = group[0]?.actions ?? []
+    if (number > 0 && !own.some(isRepair)) return []
+    const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
+    return (own.length > 0 ? own : adviseSilent(cause, cluster)).map((action, at) => {
+      if (at > 0)
+        return makeStep(action.isLasting ? 'to keep it' : action.isAlternative ? 'or' : 'also', action, false)
+      const place = action.isElsewhere ? '' : where
+      return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
+    })
+  })
 }
 
 /** @param namesHost otherwise the label adds nothing to a whole sentence */

@@ -103,8 +103,8 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
 
 function renderActions(actions: readonly Action[], place?: string): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
-  const lines = actions.map(({ kind, text, command, isAlternative }, at) => {
-    const start = isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
+  const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
+    const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
     return `${start}: ${where(text.charAt(0).toLowerCase() + text.slice(1), at)}${command === undefined ? '' : `: ${command}`}`
   })
   return (lines.length === 0 && place !== undefined ? [`where: ${place}`] : lines).map(clean)

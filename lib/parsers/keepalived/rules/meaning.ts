@@ -17,6 +17,7 @@ export const meaningRules = {
   'vip-not-reachable': {
     state: 'WARNING',
     breaks: ['arrival'],
+    explains: ['firewall-refuses:keepalived'],
     when: 'strict mode or no_accept makes the firewall drop packets to the VIP itself',
     silence:
       'keepalived does not report it: pings and health checks of the VIP fail, although keepalived and ipvsadm look fine.',
@@ -25,6 +26,7 @@ export const meaningRules = {
     state: 'CRITICAL',
     breaks: ['arrival'],
     clients: 'all fail',
+    explains: ['firewall-refuses:keepalived'],
     when: 'strict mode or no_accept makes the firewall drop packets to the VIP of a virtual server',
     silence: 'keepalived does not report it: no client reaches the service, although ipvsadm looks fine.',
   },

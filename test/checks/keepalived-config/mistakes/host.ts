@@ -197,15 +197,19 @@ export const hostMistakes: Scenarios = {
     hints: [`chmod a+x ${notify}`],
   },
   'a script in a folder that is a link': {
-    ...withNotify({ direct: '/srv/keepalived/notify' }),
+    ...withNotify({ direct: '/srv/keepalived/notify' }, `notify ${notify} root`),
     state: 'CRITICAL',
     rules: ['script-linked-folder'],
     names: [notify],
     hints: ['/srv/keepalived/notify'],
   },
   'the same before keepalived 2.3.0': {
-    ...withNotify({ direct: '/srv/keepalived/notify' }),
+    ...withNotify({ direct: '/srv/keepalived/notify' }, `notify ${notify} root`),
     argv: ['--keepalived-version', '2.2.8'],
+    state: 'OK',
+  },
+  'the same for a script of another user, which others may change too': {
+    ...withNotify({ direct: '/srv/keepalived/notify', changeable: [{ path: '/etc/keepalived' }] }),
     state: 'OK',
   },
   'a script with CR LF': {
@@ -222,7 +226,7 @@ export const hostMistakes: Scenarios = {
     names: [notify, '/usr/bin/python2'],
   },
   'a script that other users may change': {
-    ...withNotify({ changeable: [{ path: '/etc/keepalived' }] }),
+    ...withNotify({ changeable: [{ path: '/etc/keepalived' }] }, `notify ${notify} root`),
     state: 'WARNING',
     rules: ['script-insecure'],
     names: [notify, '/etc/keepalived'],

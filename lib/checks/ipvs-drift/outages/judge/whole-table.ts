@@ -3,6 +3,7 @@ import type { Finding } from '../../../../core/finding.ts'
 import type { Service } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
+import { keepModules } from '../../../lasting.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
 import type { TableFacts } from '../../facts.ts'
 import { aboutServices, nameService, placeOf } from '../../names.ts'
@@ -63,7 +64,9 @@ export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts,
 
 function adviseStart({ noModule, pid }: TableFacts): Action {
   if (noModule === true)
-    return fix('Load the module, then restart keepalived', ['modprobe ip_vs', daemon.restart])
+    return keepModules(fix('Load the module, then restart keepalived', ['modprobe ip_vs', daemon.restart]), [
+      'ip_vs',
+    ])
   if (pid === undefined) return runCommand(daemon.start, 'Start keepalived')
   return fix('Restart keepalived, because a reload does not restore the table', daemon.restart)
 }

@@ -1,4 +1,5 @@
 import { fix, look } from '../../../../core/action.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import type { HmacKey, Model } from '../../../../parsers/keepalived/model.ts'
 import { nameOf } from '../../../../parsers/keepalived/report.ts'
 import type { HostDiagnostic } from '../rules.ts'
@@ -44,6 +45,6 @@ async function lintKeyFile(
   if (size < smallest || size > largest) return unusable(`has ${size} bytes, which cannot be a key`)
   if ((mode & 0o077) === 0) return []
   const text = `other users may access ${subject} (mode ${mode.toString(8).padStart(4, '0')}, ${owner})`
-  const hint = [fix('Allow only root to read it', 'chmod 600 FILE')]
+  const hint = [fix('Allow only root to read it', `chmod 600 ${quoteWord(file)}`)]
   return [{ rule: 'hmac-key-readable', text, hint, ...facts }]
 }

@@ -20,7 +20,13 @@ export async function lintScripts(
   for (const [program, scripts] of Map.groupBy(all, ({ words }) => words[0] ?? '')) {
     if (program === '') continue
     if (program.includes('/')) {
-      const problems = await lintProgram(program, global, describeFile)
+      const problems = await lintProgram(program, global, describeFile, async () => {
+        const asRoot = await Promise.all(scripts.map(runsAsRoot))
+        return (
+          asRoot.includes(true) ||
+          scripts.some(({ account = global.scriptUser }) => account?.group === 'root')
+        )
+      })
       diagnostics.push(...problems.map(each => atScripts(each, scripts)))
       continue
     }
@@ -49,10 +55,12 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
   }
 }
 
+/** @param usesRoot whether keepalived runs it with the user or the group root */
 async function lintProgram(
   program: string,
   { scriptSecurity, version }: GlobalModel,
   describeFile: DescribeFile,
+  usesRoot: () => Promise<boolean>,
 ): Promise<HostDiagnostic[]> {
   // keepalived takes these relative to a folder that is unknown here.
   if (!program.startsWith('/')) return []
@@ -73,13 +81,15 @@ async function lintProgram(
     const text = `${script} is not executable (mode ${mode.toString(8).padStart(4, '0')})`
     return [{ rule: 'script-not-executable', text, hint: [runCommand(`chmod a+x ${quoteWord(program)}`)] }]
   }
-  if (direct !== undefined && changesOf(version).has('refusesLinkedFolders')) {
+  // keepalived only examines the path of a program that gets the rights of root (check_script_secure() in notify.c).
+  const isExamined = async () => (mode & 0o6000) !== 0 || usesRoot()
+  if (direct !== undefined && changesOf(version).has('refusesLinkedFolders') && (await isExamined())) {
     const text = `keepalived does not run the ${script}: a folder in its path is a symbolic link`
     return [{ rule: 'script-linked-folder', text, hint: [fix(`Write its direct path: ${direct}`)] }]
   }
   const problems = await lintInterpreter(program, found.value, describeFile)
   const [first] = changeable
-  if (!scriptSecurity || first === undefined) return problems
+  if (!scriptSecurity || first === undefined || !(await isExamined())) return problems
   const text = `keepalived does not run the ${script} as root: another user may change ${quote(first.path)}`
   return [...problems, { rule: 'script-insecure', text, hint: [restrictToRoot(program, first)] }]
 }

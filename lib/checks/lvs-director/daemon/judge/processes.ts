@@ -6,6 +6,7 @@ import { count, joinWords } from '../../../../core/text.ts'
 import { isStopped } from '../../../../parsers/host/processes.ts'
 import type { KeepalivedReading } from '../../../../probe/host/keepalived.ts'
 import type { Keepalived } from '../../../../probe/host/keepalived-process.ts'
+import { keepModules } from '../../../lasting.ts'
 import { allowForChange, type DirectorView, isWithoutModule } from '../../director-view.ts'
 import { usual } from '../../options.ts'
 import { judgeLeftVips } from '../../roles/judge/vips.ts'
@@ -50,7 +51,7 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
  * @param other a keepalived in another network namespace, for example in a container
  */
 function hintToStart(view: DirectorView, other: number | undefined): Action[] {
-  if (isWithoutModule(view)) return [runCommand(['modprobe ip_vs', daemon.start])]
+  if (isWithoutModule(view)) return [keepModules(runCommand(['modprobe ip_vs', daemon.start]), ['ip_vs'])]
   if (hasTrouble(view, 'gave-up'))
     return [look('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   return [

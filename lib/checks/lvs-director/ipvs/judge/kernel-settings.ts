@@ -1,12 +1,12 @@
-import { elsewhere, fix, type Hint, orElse, runCommand } from '../../../../core/action.ts'
+import { elsewhere, fix, type Hint, orElse } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { placeholder, say } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, count, withVerb } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { largerConntrack, listConntrack } from '../../../kernel/commands.ts'
+import { setSysctls } from '../../../lasting.ts'
 import { type DirectorView, hintToEnter, ifServing, listVips } from '../../director-view.ts'
 import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
@@ -41,7 +41,7 @@ function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined
     about: joinAbout([{ realServers }]),
     clients: ifServing(view, 'all fail'),
     values,
-    actions: [runCommand(`sysctl -w ${name}=1`), fix(`Add ${name}=1 to /etc/sysctl.d/lvs.conf`)],
+    actions: [setSysctls([[name, 1]])],
   })
 }
 
@@ -51,12 +51,11 @@ function judgeInterfaces(view: DirectorView): Finding | undefined {
   const names = facts.path?.settings?.notForwarding ?? []
   const { forward4 } = facts.settings
   if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return undefined
-  const settings = names.map(name => sysctlName(4, name, 'forwarding'))
   const text = `${withVerb(names, 'does', 'do')} not forward packets: answers of real servers behind NAT do not reach clients`
   return report('ip-forward-off', text, {
     about: { vips: listVips(view, 4), interfaces: names },
     clients: ifServing(view, 'all fail'),
-    actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
+    actions: [setSysctls(names.map(name => [sysctlName(4, name, 'forwarding'), 1]))],
   })
 }
 
@@ -69,7 +68,7 @@ function judgeLingering({ facts, expected }: DirectorView): Finding | undefined 
   const more = others.length === 0 ? '' : ` (and ${count(others.length, 'other virtual server')})`
   const text = `persistent clients of ${clean(first.name)}${more} stay on a failed real server, because net.ipv4.vs.expire_quiescent_template is 0`
   const actions = [
-    elsewhere(fix('Run on both directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1')),
+    elsewhere(setSysctls([['net.ipv4.vs.expire_quiescent_template', 1]], 'Run on both directors')),
     orElse(fix('Remove inhibit_on_failure from keepalived.conf')),
   ]
   const details = lingering.map(
@@ -98,6 +97,6 @@ function judgeConntrack(view: DirectorView): Finding | undefined {
     metric,
     clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
     values: { used: used.value, limit: most.value },
-    actions: [runCommand(`sysctl -w ${largerConntrack(most.value)}`), listConntrack],
+    actions: [setSysctls([largerConntrack(most.value)]), listConntrack],
   })
 }

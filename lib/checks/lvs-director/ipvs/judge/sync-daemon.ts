@@ -1,4 +1,4 @@
-import { runCommand } from '../../../../core/action.ts'
+import { daemon as keepalived, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
@@ -36,9 +36,10 @@ function judgeRoles(view: DirectorView): Finding[] {
       const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
       const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
       const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
-      const start = `${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
+      const start = `${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id}`
       const about = { instances: leading && [leading.expected.name] }
-      const facts = { about, values: { expected: role, running: other }, actions: [runCommand(start)] }
+      const actions = [runCommand(daemon.id === undefined ? keepalived.restart : start)]
+      const facts = { about, values: { expected: role, running: other }, actions }
       return report('sync-daemon-missing', ...allowForChange(view, text, facts))
     })
 }

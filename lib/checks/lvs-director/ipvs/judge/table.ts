@@ -2,6 +2,7 @@ import { daemon, fix, runCommand } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { count, plural } from '../../../../core/text.ts'
+import { keepModules } from '../../../lasting.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
@@ -20,7 +21,7 @@ export function judgeTable(view: DirectorView): Finding[] {
   if (noModule) {
     const text = `the kernel module ip_vs is not loaded, so ${plural(configured, 'the virtual server does not work', `none of the ${configured} virtual servers works`)}`
     const actions = [
-      runCommand(['modprobe ip_vs', absent ? daemon.start : daemon.restart]),
+      keepModules(runCommand(['modprobe ip_vs', absent ? daemon.start : daemon.restart]), ['ip_vs']),
       fix('If modprobe does not find the module after a kernel update, reboot this host'),
     ]
     return [report('ip-vs-missing', text, { ...outage, actions })]
@@ -39,7 +40,7 @@ export function judgeTable(view: DirectorView): Finding[] {
     return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-  const actions = [runCommand(daemon.restart), fix('A reload does not restore the table')]
+  const actions = [fix('Restart keepalived, because a reload does not restore the table', daemon.restart)]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]

@@ -5,6 +5,7 @@ import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { aboutService } from '../../../../parsers/log/subjects.ts'
+import { setSysctls } from '../../../lasting.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { usual } from '../../options.ts'
 import { addressesOf, nameRealServers } from '../../words.ts'
@@ -77,7 +78,7 @@ function reportHanging(server: FlappingServer): Finding {
     values: { removals: server.removals },
     actions: [
       look('Find out why it fails', daemon.log('-n 20', 'Removing')),
-      fix('To disconnect its clients at once', 'sysctl -w net.ipv4.vs.expire_nodest_conn=1'),
+      setSysctls([['net.ipv4.vs.expire_nodest_conn', 1]], 'To disconnect its clients at once'),
     ],
   })
 }

@@ -33,7 +33,7 @@ export function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
     main === undefined
       ? [
           look('Find the cause in the log', daemon.log('-n 100')),
-          look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device ?? 'INTERFACE')} vrrp`),
+          look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device ?? 'any')} vrrp`),
         ]
       : adviseOnCause(main, device)
   // The sentence names the worst one.

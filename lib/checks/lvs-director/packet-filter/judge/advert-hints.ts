@@ -4,6 +4,7 @@ import type { Stop } from '../../../../parsers/firewall/follow.ts'
 import { matchAll, trace } from '../../../../parsers/firewall/match.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { findZoneOf } from '../../../packet-filter/owners.ts'
 import { hintToPass, isManagedByUfw } from '../../../packet-filter/words.ts'
 import type { AdvertJourney } from '../adverts-to-follow.ts'
 
@@ -42,7 +43,7 @@ function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset):
       return match === 'yes' || (match === 'maybe' && conditions.every(({ on }) => on === 'in'))
     })
     .flatMap(({ actions }) => actions)
-    .map(each => ('chain' in each ? /^(?:filter_)?IN_(?!policy_)(.+)$/.exec(each.chain)?.[1] : undefined))
+    .map(each => ('chain' in each ? findZoneOf({ name: each.chain }) : undefined))
     .find(zone => zone !== undefined)
 }
 

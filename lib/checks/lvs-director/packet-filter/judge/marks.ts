@@ -1,4 +1,5 @@
-import { type Action, fix } from '../../../../core/action.ts'
+import { type Action, fix, joinCommands } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout, type Values } from '../../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
@@ -6,8 +7,10 @@ import { formatService } from '../../../../core/service.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import { followMark } from '../../../../parsers/firewall/follow.ts'
 import { type Ruleset, removalOf } from '../../../../parsers/firewall/ruleset.ts'
+import { keepFilterRule } from '../../../lasting.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
-import type { MarkFacts, PacketFilterFacts } from '../facts.ts'
+import { vipsOf } from '../../words.ts'
+import type { BalancedService, MarkFacts, PacketFilterFacts } from '../facts.ts'
 import type { DirectorJourney } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService } from '../services.ts'
@@ -33,29 +36,32 @@ export function judgeMarks(
   // The rule that sets the mark may be among those that the check has not read.
   const { firewall } = filter
   const isWhole = firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined
-  return [...(isWhole ? findMissing(filter) : []), ...findWide(ruleset, journeys, filter)].map(
-    ({ rule, text, ...facts }) =>
-      isServing
-        ? report(rule, text, facts)
-        : report(rule, say`${text}; clients will notice it after a failover`, {
-            ...facts,
-            case: 'on a standby',
-            clients: 'nothing yet',
-          }),
+  return [
+    ...(isWhole ? findMissing(filter, vipsOf(view.expected?.instances ?? [])) : []),
+    ...findWide(ruleset, journeys, filter),
+  ].map(({ rule, text, ...facts }) =>
+    isServing
+      ? report(rule, text, facts)
+      : report(rule, say`${text}; clients will notice it after a failover`, {
+          ...facts,
+          case: 'on a standby',
+          clients: 'nothing yet',
+        }),
   )
 }
 
 /** Some rule must set the mark of a virtual server, before the packets reach IPVS. */
-function findMissing({ marks = [] }: PacketFilterFacts): WrongMark[] {
-  const describe = (all: readonly MarkFacts[], text: Phrase, values: Values, action: Action): WrongMark => {
-    const services = all.map(({ family, mark }) => formatService({ kind: 'fwmark', family, mark }))
+function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: readonly string[]): WrongMark[] {
+  const hintToMark = (...some: readonly MarkFacts[]) => adviseMarks(some, all, vips)
+  const describe = (some: readonly MarkFacts[], text: Phrase, values: Values, action: Action): WrongMark => {
+    const services = some.map(({ family, mark }) => formatService({ kind: 'fwmark', family, mark }))
     return { rule: 'mark-missing', text, about: { services }, values, actions: [action] }
   }
   const replaced = marks.flatMap(each => {
     const { mark, replaced: end } = each
     if (end === undefined) return []
     const text = `a rule of the packet filter replaces mark ${mark} with ${end.mark}: virtual server fwmark ${mark} gets no packets (${end.rule})`
-    const action = fix('Give this rule a mask or another place, or remove it', end.removal)
+    const action = keepFilterRule(fix('Give this rule a mask or another place, or remove it', end.removal))
     return describe([each], text, { replacedWith: end.mark, filterRule: end.rule }, action)
   })
   const misplaced = marks.flatMap(each => {
@@ -69,12 +75,11 @@ function findMissing({ marks = [] }: PacketFilterFacts): WrongMark[] {
     return describe([each], text, { port: refused, checkedPort: checked }, hintToMark(each))
   })
   const missing = marks.filter(({ isSet }) => !isSet)
-  const [first] = missing
-  if (first === undefined) return [...replaced, ...misplaced]
+  if (missing.length === 0) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
   const numbers = [...new Set(missing.map(({ mark }) => String(mark)))]
   const text = `no rule of the packet filter sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
-  return [describe(missing, text, {}, hintToMark(first)), ...replaced, ...misplaced]
+  return [describe(missing, text, {}, hintToMark(...missing)), ...replaced, ...misplaced]
 }
 
 /** IPVS prefers the virtual server of a mark to that of an address and port. */
@@ -105,15 +110,35 @@ function findWide(
       text: `the packet filter also sets mark ${mark} for ${names}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
       about: joinAbout(own.map(aboutService)),
       values: { mark },
-      actions: [fix('Replace this rule with a narrower one', removalOf(chain, rule))],
+      actions: [keepFilterRule(fix('Replace this rule with a narrower one', removalOf(chain, rule)))],
     }
   })
 }
 
-function hintToMark({ family, mark, checked }: MarkFacts): Action {
-  const program = family === 6 ? 'ip6tables' : 'iptables'
-  return fix(
-    'Run, with the VIP',
-    `${program} -t mangle -A PREROUTING -d VIP -p tcp --dport ${checked ?? 'PORT'} -j MARK --set-mark ${mark}`,
-  )
+/** keepalived.conf does not name the VIP of a mark. It may be each one that has no other service on this port. */
+function adviseMarks(
+  marks: readonly MarkFacts[],
+  services: readonly BalancedService[],
+  vips: readonly string[],
+): Action {
+  const rules = marks.map(({ family, mark, checked }) => {
+    const { servers = [], protocol = 'TCP' } =
+      services.find(each => each.mark === mark && each.family === family) ?? {}
+    const port = servers[0]?.port || checked
+    const isTaken = (vip: string) =>
+      services.some(each => each.mark !== mark && each.address === vip && each.port === port)
+    const free = vips.filter(vip => familyOf(vip) === family && !isTaken(vip))
+    const match = `-d ${free.join()} -p ${protocol.toLowerCase()} --dport ${port}`
+    const command = `${family === 6 ? 'ip6tables' : 'iptables'} -t mangle -A PREROUTING ${match} -j MARK --set-mark ${mark}`
+    return { free, match, command, isKnown: port !== undefined && free.length > 0 && free.length <= mostVips }
+  })
+  if (!rules.every(({ isKnown }) => isKnown) || new Set(rules.map(({ match }) => match)).size < rules.length)
+    return fix(
+      'Load the saved rules again, or add a rule that sets the mark for the VIP and the port of the service',
+    )
+  const hasChoice: boolean = rules.some(({ free }) => free.length > 1)
+  const text = `Set the mark${hasChoice ? '. If the service uses only one of these VIPs, name only that one' : ''}`
+  return keepFilterRule(fix(text, joinCommands(rules.map(({ command }) => command))))
 }
+
+const mostVips = 5

@@ -11,6 +11,7 @@ import {
   hintToPass,
   ruleOfStop,
   valuesOfStop,
+  variantOfStop,
 } from '../../../packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
@@ -102,6 +103,7 @@ function describeBlockade(
   const [first] = clients.length === 0 ? checks : clients
   const shown = first ?? journeys[0]
   const facts = {
+    variant: variantOfStop(stop),
     values: { ...valuesOfStop(stop), packets: shown.kind },
     actions: hint ?? hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
   }

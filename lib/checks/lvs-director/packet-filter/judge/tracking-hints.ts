@@ -3,6 +3,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { keepFilterRule } from '../../../lasting.ts'
 import type { Blockade } from '../../../packet-filter/packet-to-follow.ts'
 import { hintToPass, isManagedByFirewalld, isManagedByUfw } from '../../../packet-filter/words.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
@@ -42,7 +43,7 @@ export function hintForTracking(
   const isUfw = isManagedByUfw(stop.chain) || /^ufw6?-/.test(stop.chain.name)
   if (kind === 'answer') {
     const answers = journeys.flatMap(each => (each.kind === 'answer' ? each.packet : []))
-    if (!isUfw) return [...hintToPass({ ...stop, isMissing: true }, [packet, ...answers]), makeLasting]
+    if (!isUfw) return hintToPass({ ...stop, isMissing: true }, [packet, ...answers])
     const rules = answers.map(
       ({ protocol, source, sourcePort }) =>
         `ufw route allow proto ${protocol} from ${source}${sourcePort ? ` port ${sourcePort}` : ''}`,
@@ -50,10 +51,8 @@ export function hintForTracking(
     return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * mostRules).join(' && '))]
   }
   const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, mostRules)
-  return isUfw ? [acceptInUfw(packet.family, targets)] : [acceptInvalid(stop, targets), makeLasting]
+  return isUfw ? [acceptInUfw(packet.family, targets)] : [keepFilterRule(acceptInvalid(stop, targets))]
 }
-
-const makeLasting = fix('Add the same to the file of the packet filter')
 
 function usesNat({ servers }: BalancedService): boolean {
   return servers.some(({ method }) => method === 'NAT')

@@ -1,10 +1,11 @@
-import { elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
+import { elsewhere, fix, joinCommands, look, runCommand } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, isInNetworkOf } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
@@ -31,12 +32,15 @@ function judgeSilentLinks(view: DirectorView): Finding[] {
 
 function judgeUnrouted({ facts }: DirectorView): Finding[] {
   const unrouted = facts.path?.unrouted ?? []
+  const commands = unrouted.map(
+    each => `ip route add local ${each.address} dev ${quoteWord(each.interface ?? 'lo')}`,
+  )
   return unrouted.slice(0, 1).map(({ address, interface: device }) => {
     const text = say`VIP ${address} is on ${device ?? 'an interface'}, but its local route is missing: ${thisHost} does not answer for it`
     return report('vip-without-arp', text, {
       about: { vips: addressesOf(unrouted) },
       values: { cause: 'local route', interface: device },
-      actions: [runCommand(`ip route add local ${address} dev ${quoteWord(device)}`)],
+      actions: [runCommand(joinCommands(commands))],
     })
   })
 }
@@ -71,7 +75,7 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
   return reportRole('vip-bound-on-backup', text, {
     about,
     values,
-    actions: [runCommand(removalCommand(loud))],
+    actions: [keepNetwork(runCommand(removalCommand(loud)))],
   })
 }
 
@@ -91,10 +95,9 @@ function judgeArp(view: DirectorView): Finding[] {
           isInNetworkOf(device, address, view),
       )
     if (silent.length === 0) return []
-    const name = sysctlName(4, device, 'arp_ignore')
     const vips = addressesOf(silent)
     const text = say`${thisHost} does not answer ARP requests for ${joinWords(vips)} on ${device}, because arp_ignore is ${value}`
-    const actions = [runCommand(`sysctl -w net.ipv4.conf.all.arp_ignore=0 ${quoteWord(name)}=0`)]
+    const actions = [setSysctls(['all', device].map(link => [sysctlName(4, link, 'arp_ignore'), 0]))]
     const values = { cause: 'arp_ignore', interface: device, arpIgnore: value }
     return [report('vip-without-arp', text, { about: { vips }, values, actions })]
   })
@@ -104,5 +107,5 @@ function judgeArp(view: DirectorView): Finding[] {
 function judgeIgnoredPings({ facts }: DirectorView): Finding | undefined {
   if (facts.path?.settings?.ignoresPings !== true) return undefined
   const text = say`${thisHost} ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down`
-  return report('pings-ignored', text, { actions: [runCommand('sysctl -w net.ipv4.icmp_echo_ignore_all=0')] })
+  return report('pings-ignored', text, { actions: [setSysctls([['net.ipv4.icmp_echo_ignore_all', 0]])] })
 }

@@ -6,6 +6,7 @@ import { joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
+import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, namesOf } from '../../director-view.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -22,11 +23,14 @@ export function judgeMisplaced({ network }: DirectorView): Finding[] {
 }
 
 /** Interfaces that have lost IPv6: their instances are in FAULT state, and often take others with them. */
-export function judgeIpv6({ instances }: DirectorView): Finding[] {
+export function judgeIpv6({ instances, network }: DirectorView): Finding[] {
   return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
     if (loss === undefined) return []
     const names = namesOf(users)
-    const [problem, action] = describe(loss)
+    const [problem, action] = describe(
+      loss,
+      network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address,
+    )
     const restore = runAfter('Then restore the IPv6 addresses of this host, and', daemon.restart)
     return report('interface-without-ipv6', `${problem}, so ${joinWords(names)} cannot become MASTER`, {
       about: { instances: names, interfaces: [loss.interface] },
@@ -36,16 +40,23 @@ export function judgeIpv6({ instances }: DirectorView): Finding[] {
   })
 }
 
-function describe({ interface: device, cause, mtu }: Ipv6Loss): [problem: string, action: Action] {
+/** @param own an address of this interface */
+function describe(
+  { interface: device, cause, mtu }: Ipv6Loss,
+  own: string | undefined,
+): [problem: string, action: Action] {
   if (cause === 'mtu') {
     const problem = `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`
-    return [problem, runCommand(mtuReset(device))]
+    return [problem, keepNetwork(runCommand(mtuReset(device)))]
   }
   if (cause === 'link-local') {
     const problem = `${device} has no link-local IPv6 address (fe80::)`
-    const add = `ip address add fe80::NUMBER/64 dev ${quoteWord(device)}`
-    return [problem, fix('Run, with another number on each host', add)]
+    if (own === undefined)
+      return [problem, fix(`Give ${quoteWord(device)} a link-local address in the network settings`)]
+    // No other host of this network has the same end.
+    const end: string = own.split(/[.:]+/).filter(Boolean).slice(-2).join(':')
+    return [problem, keepNetwork(runCommand(`ip address add fe80::${end}/64 dev ${quoteWord(device)}`))]
   }
   const name = sysctlName(6, device, 'disable_ipv6')
-  return [`IPv6 is switched off on ${device} (${name} is 1)`, runCommand(`sysctl -w ${quoteWord(name)}=0`)]
+  return [`IPv6 is switched off on ${device} (${name} is 1)`, setSysctls([[name, 0]])]
 }

@@ -3,6 +3,7 @@ import type { Finding } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
+import { keepNetwork } from '../../../lasting.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
 import { addressesOf, listHosts } from '../../words.ts'
 import { report } from '../rules.ts'
@@ -33,7 +34,7 @@ function judgeLosses(view: DirectorView): Finding | undefined {
       : say`packets to ${listHosts(addressesOf(lossy))} get lost`
   const check = look(
     `Check the cable and the switch port of ${realServers?.[0] ?? 'this host'}`,
-    'ip -s link; ethtool INTERFACE',
+    'ip -s -s link',
   )
   return report('packets-lost', say`${subject} (${lost} of ${sent} pings)`, {
     about: { realServers },
@@ -57,7 +58,7 @@ function judgeLargePackets(view: DirectorView): Finding[] {
     }
     if (first.mtu < 1500) {
       const text = say`${link} drops large packets: its MTU is ${first.mtu}, but that of ${listHosts(addressesOf(lost), 3)} is larger`
-      const actions = [runCommand(mtuReset(link))]
+      const actions = [keepNetwork(runCommand(mtuReset(link)))]
       return report('large-packets-lost', text, { ...facts, about: { interfaces: [link] }, actions })
     }
     const text = say`pings of 1500 bytes to ${listHosts(addressesOf(lost), 3)} get lost, but small ones arrive: an MTU is probably too small`

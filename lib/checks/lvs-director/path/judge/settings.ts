@@ -1,10 +1,11 @@
-import { fix, look, runCommand } from '../../../../core/action.ts'
+import { fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { looseRpFilter } from '../../../kernel/commands.ts'
+import { commandToSet, type Setting, setSysctls } from '../../../lasting.ts'
 import { type DirectorView, ifServing, listVips } from '../../director-view.ts'
 import { aboutService } from '../../packet-filter/services.ts'
 import { report } from '../rules.ts'
@@ -23,13 +24,16 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   const clients = isDefault ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
   const number = dropped === 0 ? '' : `, ${count(dropped, 'packet')} in a second`
   const text = `the kernel drops packets of ${clients} on ${device}, because their route leads through ${via} (rp_filter${number})`
-  const accept = `sysctl -w ${quoteWord(looseRpFilter(device))}`
+  const accept = [looseRpFilter(device)]
   // Nobody should remove a default route in a hurry.
   const actions = isDefault
-    ? [runCommand(accept)]
+    ? [setSysctls(accept)]
     : [
         fix('If the route is wrong, run', `ip route del ${network} dev ${quoteWord(via)}`),
-        fix('If it is right, run', accept),
+        untilReboot(
+          fix('If it is right, run', commandToSet(accept)),
+          fix('Make the same change in the network settings or in /etc/sysctl.d, for the next boot'),
+        ),
       ]
   return report('clients-filtered', text, {
     about: { vips: listVips(view, 4), interfaces: [device] },
@@ -48,9 +52,7 @@ function judgeDrops(view: DirectorView): Finding[] {
     return report('ipvs-drops', text, {
       clients: ifServing(view, 'some fail'),
       values: { setting, value, dropRate: name === 'drop_packet' && value === 3 ? dropRate : undefined },
-      actions: [
-        value === 2 ? look('Find out what uses the memory', 'free -m') : runCommand(`sysctl -w ${setting}=0`),
-      ],
+      actions: [value === 2 ? look('Find out what uses the memory', 'free -m') : setSysctls([[setting, 0]])],
     })
   }
   return [
@@ -110,7 +112,7 @@ function judgeBackupOnly({ facts, instances }: DirectorView): Finding | undefine
     case: 'with backup_only',
     clients: 'all fail',
     values: { setting: 'net.ipv4.vs.backup_only', value: 1 },
-    actions: [runCommand('sysctl -w net.ipv4.vs.backup_only=0')],
+    actions: [setSysctls([['net.ipv4.vs.backup_only', 0]])],
   })
 }
 
@@ -125,10 +127,12 @@ function judgePorts({ facts, log }: DirectorView): Finding | undefined {
   const few = ports === 0 ? 'no port' : `only ${count(ports, 'port')}`
   const cause = isReserved ? ' (net.ipv4.ip_local_reserved_ports)' : ''
   const text = say`${thisHost} may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`
-  const setting = isReserved ? 'ip_local_reserved_ports=""' : 'ip_local_port_range="32768 60999"'
+  const setting: Setting = isReserved
+    ? ['net.ipv4.ip_local_reserved_ports', '']
+    : ['net.ipv4.ip_local_port_range', '32768 60999']
   return report('few-local-ports', text, {
     case: isFailing ? undefined : 'until a health check fails',
     values: { ports, reserved, isFailing },
-    actions: [runCommand(`sysctl -w net.ipv4.${setting}`)],
+    actions: [setSysctls([setting])],
   })
 }

@@ -1,10 +1,10 @@
-import { runCommand } from '../../../../core/action.ts'
+import { type Action, runCommand } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { commandToSet, keepSysctls, type Setting } from '../../../lasting.ts'
 import { type DirectorView, type InstanceView, isInNetworkOf } from '../../director-view.ts'
 import { addressesOf } from '../../words.ts'
 import type { VmacSettings } from '../facts.ts'
@@ -37,7 +37,7 @@ function judgeClients(
     setting: string,
     value: number,
     effect: Phrase,
-    fixes: string[],
+    fixes: readonly Setting[],
     variant?: 'adverts',
   ) => {
     const forecast = placeholder('forecast', isServing ? '' : ': clients will get no answer after a failover')
@@ -50,12 +50,15 @@ function judgeClients(
         about: { instances: [expected.name], vips: addressesOf(own) },
         clients: isServing ? 'all fail' : 'nothing yet',
         values: { interface: name, setting, value },
-        actions: [setKernel(...fixes)],
+        actions: [setKernel(fixes, name)],
       },
     )
   }
   const vips = joinWords(addressesOf(own), 3)
-  const assign = (link: string, setting: string, value: number) => `${sysctlName(4, link, setting)}=${value}`
+  const assign = (link: string, setting: string, value: number): Setting => [
+    sysctlName(4, link, setting),
+    value,
+  ]
   if (rpFilter === 1) {
     const variant = expected.usesVmacForAdverts && 'adverts'
     const effect = `the kernel drops ${variant ? 'VRRP adverts and ' : ''}packets for ${vips}`
@@ -90,7 +93,7 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
       case: isAdvice ? 'for the interface below' : undefined,
       about: { instances: [name] },
       values: { interface: link, value },
-      actions: [setKernel(`${sysctlName(4, link, 'arp_ignore')}=1`)],
+      actions: [setKernel([[sysctlName(4, link, 'arp_ignore'), 1]], vmac.interface)],
     })
   if (isLoud(vmac.arpIgnore)) {
     const effect = `the vmac ${vmac.interface} answers ARP requests for the addresses of ${below} with the MAC of the MASTER`
@@ -105,6 +108,8 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
   )
 }
 
-function setKernel(...assignments: readonly string[]) {
-  return runCommand(`sysctl -w ${assignments.map(quoteWord).join(' ')}`)
+/** keepalived makes the vmac again at each start, with the right settings. */
+function setKernel(settings: readonly Setting[], vmac: string): Action {
+  const others = settings.filter(([name]) => !name.startsWith(sysctlName(4, vmac, '')))
+  return keepSysctls(runCommand(commandToSet(settings)), others)
 }

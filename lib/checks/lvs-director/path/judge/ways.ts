@@ -6,6 +6,7 @@ import { clean } from '../../../../core/text.ts'
 import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { dropsPackets, parseRouteError } from '../../../../parsers/host/route.ts'
 import { neighbourRemoval } from '../../../kernel/commands.ts'
+import { keepNetwork } from '../../../lasting.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { addressesOf, listHosts, nameRealServers, vipsOf } from '../../words.ts'
 import type { WayFacts } from '../facts.ts'
@@ -85,7 +86,7 @@ function findDownInterface({ network }: WayFacts): Obstacle | undefined {
     text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
     values: { cause: 'interface down', interface: network.interface },
     actions: [
-      runCommand(`ip link set ${quoteWord(network.interface)} up`),
+      keepNetwork(runCommand(`ip link set ${quoteWord(network.interface)} up`)),
       look('Then check its cable', `ip link show ${quoteWord(network.interface)}`),
     ],
   }
@@ -105,7 +106,7 @@ function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
   const action =
     entry === undefined
       ? look('Find it in the other routing tables', `ip rule; ip route show table all type ${type}`)
-      : runCommand(`ip route del ${type} ${entry}`)
+      : keepNetwork(runCommand(`ip route del ${type} ${entry}`))
   return {
     text: subject => say`a route of type ${type} drops all packets to ${subject}`,
     values: { cause: type, route: entry },
@@ -126,7 +127,7 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Ob
     actions: [
       entry === undefined
         ? look('Find the rule that leads there', `ip rule; ip route get ${address}`)
-        : runCommand(`ip route del ${entry} dev ${quoteWord(device)}`),
+        : keepNetwork(runCommand(`ip route del ${entry} dev ${quoteWord(device)}`)),
     ],
   }
 }
@@ -154,7 +155,7 @@ function findMissingArp({ network }: WayFacts): Obstacle | undefined {
     rule: 'real-server-neighbour',
     text: subject => say`ARP is switched off on ${network.interface}, so ${thisHost} cannot find ${subject}`,
     values: { cause: 'ARP off', interface: network.interface },
-    actions: [runCommand(`ip link set ${quoteWord(network.interface)} arp on`)],
+    actions: [keepNetwork(runCommand(`ip link set ${quoteWord(network.interface)} arp on`))],
   }
 }
 
@@ -167,7 +168,9 @@ function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Obstacle
       say`${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
     values: { cause: 'permanent entry', address, mac },
     actions: [
-      fix('Remove it, so that the kernel looks for the current one', neighbourRemoval(address, device)),
+      keepNetwork(
+        fix('Remove it, so that the kernel looks for the current one', neighbourRemoval(address, device)),
+      ),
     ],
   }
 }

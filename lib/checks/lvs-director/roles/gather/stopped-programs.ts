@@ -2,7 +2,7 @@ import type { Script } from '../../../../parsers/keepalived/model.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { explainHiding, listProcesses } from '../../../../probe/host/processes.ts'
-import { hasUnitFile, readServiceState } from '../../../../probe/host/systemd.ts'
+import { findUnstarted, hasUnitFile, readServiceState } from '../../../../probe/host/systemd.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { StoppedProgram } from '../facts.ts'
 
@@ -36,7 +36,13 @@ export async function findStoppedPrograms(
     if (unit !== undefined && state?.ok && ['inactive', 'failed'].includes(state.value))
       found.push({ script, program: unit, hasUnit: true })
   }
-  return found.length === 0 ? undefined : found
+  const withUnits = found.map(async each => {
+    const unstarted = each.hasUnit
+      ? await findUnstarted(`${each.program}.service`, false, probes, deadline)
+      : undefined
+    return { ...each, ...(unstarted && { unstarted }) }
+  })
+  return found.length === 0 ? undefined : Promise.all(withUnits)
 }
 
 async function isAbsent(program: string, probes: Probes): Promise<boolean> {

@@ -51,12 +51,15 @@ function reportRole(
         : `the roles of ${joinWords(names)} are unknown: they have`
     return report('no-such-instance', `${subject} no VIPs, and ${log}`, { about })
   }
+  const [vip] = about.vips ?? []
   const actions =
     expected === 'MASTER'
       ? [look('Find out why it lost the election', daemon.log('-n 50'))]
       : [
           elsewhere(look('Check the other director', daemon.status)),
-          elsewhere(look('If it is MASTER too, run on a third host', 'check_vip_conflict -H VIP')),
+          ...(vip === undefined
+            ? []
+            : [elsewhere(look('If it is MASTER too, run on a third host', `check_vip_conflict -H ${vip}`))]),
         ]
   const text = `${withVerb(names)} ${actual}, expected ${expected}`
   return report('role-unexpected', text, { about, values: { role: actual, expected }, actions })

@@ -6,6 +6,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import { aboutFaultCause } from '../../../../parsers/log/fault-troubles.ts'
+import { keepNetwork } from '../../../lasting.ts'
 import {
   aboutInstances,
   allowForChange,
@@ -108,7 +109,7 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const word = quoteWord(device)
     const [problem, action] =
       link === 'down'
-        ? ['is down', runCommand(`ip link set ${word} up`)]
+        ? ['is down', keepNetwork(runCommand(`ip link set ${word} up`))]
         : ['has no carrier', look('Check the cable and the switch port', `ip -br link show ${word}`)]
     return report('interface-down', `${subject} ${problem}`, { ...facts, actions: [action] })
   })

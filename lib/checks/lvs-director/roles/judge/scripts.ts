@@ -4,6 +4,7 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { say, spell } from '../../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
+import { commandToStart } from '../../../lasting.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import { addressesOf, describeLeaderHint, nameAddresses } from '../../words.ts'
 import type { StoppedProgram } from '../facts.ts'
@@ -62,10 +63,10 @@ function isMaster({ role, lastRole }: InstanceView): boolean {
   return role === 'MASTER' && (lastRole === undefined || lastRole.role === 'MASTER')
 }
 
-function adviseStart({ program, hasUnit }: StoppedProgram): Hint {
+function adviseStart({ program, hasUnit, unstarted }: StoppedProgram): Hint {
   if (!hasUnit) return [fix(`Start ${program}, or correct its name in the vrrp_script`)]
   return [
-    runCommand(`systemctl start ${program}`),
+    runCommand(commandToStart(program, unstarted)),
     look('Find out why it ended', `journalctl -u ${program} -n 50`),
   ]
 }

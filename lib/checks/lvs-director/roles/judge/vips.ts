@@ -77,7 +77,7 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   const refused = holdingsOf(locations).filter(({ dadFailed }) => dadFailed)
   const [first] = refused
   if (first === undefined) return []
-  const device = first.interface ?? 'INTERFACE'
+  const device = first.interface ?? expected.interface ?? 'its interface'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
   const interfaces = [...new Set(refused.map(each => each.interface ?? device))]
   const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }

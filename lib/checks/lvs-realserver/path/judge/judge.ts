@@ -1,4 +1,4 @@
-import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
+import { type Action, fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
@@ -8,12 +8,12 @@ import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '../../../kernel/commands.ts'
 import { judgeSlowLink } from '../../../kernel/judge.ts'
 import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/limits.ts'
+import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import { impactOf } from '../../about.ts'
 import type { Target } from '../../facts.ts'
-import { setSysctls } from '../../words.ts'
 import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
-import { judgeWays } from './ways.ts'
+import { findGateway, judgeWays } from './ways.ts'
 
 /** Where packets stop on this host, in the order of their way. */
 export interface PathVerdict {
@@ -47,7 +47,7 @@ function judgeTtl({ ttl }: PathFacts): Finding[] {
   if (ttl === undefined) return []
   const text = `net.ipv4.ip_default_ttl is ${ttl}: answers get lost after ${count(ttl, 'router')}, and a director with NAT is one too`
   return [
-    report('short-ttl', text, { values: { ttl }, actions: [setSysctls(['net.ipv4.ip_default_ttl=64'])] }),
+    report('short-ttl', text, { values: { ttl }, actions: [setSysctls([['net.ipv4.ip_default_ttl', 64]])] }),
   ]
 }
 
@@ -60,7 +60,7 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
   return report('no-files', text, {
     ...(!isFull && { case: 'while some are free', clients: 'nothing yet' }),
     values: { program: name, pid, open, limit: most },
-    actions: [fix('Run this, and increase LimitNOFILE of its unit', raise)],
+    actions: [untilReboot(runCommand(raise), fix('Increase LimitNOFILE of its unit, for its next start'))],
   })
 }
 
@@ -77,8 +77,9 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
     })
   if (lacking !== undefined) {
     const text = say`${joinWords(lacking)} has no IPv6 address: the directors cannot reach ${thisHost} for ${joinWords(vips)}`
-    const add = `ip address add ADDRESS/64 dev ${quoteWord(lacking[0])}`
-    const action = fix('Add the address of this real server from keepalived.conf', add)
+    const action = fix(
+      `Give ${quoteWord(lacking[0])} the IPv6 address that this real server has in keepalived.conf`,
+    )
     return reportIpv6(text, 'no address', lacking, action)
   }
   const effect = say`${thisHost} drops all packets for ${joinWords(vips)}`
@@ -86,7 +87,9 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
   if (first !== undefined) {
     const [name, mtu] = first
     const text = say`${name} has an MTU of ${mtu}, but IPv6 needs ${smallestIpv6Mtu}: ${effect}`
-    const action = fix(`Run this, then add the IPv6 addresses of ${quoteWord(name)} again`, mtuReset(name))
+    const action = keepNetwork(
+      fix(`Run this, then add the IPv6 addresses of ${quoteWord(name)} again`, mtuReset(name)),
+    )
     return reportIpv6(text, `MTU ${mtu}`, [name], action)
   }
   const names = Object.keys(disabled)
@@ -98,7 +101,7 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
     say`IPv6 is disabled on ${joinWords(names)}: ${effect}`,
     'disabled',
     names,
-    setSysctls(['all', ...names].map(name => `${sysctlName(6, name, 'disable_ipv6')}=0`)),
+    setSysctls(['all', ...names].map(name => [sysctlName(6, name, 'disable_ipv6'), 0])),
     fix('Then restart the network configuration: it adds the IPv6 addresses again'),
   )
 }
@@ -154,7 +157,7 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
     const refused = Math.min(countRefused(rises), rises[family === 4 ? 'OutNoRoutes' : 'Ip6OutNoRoutes'] ?? 0)
     if (refused <= 0) return []
     const text = say`${thisHost} has no IPv${family} default route: answers to other networks do not leave (${count(refused, 'connection')} just now)`
-    const actions = [runCommand(`${family === 6 ? 'ip -6' : 'ip'} route add default via GATEWAY`)]
+    const actions = [findGateway]
     return report('no-route-back', text, { values: { family, dropped: refused }, actions })
   })
 }

@@ -7,7 +7,7 @@ import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { parseRouteError } from '../../../../parsers/host/route.ts'
 import { ipFor, looseRpFilter, neighbourRemoval } from '../../../kernel/commands.ts'
-import { setSysctls } from '../../words.ts'
+import { keepNetwork, setSysctls } from '../../../lasting.ts'
 import type { Way } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -19,6 +19,12 @@ interface Obstacle {
   /** Obstacles with the same cause are reported once: `gateway 192.0.2.1`. */
   readonly cause: string
 }
+
+/** Without its default route, the kernel does not know the gateway. */
+export const findGateway: Action = look(
+  'Find the gateway in the network settings, then add the default route again',
+  'grep -rsiw -e gateway -e via /etc/network /etc/netplan /etc/systemd/network /etc/NetworkManager /etc/sysconfig',
+)
 
 /** Reports where packets of clients stop on this host, with DR and TUN. */
 export function judgeWays(ways: readonly Way[]): Finding[] {
@@ -76,7 +82,9 @@ function judgeArrival(way: Way): Obstacle | undefined {
       rule: 'vrf',
       cause: `vrf ${link}`,
       text: say`${link} belongs to the VRF ${vrf}, but ${served} does not: ${thisHost} drops packets from the directors`,
-      action: fix('Remove the interface from the VRF', `ip link set ${quoteWord(link)} nomaster`),
+      action: keepNetwork(
+        fix('Remove the interface from the VRF', `ip link set ${quoteWord(link)} nomaster`),
+      ),
     }
   if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
   const { device } = answer.value
@@ -87,7 +95,9 @@ function judgeArrival(way: Way): Obstacle | undefined {
     text: `${link} drops packets from ${nameClients(way)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
     action:
       way.isNear && removal !== undefined
-        ? fix(`Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`, removal)
+        ? keepNetwork(
+            fix(`Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`, removal),
+          )
         : setSysctls([looseRpFilter(link)]),
   }
 }
@@ -121,10 +131,10 @@ function judgeAnswer(way: Way): Obstacle | undefined {
     const type = parseRouteError(answer.text)
     if (type === undefined) {
       const text = say`${thisHost} has no route to ${who}: answers from ${served} do not leave`
-      return { rule, cause: 'no route', text, action: runCommand(`${ip} route add default via GATEWAY`) }
+      return { rule, cause: 'no route', text, action: findGateway }
     }
     const text = `${type === 'unreachable' ? 'an' : 'a'} ${type} route drops all answers to ${who}`
-    const action = special === undefined ? find : runCommand(`ip route del ${type} ${special}`)
+    const action = special === undefined ? find : keepNetwork(runCommand(`ip route del ${type} ${special}`))
     return { rule, cause: `${type} ${special ?? 'rule'}`, text, action }
   }
   const { type, device = 'nowhere', gateway } = answer.value
@@ -134,10 +144,15 @@ function judgeAnswer(way: Way): Obstacle | undefined {
   if (isPermanent(nextHop) && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    return { rule, cause: `permanent ${hop}`, text, action: runCommand(neighbourRemoval(hop, device)) }
+    return {
+      rule,
+      cause: `permanent ${hop}`,
+      text,
+      action: keepNetwork(runCommand(neighbourRemoval(hop, device))),
+    }
   }
   const removal = removeRoute(way)
-  const action = removal === undefined ? find : fix('Remove the route', removal)
+  const action = removal === undefined ? find : keepNetwork(fix('Remove the route', removal))
   if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
     const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
     return { rule, cause: `detour ${gateway}`, text, action }

@@ -3,6 +3,8 @@ import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { clean, count, plural } from '../../../../core/text.ts'
 import { mayHaveMoved } from '../../../../parsers/arp/round.ts'
+import { quietArp } from '../../../kernel/commands.ts'
+import { setSysctls } from '../../../lasting.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
 import type { VipFacts } from '../../facts.ts'
@@ -96,9 +98,8 @@ function adviseRealServer({ vip, family }: VipFacts): Action[] {
       elsewhere(fix('Move the VIP to lo on the real server')),
       checkRealServer(vip, 'For the commands, run there'),
     ]
-  const command = 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2'
   return [
-    elsewhere(fix('Run on the real server', command)),
+    elsewhere(setSysctls(quietArp, 'Run on the real server')),
     checkRealServer(vip, 'If it still answers, run there'),
   ]
 }

@@ -6,7 +6,7 @@ import { serve } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Problem } from '../../../model/problem.ts'
-import { aboutServices, expireTemplates, formatSeconds, nameServices } from '../../words.ts'
+import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
@@ -80,7 +80,7 @@ export function* judgeClients(progress: Progress): Generator<Problem> {
       state: isKnown && remembered !== undefined ? 'WARNING' : 'UNKNOWN',
       text: `${remembered ? count(remembered.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
       because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
-      actions: [expireTemplates],
+      actions: expireTemplates,
       about: own.about,
       values: { clients: remembered?.clients, seconds: remembered?.seconds },
     }
@@ -93,7 +93,9 @@ export function* judgeClients(progress: Progress): Generator<Problem> {
       because: `with net.ipv4.vs.conn_reuse_mode 0, ${directors} sends it to ${host.name} despite weight 0`,
       actions: [
         wait,
-        orElse(elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.conn_reuse_mode=1'))),
+        ...setOnDirectors([['net.ipv4.vs.conn_reuse_mode', 1]]).map(each =>
+          each.isLasting ? each : orElse(each),
+        ),
       ],
       about,
       values: { entries: reusable },
@@ -196,7 +198,7 @@ export function* advisePersistence(progress: Progress): Generator<Problem> {
     state: 'OK',
     text: `weight 0 will not keep persistent clients of ${services} away`,
     because: `net.ipv4.vs.expire_quiescent_template is 0 on ${directors}`,
-    actions: [expireTemplates],
+    actions: expireTemplates,
     about,
   }
 }

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { keepVips } from '../../lib/checks/lasting.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { addLastingSteps, fix, runCommand } from '../../lib/core/action.ts'
+import { diagnose } from './diagnose.ts'
+import { healthy, recorded, reportOf, withReports } from './support.ts'
+
+const listSteps = (look: Look) =>
+  diagnose(look).causes[0]?.steps.map(({ label, text }) => `${label}: ${text}`)
+
+function reportLost(host: string, vip: string) {
+  const actions = [...addLastingSteps([keepVips(runCommand(`add ${vip}`))])]
+  const report = reportOf({ host, check: 'check_lvs_realserver' }, 'vip-not-bound', 'lost', { actions })
+  return { ...report, target: vip }
+}
+
+test('each host gets the fixes of all its findings', () => {
+  const lost = [reportLost('r1', 'a'), reportLost('r1', 'b'), reportLost('r2', 'b'), reportLost('r3', 'b')]
+  const keep = expect.stringMatching(/^to keep it: /)
+  expect(listSteps(withReports(healthy, ...lost))).toEqual([
+    'fix it on r1: add a; add b',
+    keep,
+    'fix it on r2 and r3: add b',
+    keep,
+  ])
+})
+
+test('a corrected file must be loaded', () => {
+  expect(listSteps(recorded('pair-vrid'))?.at(-1)).toMatch(
+    /^then: .* d1 and d2: systemctl reload keepalived$/,
+  )
+})
+
+test('the rule that keepalived writes for strict mode is not a fault of its own', () => {
+  const about = { vips: ['192.0.2.10'] }
+  const strict = reportOf({ host: 'd1', check: 'check_keepalived_config' }, 'vip-not-reachable', 'strict', {
+    about,
+    actions: [fix('Remove it')],
+  })
+  const drop = reportOf({ host: 'd1', check: 'check_lvs_director' }, 'firewall-refuses', 'drop', {
+    about,
+    variant: 'keepalived',
+  })
+  const { causes } = diagnose(withReports(healthy, strict, drop))
+  expect(causes.map(({ cause }) => cause.rule)).toEqual(['vip-not-reachable'])
+})
