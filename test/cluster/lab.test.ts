@@ -32,6 +32,7 @@ describe.each(scenes)('$name', ({ name, faults }) => {
       picture === undefined ? [] : renderTerminal(picture, { colour: false, faults: causes.length })
     expect(lines.filter(({ length }) => length > 80)).toEqual([])
     expect(lines.length).toBeLessThanOrEqual(24)
+    expect(lines.filter(line => / up .*<(?:==|-) /.test(line))).toEqual([])
     const marks = new Set(lines.join('\n').match(/look here|fault \d/g))
     // Two faults of one host share a mark.
     expect(marks.size).toBeGreaterThanOrEqual(faults.length)

@@ -4,6 +4,7 @@ import { count, listSome } from '../../../core/text.ts'
 import { describeMark, type FoldedService } from '../picture/fold.ts'
 import {
   type DirectorBox,
+  describeServer,
   isNoteworthy,
   type Mark,
   type Picture,
@@ -127,9 +128,10 @@ function renderService(service: FoldedService, board: Board, runs: readonly Run[
 }
 
 function renderServer(server: ServerRow, hasConnections: boolean, { status }: Board): Markup {
-  const { name, weight, state, share, mark } = server
+  const { name, weight, share, mark } = server
+  const state = describeServer(server)
   const value =
-    state === 'up' && share !== undefined
+    (state === 'up' || state === 'in use') && share !== undefined
       ? html`${share === 0 && hasConnections ? '<1' : share}&#8239;%`
       : state
   const title = [

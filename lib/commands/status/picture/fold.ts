@@ -1,5 +1,12 @@
 import { count } from '../../../core/text.ts'
-import { isNoteworthy, type Mark, type Picture, type ServerRow, type ServiceRow } from './picture.ts'
+import {
+  describeServer,
+  isNoteworthy,
+  type Mark,
+  type Picture,
+  type ServerRow,
+  type ServiceRow,
+} from './picture.ts'
 
 /** A picture that fits its medium. Each `more` is a sentence about what was left out. */
 export interface Folded extends Pick<Picture, 'vips' | 'directors'> {
@@ -68,7 +75,10 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
 }
 
 function describeTrouble({ mark, servers }: ServiceRow): string {
-  return JSON.stringify([mark, servers.filter(isNoteworthy).map(each => [each.name, each.state, each.mark])])
+  return JSON.stringify([
+    mark,
+    servers.filter(isNoteworthy).map(each => [each.name, describeServer(each), each.mark]),
+  ])
 }
 
 /** The first fault comes first, and then what clients notice. */

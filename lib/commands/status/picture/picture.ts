@@ -62,6 +62,8 @@ export interface ServerRow extends Marked {
   readonly weight: number | undefined
   /** In the IPVS table, or in a proxy. `unused`: its weight is 0. `standby`: a sorry server or a backup that is not needed. */
   readonly state: BackEnd['state'] | 'unused' | 'missing' | 'sorry server' | 'stray'
+  /** A direct request to it has failed. */
+  readonly fails?: true
   /** Percent of the connections of its service; undefined without any. */
   readonly share: number | undefined
 }
@@ -70,6 +72,7 @@ export function drawPicture(story: Story): Picture {
   const { cluster } = story
   const { directors, findVip } = cluster
   const marks = placeMarks(story)
+  const failing = listFailing(cluster)
   const services = cluster.services.map(service => {
     // Clients use the table of the director that has the VIP.
     const { holders } = findVip(service.vip)
@@ -82,6 +85,7 @@ export function drawPicture(story: Story): Picture {
       table,
       service.test === 'asked' || directors.length === 0,
       marks,
+      failing,
       cluster,
     )
     return addBackEnds(row, findProxyHost(service, cluster), marks)
@@ -96,6 +100,17 @@ export function drawPicture(story: Story): Picture {
     })),
     services,
   }
+}
+
+/** `NAME KEY` of each real server that has failed a direct request. */
+function listFailing({ problems }: Cluster): Set<string> {
+  return new Set(
+    problems
+      .filter(({ rule }) => rule === 'realserver-failed' || rule === 'vip-failed')
+      .flatMap(({ servers = [], services = [] }) =>
+        [...servers].flatMap(name => [...services].map(({ key }) => `${name} ${key}`)),
+      ),
+  )
 }
 
 type Marks = ReadonlyMap<string, Mark>
@@ -193,6 +208,7 @@ function drawService(
   table: ReadonlyMap<string, TableRow> | undefined,
   isAsked: boolean,
   marks: Marks,
+  failing: ReadonlySet<string>,
   { index, isOneHost }: Cluster,
 ): ServiceRow {
   const { key, scheduler, vip } = service
@@ -200,8 +216,9 @@ function drawService(
   const live = new Map(row?.servers.map(each => [`${each[0]} ${each[1]}`, each]))
   const total = row?.servers.reduce((sum, each) => sum + each[4], 0) ?? 0
   const configured = new Set(service.servers.map(({ address, port }) => `${address} ${port}`))
+  // Without a configuration, nothing shows which real servers are expected.
   const strays = [...live].flatMap(([at, [address, port]]) =>
-    configured.has(at) ? [] : { address, port, isStray: true },
+    configured.has(at) ? [] : { address, port, isStray: scheduler !== undefined || configured.size > 0 },
   )
   const servers = [...service.servers, ...strays].map((server: Drawn): ServerRow => {
     const [, , , weight, connections = 0] = live.get(`${server.address} ${server.port}`) ?? []
@@ -211,6 +228,7 @@ function drawService(
       name,
       weight: weight ?? server.weight,
       state,
+      ...(failing.has(`${name} ${key}`) && { fails: true }),
       share: total === 0 || weight === undefined ? undefined : Math.round((100 * connections) / total),
       mark:
         marks.get(`server ${name} ${key}`) ?? (state === 'standby' ? undefined : marks.get(`server ${name}`)),
@@ -267,7 +285,13 @@ function stateOf(
   return weight > 0 ? 'up' : configured === 0 ? 'standby' : 'unused'
 }
 
+/** The table only shows that the director uses a real server. `up` would also claim that it works. */
+export function describeServer({ state, fails, mark }: ServerRow): ServerRow['state'] | 'fails' | 'in use' {
+  if (fails && (state === 'up' || state === 'unknown')) return 'fails'
+  return state === 'up' && mark !== undefined ? 'in use' : state
+}
+
 /** The picture must not fold this real server away. */
-export function isNoteworthy({ state, mark }: ServerRow): boolean {
-  return mark !== undefined || !['up', 'standby', 'unknown'].includes(state)
+export function isNoteworthy({ state, fails, mark }: ServerRow): boolean {
+  return mark !== undefined || fails || !['up', 'standby', 'unknown'].includes(state)
 }

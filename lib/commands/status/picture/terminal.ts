@@ -1,7 +1,14 @@
 import { paint } from '../../../core/render.ts'
 import { clean, count, shorten } from '../../../core/text.ts'
 import { describeMark, type FoldedService, fold } from './fold.ts'
-import type { DirectorBox, Mark, Picture, ServerRow, VipGroup } from './picture.ts'
+import {
+  type DirectorBox,
+  describeServer,
+  type Mark,
+  type Picture,
+  type ServerRow,
+  type VipGroup,
+} from './picture.ts'
 
 const width = 80
 /** With the sentence above it, the picture fits a terminal of 24 lines in most cases, and one of 40 lines always. */
@@ -118,7 +125,9 @@ function drawService(
   ]
 }
 
-function drawServer({ name, weight, state, share }: ServerRow, longest: number, columns: number): string {
+function drawServer(server: ServerRow, longest: number, columns: number): string {
+  const { name, weight, share } = server
+  const state = describeServer(server)
   const filled = Math.round((share ?? 0) / 12.5)
   const line = (bar: string) =>
     [
