@@ -2,7 +2,7 @@ import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
-import { helpOf, usageOf } from '../../lib/runtime/cli/help.ts'
+import { helpOf, labelMode, usageOf } from '../../lib/runtime/cli/help.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
 import { escapeCell } from './cell.ts'
 import { linkToRule } from './rule-pages.ts'
@@ -65,8 +65,8 @@ function renderSilence({ rules }: Check): string[] {
 }
 
 function titleOf(check: Check, mode: Check['modes'][0]): string {
-  return check.modes.length === 1
-    ? 'Options'
+  return mode.flag === undefined
+    ? `Options${labelMode(check.modes, mode)}`
     : `Options with \`--${mode.flag}\`${mode === check.modes[0] ? ' (the default)' : ''}`
 }
 

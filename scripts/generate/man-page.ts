@@ -10,7 +10,7 @@ import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
-import { helpOf } from '../../lib/runtime/cli/help.ts'
+import { helpOf, labelMode } from '../../lib/runtime/cli/help.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { bold, italic, roffLines, roffText, roffWord, tagged, verbatim } from './roff.ts'
@@ -39,7 +39,7 @@ function renderCheckPage(check: Check): string {
       'The first line shows the state, the worst problem and performance data. The lines below show how to fix it. If the check cannot read something, the state is UNKNOWN.',
     ),
     '.SH OPTIONS',
-    ...check.modes.flatMap(mode => renderOptions(mode.options, suffixOf(check, mode))),
+    ...check.modes.flatMap(mode => renderOptions(mode.options, labelMode(check.modes, mode))),
     ...renderOptions(commonOptionsBeside(check.modes), ''),
     '.SH RULES',
     `${bold('--state')} ${italic('RULE')}=${italic('STATE')} changes the state of a rule;\n${bold('lvs-checks explain')} ${italic('RULE')} explains what it means and how to fix it.`,
@@ -212,11 +212,6 @@ function usage(name: string, option: Option): string {
   if (option.type === 'flag' || option.type === 'count') return long
   const value = `=${italic(option.kind.placeholder)}`
   return option.type === 'maybe' ? `${long}[${value}]` : long + value
-}
-
-function suffixOf(check: Check, mode: AnyMode): string {
-  if (check.modes.length === 1) return ''
-  return ` (--${mode.flag}${mode === check.modes[0] ? ', the default' : ''})`
 }
 
 function seeAlso(...pages: readonly (readonly [name: string, section: number])[]): string {

@@ -103,7 +103,7 @@ export const directorOptions = {
     section: thresholds,
   }),
   'conntrack-warning': single(range('percent', `${conntrackLimits.warning}`), {
-    help: 'WARNING if the connection tracking table is fuller than this. Default: 80.',
+    help: 'WARNING if the connection tracking table is fuller than this, in percent. Default: 80.',
     section: thresholds,
   }),
   'conntrack-critical': single(range('percent', `${conntrackLimits.critical}`), {

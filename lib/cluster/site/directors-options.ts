@@ -32,7 +32,7 @@ export const directorsOptions = {
     main: true,
   }),
   cluster: single(text('NAME', 'shop'), {
-    help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file for lvs-checks status.',
+    help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
     section: 'Cluster',
   }),
   ssh: flag({

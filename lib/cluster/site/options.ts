@@ -88,7 +88,7 @@ export const clusterOptions = {
   }),
   shared: sharedOption,
   'max-hosts': withDefault(integer(1, 100_000), '100', {
-    help: 'If the cluster has more real servers or VIPs, ping and agents only check those that a director or a connection finds at fault.',
+    help: 'Above this number of real servers or VIPs, ask only those that a director or a connection finds at fault.',
     section: 'Agents',
   }),
   call: many(text("'CHECK OPTIONS'", 'check_vip_ping 192.0.2.10'), {

@@ -26,7 +26,7 @@ const sharing: Kind<Sharing> = {
 }
 
 export const sharedOption = single(sharing, {
-  help: 'Use the look of another service if it is at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. The generated services use this option.',
+  help: 'Use the results of another service if they are at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. The generated services use this option.',
   section: 'Alarms',
   since: '0.11.0',
 })

@@ -8,6 +8,13 @@ import { explainSystemError } from '../../probe/system-error.ts'
 import type { Result } from '../../runtime/run.ts'
 import { listBarriers } from '../permissions/barrier.ts'
 
+const help: string = `lvs-checks install DIR - Make a link to this program for each check
+
+Usage
+  lvs-checks install /usr/local/lib/nagios/plugins
+      The folder must exist. Other files in it stay as they are.
+`
+
 /** `lvs-checks install DIR`: links each check in DIR to this binary. Never replaces a file that is not such a link. */
 export function installLinks(
   words: readonly string[],
@@ -15,6 +22,7 @@ export function installLinks(
   target = process.execPath,
 ): Result {
   const [folder, ...rest] = words
+  if (folder === '-h' || folder === '--help') return { exitCode: exitCodes.UNKNOWN, stdout: help }
   if (folder === undefined || folder.startsWith('-') || rest.length > 0)
     return refuse('install requires one folder: lvs-checks install DIR')
   if (basename(target) === 'node') {

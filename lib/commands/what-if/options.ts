@@ -21,7 +21,7 @@ const section = 'Questions'
 
 export const whatIfOptions = {
   fail: many(text('HOST[:TRACKER]', 'lvs1:chk_haproxy'), {
-    help: 'This host dies, or a script, file, process or interface that it tracks fails. Repeatable for directors.',
+    help: 'This host dies, or a script, file, process or interface that it tracks fails. Only directors can fail together.',
     section,
   }),
   stop: single(text('HOST', 'web2'), {

@@ -45,7 +45,7 @@ export const commonOptions = {
   version: flag({ short: 'V', help: 'Print the version.', section: 'Common', notInFile: checksNothing }),
   help: maybe(text('WORD', 'all'), {
     short: 'h',
-    help: 'Print the main options, all options with --help all, or those about a subject, as with --help tls.',
+    help: 'Print the main options, all options with --help all, or those about a subject, as with --help timeout.',
     section: 'Common',
     notInFile: checksNothing,
   }),

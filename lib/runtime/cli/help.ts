@@ -43,7 +43,9 @@ function renderMain(check: Manual, mode: ManualMode): string[] {
     ...main.flatMap(([name, option]) => columns(`  ${usageOf(name, option)}`, shorten(helpOf(option)))),
     '',
     ...columns('  --help all, --help WORD', 'Show everything, or the options about a subject.'),
-    ...others.flatMap(({ flag }) => columns(`  --${flag} --help`, `Show the options for --${flag}.`)),
+    ...others.flatMap(({ flag }) =>
+      flag === undefined ? [] : columns(`  --${flag} --help`, `Show the options for --${flag}.`),
+    ),
   ]
 }
 
@@ -63,10 +65,11 @@ function renderSubject(check: Manual, word: string): string[] {
 
 function renderAll(check: Manual): string[] {
   const examples = check.modes.flatMap(mode => mode.examples)
+  const options: string[] = renderOptions(check, table => table)
   return [
     'Usage',
     ...renderExamples(check, examples),
-    ...renderOptions(check, table => table),
+    ...options,
     '',
     'Problems that it reports, with their states',
     ...Object.entries(check.rules).flatMap(([id, rule]) => {
@@ -74,7 +77,7 @@ function renderAll(check: Manual): string[] {
       return columns(`  ${id}`, `${state}: ${rule.when}`)
     }),
     '',
-    ...wrap(rangeHelp, width),
+    ...wrap((options.some(line => line.includes('RANGE')) ? rangeHelp : '') + exitHelp, width),
   ]
 }
 
@@ -87,17 +90,22 @@ function renderExamples({ name }: Manual, examples: ManualMode['examples']): str
 
 /** Renders the selected options of all modes, and the common ones. */
 function renderOptions({ modes }: Manual, select: (table: Table) => Table): string[] {
-  const [first] = modes
-  const suffixOf = (mode: ManualMode) =>
-    modes.length > 1 ? ` (--${mode.flag}${mode === first ? ', the default' : ''})` : ''
   return [
-    ...modes.flatMap(mode => renderSections(select(mode.options), suffixOf(mode))),
+    ...modes.flatMap(mode => renderSections(select(mode.options), labelMode(modes, mode))),
     ...renderSections(select(commonOptionsBeside(modes)), ''),
   ]
 }
 
+/** Follows a heading: ` (--tcp)`. The first mode may have no flag. */
+export function labelMode(modes: readonly ManualMode[], mode: ManualMode): string {
+  if (modes.length === 1) return ''
+  if (mode.flag !== undefined) return ` (--${mode.flag}${mode === modes[0] ? ', the default' : ''})`
+  return ` (without ${modes.flatMap(({ flag }) => (flag === undefined ? [] : `--${flag}`)).join(' and ')})`
+}
+
 const rangeHelp =
-  'A RANGE is 10 (alert below 0 or above 10), 10: (below 10), ~:10 (above 10), 10:20 (outside) or @10:20 (inside). ' +
+  'A RANGE is 10 (alert below 0 or above 10), 10: (below 10), ~:10 (above 10), 10:20 (outside) or @10:20 (inside). '
+const exitHelp =
   'Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. --help and --version exit with 3, so that a wrong command definition is noticed.'
 
 /** Renders options under their headings. */
