@@ -10,7 +10,7 @@ export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
 /** The id that selects lines with `@ID`, as for keepalived -i. */
 export const configId: Kind<string> = {
   placeholder: 'ID',
-  expected: 'an id without blanks, such as lvs1',
+  expected: 'an id of at most 255 characters without blanks, such as lvs1',
   example: 'lvs1',
   parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
 }

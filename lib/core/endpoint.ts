@@ -25,6 +25,12 @@ export function parseHost(text: string): string | undefined {
   return name.split('.').every(part => label.test(part)) ? text : undefined
 }
 
+/** undefined if a name is within the limits of DNS. */
+export function explainLongName(text: string): string | undefined {
+  const isLong: boolean = /^[\w.-]+$/.test(text) && /^.{254}|[^.]{64}/.test(text)
+  return isLong ? 'the limit for a name is 253 characters, with 63 between two dots' : undefined
+}
+
 /** Reads `HOST`, `HOST:PORT`, `[IPV6]:PORT` or an IPv6 address without brackets. */
 export function parseEndpoint(text: string): Endpoint | undefined {
   const whole = parseHost(text)

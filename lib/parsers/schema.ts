@@ -1,5 +1,6 @@
 /** For documents that one host writes and another reads. A schema gives the type, the keys that may be sent, and the limits. */
 import * as z from 'zod'
+import { formatCount } from '../core/limits.ts'
 
 // zod would write and compile a function for each schema, but most of them read only one value.
 z.config({ jitless: true })
@@ -18,14 +19,20 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
       context.issues.push({ code: 'custom', input: undefined, message, path })
       return z.NEVER
     }
-    if (!Array.isArray(items) || items.length > most)
-      return refuse(`expected a list of at most ${most} items`)
+    if (!Array.isArray(items)) return refuse(`expected a list of at most ${most} items`)
+    if (items.length > most) {
+      context.issues.push({ code: 'too_big', origin: 'array', maximum: most, input: undefined })
+      return z.NEVER
+    }
     const valid: z.output<Item>[] = []
     for (const each of items) {
       const read = item.safeParse(each)
       if (!read.success) {
-        const { message = '', path = [] } = read.error.issues[0] ?? {}
-        return refuse(message, [valid.length, ...path])
+        const [issue] = read.error.issues
+        const path: PropertyKey[] = [valid.length, ...(issue?.path ?? [])]
+        if (issue?.code !== 'too_big') return refuse(issue?.message ?? '', path)
+        context.issues.push({ ...issue, input: undefined, path })
+        return z.NEVER
       }
       valid.push(read.data)
     }
@@ -33,6 +40,14 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
   })
   itemsOfLists.set(schema, item)
   return schema
+}
+
+/** `reports is above the limit of 2,000 items`. undefined if a value is refused for another reason than its length. */
+export function describeExcess(error: unknown): string | undefined {
+  const issue = error instanceof z.ZodError ? error.issues[0] : undefined
+  if (issue?.code !== 'too_big' || !['array', 'string'].includes(issue.origin)) return undefined
+  const name: string = issue.path.findLast(key => typeof key === 'string') ?? 'a value'
+  return `${name} is above the limit of ${formatCount(Number(issue.maximum))} ${issue.origin === 'array' ? 'items' : 'characters'}`
 }
 
 /** A copy with only the keys that the schema declares, at every depth. Unlike parse(), it refuses no value. */

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import type { Look } from '../../lib/cluster/wire/look.ts'
-import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import type { TableRow } from '../../lib/simulation/situation.ts'
 import { recorded } from './support.ts'
@@ -87,6 +87,14 @@ test.each([
   ['a bomb', JSON.stringify({ packed: deflateSync(good + ' '.repeat(50_000_000)).toString('base64') })],
 ])('%s is not an answer', (_, text) => {
   expect(readAnswer(text)).toBeUndefined()
+})
+
+test.each([
+  [JSON.stringify({ packed: deflateSync(good + ' '.repeat(2_000_000)).toString('base64') }), 'limit of 2 MB'],
+  [good.replace('"target":"', `"target":"${'x'.repeat(6_000)}`), 'target is above the limit of'],
+])('an answer that is too large names its limit: %#', (text, expected) => {
+  expect(findExceededLimit(text)?.text).toContain(expected)
+  expect(findExceededLimit(good.slice(0, 1_000))).toBeUndefined()
 })
 
 test('an unknown engine of a later agent does not spoil its answer', () => {

@@ -136,7 +136,7 @@ describe('a mistake names the line, but repeats nothing of the file', () => {
     ['[a]\nextra-opts=hunter2', '--extra-opts is not allowed in a file'],
     ['[a]\nhelp=', '--help is not allowed in a file'],
     [`[a]\n${'header=X-Key: hunter2\n'.repeat(1_001)}`, 'at most 1000 options'],
-    [`[a]\n${'#hunter2'.repeat(140_000)}`, 'is longer than 1048576 bytes'],
+    [`[a]\n${'#hunter2'.repeat(140_000)}`, 'is longer than the limit of 1 MiB'],
   ])('%#', async (content, expected) => {
     const result = await load(content, 'x -vvv --extra-opts=a')
     const text = expect.stringContaining(expected)

@@ -1,8 +1,10 @@
 import { type Action, look } from '../../core/action.ts'
+import { formatCount } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Doubt, findDoubt, isDropped, mayBeUntracked } from '../../parsers/firewall/doubt.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import { type Condition, programIn, type Ruleset } from '../../parsers/firewall/ruleset.ts'
+import { walkLimits } from '../../parsers/firewall/walk.ts'
 import { type Noting, noteGap } from '../../probe/gaps.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { Journey } from './packet-to-follow.ts'
@@ -65,10 +67,15 @@ function isAboutFlags(condition: Condition): boolean {
   )
 }
 
-function noteRule({ chain, rule }: Doubt, packet: Packet, probes: Noting): string {
+const counted = { rules: 'rules', depth: 'nested chains', ways: 'possible ways' } as const
+
+function noteRule({ chain, rule, exceeded }: Doubt, packet: Packet, probes: Noting): string {
   const place = nameRule({ how: 'dropped', chain, rule, isMissing: rule?.text === '' })
   const kind = rule === undefined ? 'the policy of ' : ''
-  const text = `the check cannot tell whether ${namePackets(packet)} pass ${kind}${place}`
+  const text =
+    exceeded === undefined
+      ? `the check cannot tell whether ${namePackets(packet)} pass ${kind}${place}`
+      : `${namePackets(packet)} exceed the limit of ${formatCount(walkLimits[exceeded])} ${counted[exceeded]} in ${place}`
   return noteGap('a part of the packet filter', failure('malformed', text, hintToList({ chain })), probes)
     .text
 }

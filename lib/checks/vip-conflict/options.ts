@@ -17,11 +17,15 @@ export interface NamedHost {
   readonly address?: string
 }
 
+const adviseLength = (text: string): string | undefined =>
+  /^[^=]{64}/.test(text) ? 'the limit for a name is 63 characters' : undefined
+
 /** `lvs1=00:00:5e:00:53:01`, `lvs1=192.0.2.2`. */
 const namedHost: Kind<NamedHost> = {
   placeholder: 'NAME=MAC|ADDRESS',
   expected: 'NAME=MAC or NAME=ADDRESS such as lvs1=00:00:5e:00:53:01 or lvs1=192.0.2.2',
   example: 'lvs1=192.0.2.2',
+  advise: adviseLength,
   parse: text => {
     const [, name = '', value = ''] = /^([A-Za-z0-9_][\w.-]{0,62})=(\S{1,60})$/.exec(text) ?? []
     const mac = parseMac(value)
@@ -35,6 +39,7 @@ const hostName: Kind<string> = {
   placeholder: 'NAME',
   expected: 'the name of a director, as in --director NAME=ADDRESS',
   example: 'lvs1',
+  advise: adviseLength,
   parse: text => (/^[A-Za-z0-9_][\w.:-]{0,62}$/.test(text) ? text : undefined),
 }
 

@@ -57,6 +57,12 @@ export function explainNrpe(
     )
   }
   if (/No route to host|Network is unreachable/.test(output)) return explain('no route to host')
+  const [, seconds] = /Command timed out after (\d+) seconds/.exec(output) ?? []
+  if (seconds !== undefined)
+    return explain(
+      `it stops each command at its limit of ${seconds} s`,
+      fix('Raise command_timeout of NRPE there'),
+    )
   if (/timed out|Socket timeout/i.test(output)) return explain('no answer in time')
   if (/not defined/.test(output)) {
     const folder = writeFor(family, ({ nrpe }) => nrpe.folder)

@@ -111,7 +111,7 @@ export class Survey {
   /** @param ms the longest wait for the directors that have not answered yet */
   async finish(ms = longestWait): Promise<FoundCluster> {
     await this.wait(ms)
-    this.close()
+    this.close(ms === longestWait ? `no answer within the limit of ${longestWait / 1000} s` : undefined)
     const { site, deadline } = this.#surveying
     const peers = this.#entries.flatMap(entry => (entry.isPeer ? chooseSource(entry, deadline.today()) : []))
     return { site, sources: this.listSources(), silentPeers: peers.filter(({ description }) => !description) }
@@ -148,9 +148,8 @@ export class Survey {
   }
 
   /** Stops waiting. Later answers do not count. */
-  close(): void {
-    for (const entry of this.#entries)
-      entry.answer ??= entry.failure ?? failure('timeout', 'no answer in time')
+  close(reason = 'no answer in time'): void {
+    for (const entry of this.#entries) entry.answer ??= entry.failure ?? failure('timeout', reason)
     this.askRest()
   }
 

@@ -2,7 +2,7 @@ import { elsewhere, fix, type Hint } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
 import { type Family, listSystems } from '../../core/systems.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
-import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, secondsLeft } from '../agent/run-check.ts'
@@ -85,7 +85,7 @@ async function callByNrpe<Answer>(
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
   if (!run.value.stdout.startsWith('{') || !isCutByNrpe(run.value))
-    return explainNrpe(run.value, host.family, reaching.site.nrpe.port)
+    return (await explainLimit(run.value)) ?? explainNrpe(run.value, host.family, reaching.site.nrpe.port)
   return failure('malformed', 'its answer is cut off after 1,023 bytes', [
     fix('Upgrade to NRPE 4 there and on the monitoring host, or use --ssh'),
   ])
@@ -164,7 +164,17 @@ async function callBySsh<Answer>(
   if (answer !== undefined) return success(answer)
   if (run.value.cut)
     return failure('malformed', `its answer is longer than the limit of ${formatSize(outputLimits.other)}`)
-  return explainSsh(run.value, { address, family, site, siteFile: options.site, ...login })
+  return (
+    (await explainLimit(run.value)) ??
+    explainSsh(run.value, { address, family, site, siteFile: options.site, ...login })
+  )
+}
+
+async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
+  // Not imported: a relayed check needs no schema.
+  return stdout.includes('{"')
+    ? (await import('../wire/read-answer.ts')).findExceededLimit(stdout)
+    : undefined
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {

@@ -1,8 +1,9 @@
 /** Sentences about what a prediction cannot tell. */
 
 import { promoteSecondaries } from '../../checks/keepalived-config/pair/explain-obstacle.ts'
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { mostTrackers } from '../../parsers/keepalived/candidate.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
@@ -39,9 +40,8 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'no candidate':
       return because(
         `${director} has not described its trackers`,
-        fix(
-          `Install version 0.10.0 or later of nagios-plugins-lvs on ${director}. An instance may have 30 trackers`,
-        ),
+        fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${director}`),
+        orElse(fix(`Remove trackers: the limit for an instance with its sync group is ${mostTrackers}`)),
       )
     case 'version unknown':
       return because(

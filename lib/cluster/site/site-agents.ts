@@ -17,6 +17,7 @@ export const ssh = z
   .strictObject({
     user: z
       .string()
+      .max(128)
       .regex(userName, 'expected the name of a user')
       .optional()
       .describe(
@@ -57,6 +58,7 @@ export const nrpe = z
       ),
     user: z
       .string()
+      .max(32)
       .regex(/^[a-z_][a-z0-9_-]{0,31}$/, 'expected the name of a user')
       .optional()
       .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),

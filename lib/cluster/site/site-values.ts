@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { parseAddress } from '../../core/address.ts'
-import { parseHost } from '../../core/endpoint.ts'
+import { explainLongName, parseHost } from '../../core/endpoint.ts'
 
 /** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
 
@@ -24,10 +24,17 @@ export const reference = text
 
 const notHost = 'expected an address or a host name, without a port'
 
-const hostWord = z.string().regex(/^[\w.:%[\]-]{1,254}$/, notHost)
+const hostWord = z
+  .string()
+  .max(254)
+  .regex(/^[\w.:%[\]-]{1,254}$/, notHost)
 const removeBrackets = (each: string): string => each.replace(/^\[(.*)\]$/, '$1')
 
-export const host = hostWord.refine(each => parseHost(each) !== undefined, notHost).overwrite(removeBrackets)
+export const host = hostWord
+  .refine(each => parseHost(each) !== undefined, {
+    error: ({ input }) => explainLongName(`${input}`) ?? notHost,
+  })
+  .overwrite(removeBrackets)
 /** No check connects to it. */
 export const satelliteHost = hostWord.overwrite(removeBrackets).meta({ format: 'host' })
 

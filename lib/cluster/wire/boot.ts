@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { clean } from '../../core/text.ts'
 import { type Obstacle, reasons } from '../../probe/host/boot/effect.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
-import { readEnvelope } from './envelope.ts'
+import { explainExcess, readEnvelope } from './envelope.ts'
 import { flag, gap, type KeysOf, longText, type TypeOf } from './fields.ts'
 
 /** A later agent may add keys and kinds. Any other change needs a new number. */
@@ -90,8 +90,8 @@ const heard = answer.extend({ facts: z.array(fact.optional().catch(undefined)).m
 export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {
   const sent = readEnvelope(output, { key: 'boot', number: bootFormat, noun: 'answer' })
   if (!sent?.ok) return sent
-  const { data } = heard.safeParse(sent.value)
-  if (data === undefined) return undefined
+  const { data, error } = heard.safeParse(sent.value)
+  if (data === undefined) return explainExcess(error)
   const facts = data.facts.filter(each => each !== undefined)
   const { filter = [], ...rest } = data
   return success({ ...rest, facts: [...facts, ...filter], unknown: data.facts.length - facts.length })

@@ -3,8 +3,9 @@
 import { inflateSync } from 'node:zlib'
 import * as z from 'zod'
 import { fix } from '../../core/action.ts'
-import { limits } from '../../core/limits.ts'
-import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { formatSize, limits } from '../../core/limits.ts'
+import { describeExcess } from '../../parsers/schema.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { actions, longText } from './fields.ts'
 import type { MoreAnswers } from './write-answer.ts'
 
@@ -44,9 +45,20 @@ export function readEnvelope(output: string, format?: Format): Outcome<unknown> 
     if (typeof sent.packed !== 'string') return success(sent)
     const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), { maxOutputLength: limits.unpackedAnswer })
     return success(JSON.parse(bytes.toString()))
-  } catch {
-    return undefined
+  } catch (error) {
+    return explainExcess(error)
   }
+}
+
+/** A complete answer that is too large must not look like a damaged one. undefined for any other error. */
+export function explainExcess(error: unknown): Failure | undefined {
+  if (Object(error).code === 'ERR_BUFFER_TOO_LARGE')
+    return failure(
+      'missing',
+      `its answer unpacks to more than the limit of ${formatSize(limits.unpackedAnswer)}`,
+    )
+  const excess: string | undefined = describeExcess(error)
+  return excess === undefined ? undefined : failure('missing', `in its answer, ${excess}`)
 }
 
 /** The answers that addAnswers() has put beside the results. Each still needs its own reader. */

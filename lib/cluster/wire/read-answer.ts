@@ -1,6 +1,7 @@
 import * as z from 'zod'
+import type { Failure } from '../../probe/outcome.ts'
 import { sentReport, sentView } from './answer.ts'
-import { readEnvelope } from './envelope.ts'
+import { explainExcess, readEnvelope } from './envelope.ts'
 import type { TypeOf } from './fields.ts'
 import { lookSchema } from './look.ts'
 
@@ -14,4 +15,10 @@ export type Answer = TypeOf<typeof answerSchema>
 export function readAnswer(output: string): Answer | undefined {
   const sent = readEnvelope(output)
   return sent?.ok ? answerSchema.safeParse(sent.value).data : undefined
+}
+
+/** Why readAnswer() has refused an output, if a limit is the reason. */
+export function findExceededLimit(output: string): Failure | undefined {
+  const sent = readEnvelope(output)
+  return sent?.ok ? explainExcess(answerSchema.safeParse(sent.value).error) : sent
 }

@@ -5,7 +5,7 @@ import { fix, type Hint } from '../../core/action.ts'
 import { formatCount, formatSize } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { clean, quote, shorten } from '../../core/text.ts'
-import { list } from '../../parsers/schema.ts'
+import { describeExcess, list } from '../../parsers/schema.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
 import * as field from './fields.ts'
@@ -120,6 +120,8 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)
   if (data !== undefined && path === undefined) return limitWork(data)
+  const excess: string | undefined = describeExcess(error)
+  if (excess !== undefined) return refuse(excess, [fix('Save one cluster at a time, with --site')])
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
   const reason =
     error?.issues[0]?.message

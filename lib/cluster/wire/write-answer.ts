@@ -55,7 +55,7 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
     .map(each => deflateSync(each).toString('base64'))
     .find(({ length }) => length < limit)
   const tooLong = {
-    problem: { text: `its results are too long for NRPE: the limit is ${limit} bytes` },
+    problem: { text: `its results are longer than the limit of ${limit} bytes` },
     began,
     ended,
     reports: [],

@@ -11,12 +11,14 @@ import {
   type Ruleset,
 } from './ruleset.ts'
 import { contains, spanOf } from './span.ts'
-import { type Assumptions, meetsRules, Walk, type Way } from './walk.ts'
+import { type Assumptions, meetsRules, Walk, type Way, type walkLimits } from './walk.ts'
 
 /** The rule, or the policy of a chain, at which the check cannot tell whether a packet passes. */
 export interface Doubt {
   readonly chain: Chain
   readonly rule?: Rule
+  /** The check has given up in this chain because of a limit. */
+  readonly exceeded?: keyof typeof walkLimits
 }
 
 /**

@@ -49,7 +49,7 @@ interface Course {
 /** Connection tracking sees a packet at this priority. */
 const trackingPriority = -200
 /** With more, the walk gives up. nftables allows 16 jumps, and ways differ only in their marks and states. */
-const most = { depth: 64, ways: 32 }
+export const walkLimits = { rules: limits.metRules, depth: 64, ways: 32 }
 
 /** Conditions that say nothing about the service or the state of the connection. */
 const general: readonly Condition['on'][] = ['family', 'protocol', 'in', 'out', 'source']
@@ -63,7 +63,7 @@ export class Walk {
   /** The ways that end, in the order of their rules. */
   readonly ends: { readonly way: Way; stop: Stop }[] = []
   /** The chain in which the walk has given up. */
-  lost?: { readonly chain: Chain }
+  lost?: { readonly chain: Chain; readonly exceeded: keyof typeof walkLimits }
   /** The ways that pass all hooks. */
   readonly passed: readonly Way[]
 
@@ -99,8 +99,9 @@ export class Walk {
     const { to, port } = ways[0]?.packet ?? {}
     for (const entry of indexOf(chain).select(to, port)) {
       this.#met += ways.length
-      if (this.#met > limits.metRules || depth > most.depth || ways.length > most.ways)
-        this.lost ??= { chain }
+      if (this.#met > walkLimits.rules) this.lost ??= { chain, exceeded: 'rules' }
+      if (depth > walkLimits.depth) this.lost ??= { chain, exceeded: 'depth' }
+      if (ways.length > walkLimits.ways) this.lost ??= { chain, exceeded: 'ways' }
       if (this.hasGivenUp || ways.length === 0) break
       const [only] = ways
       if (ways.length === 1 && only !== undefined)

@@ -15,7 +15,7 @@ export function* eachLine(text: string, position: Position): Generator<string> {
     const end = newline < 0 ? text.length : newline
     position.line++
     if (end - from > lineLimit)
-      throw new TableError(`the line has ${end - from} characters, which is too long`)
+      throw new TableError(`the line has ${end - from} characters, but the limit is ${lineLimit}`)
     const line = text.slice(from, text[end - 1] === '\r' ? end - 1 : end)
     if (line.trim() !== '') yield line
     from = end + 1

@@ -1,5 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs'
 import { fix, type Hint, look } from '../../core/action.ts'
+import { formatSize } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -79,7 +80,7 @@ function readUpTo(descriptor: number, most: number, piece: number): Buffer {
 }
 
 function tooLong(path: string, limit: number): Outcome<never> {
-  return failure('malformed', `${quote(path)} is longer than ${limit} bytes`)
+  return failure('malformed', `${quote(path)} is longer than the limit of ${formatSize(limit)}`)
 }
 
 /** Files of the kernel have no access list. */

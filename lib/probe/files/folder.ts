@@ -14,7 +14,10 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
     using folder = opendirSync(reach(path), { bufferSize: 1 })
     for (let name = readName(folder); name !== undefined; name = readName(folder)) {
       if (names.length === limit)
-        return failure('malformed', `the folder ${quote(path)} contains more than ${limit} names`)
+        return failure(
+          'malformed',
+          `the folder ${quote(path)} contains more than the limit of ${limit} names`,
+        )
       names.push(name)
     }
     return success(names.toSorted())

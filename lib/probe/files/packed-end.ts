@@ -69,7 +69,12 @@ async function keepEnd(
       kept += piece.length
       while (kept - (pieces[0]?.length ?? 0) >= limits.kept) kept -= pieces.shift()?.length ?? 0
       if (total > limits.total)
-        settle(failure('malformed', `it contains more than ${Math.round(limits.total / 1_048_576)} MiB`))
+        settle(
+          failure(
+            'malformed',
+            `it contains more than the limit of ${Math.round(limits.total / 1_048_576)} MiB`,
+          ),
+        )
     })
     stream.once('error', () => settle(damaged))
     stream.once('end', () => {

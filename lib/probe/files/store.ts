@@ -2,6 +2,7 @@
  * What the checks keep for later runs. Each user has folders of its own, so nobody replaces or plants the files of another.
  * Most services of a cluster only read one file here, so the code that writes is in store-write.ts.
  */
+
 import {
   closeSync,
   constants,
@@ -13,6 +14,7 @@ import {
   readSync,
   type Stats,
 } from 'node:fs'
+import { formatSize } from '../../core/limits.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 
 export interface StoredFile {
@@ -123,7 +125,10 @@ export function readText(place: Place, name: string, limit: number): Outcome<str
       const about: Stats = fstatSync(descriptor)
       if (!isGenuine(about, place)) return undefined
       if (about.size > limit)
-        return failure('malformed', `${place.folder}/${name} is longer than ${limit} bytes`)
+        return failure(
+          'malformed',
+          `${place.folder}/${name} is longer than the limit of ${formatSize(limit)}`,
+        )
       const bytes: Buffer = Buffer.allocUnsafe(about.size)
       return readSync(descriptor, bytes) === about.size ? success(bytes.toString()) : undefined
     } finally {

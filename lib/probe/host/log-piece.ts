@@ -59,7 +59,7 @@ export async function readPiece(
     return explainPacked(
       path,
       packer,
-      failure('malformed', `it is larger than ${request.packed / 1_048_576} MiB`),
+      failure('malformed', `it is larger than the limit of ${request.packed / 1_048_576} MiB`),
     )
   // Few checks need it, and zlib would slow down each start.
   const { unpackEnd } = await import('../files/packed-end.ts')

@@ -1,5 +1,7 @@
 /** Reads files of the kernel and the output of programs. A text is understood, or it is a gap in the result. */
+
 import { look } from '../../core/action.ts'
+import { formatSize } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Format, findMismatch } from '../../parsers/host/formats.ts'
 import type { Deadline } from '../deadline.ts'
@@ -31,7 +33,7 @@ export async function readKernelFileStart(
   if (format.isSample !== true)
     noteGap(
       `some of ${format.subject}`,
-      failure('malformed', `${path} is longer than ${bytes} bytes`),
+      failure('malformed', `${path} is longer than the limit of ${formatSize(bytes)}`),
       probes,
     )
   return understandFile(

@@ -1,5 +1,11 @@
 import { parseAddress } from '../../core/address.ts'
-import { type Endpoint, formatEndpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
+import {
+  type Endpoint,
+  explainLongName,
+  formatEndpoint,
+  parseEndpoint,
+  parseHost,
+} from '../../core/endpoint.ts'
 import { parseDecimal, parseRange, type Range } from '../../core/range.ts'
 import { parseState, type State } from '../../core/state.ts'
 import { guessHost } from '../../core/typed-host.ts'
@@ -69,7 +75,7 @@ export function adviseHost(text: string, parse: Kind<unknown>['parse']): string 
   if (/^[./]|\.conf$/.test(text)) return 'use --config for a file'
   const { host = '', port } = guessHost(text) ?? {}
   const found: string | undefined = [formatEndpoint(host, port), host].find(each => parse(each) !== undefined)
-  if (found === undefined) return undefined
+  if (found === undefined) return explainLongName(text)
   return /[,;\s]\S/.test(text.trim()) ? 'use one check for each host' : `use ${found}`
 }
 

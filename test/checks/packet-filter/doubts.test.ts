@@ -47,6 +47,14 @@ test.each([
   expect(judge(parseIptablesSave(`*filter\n:INPUT ${policy} [0:0]\n${lines}COMMIT\n`, 4))).toBe(expected)
 })
 
+test('chains that are nested too deeply name the limit, not a policy', () => {
+  const chains: string[] = Array.from({ length: 70 }, (_, at) => `C${at}`)
+  const jumps: string[] = chains.map((chain, at) => `-A ${chains[at - 1] ?? 'INPUT'} -j ${chain}\n`)
+  const declared: string[] = chains.map(chain => `:${chain} - [0:0]\n`)
+  const text = `*filter\n:INPUT DROP [0:0]\n${[...declared, ...jumps].join('')}COMMIT\n`
+  expect(judge(parseIptablesSave(text, 4))).toMatch(/exceed the limit of 64 nested chains in iptables C\d+$/)
+})
+
 const toPort = { match: { op: '==', left: { payload: { protocol: 'tcp', field: 'dport' } }, right: 80 } }
 
 test.each([

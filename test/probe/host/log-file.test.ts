@@ -237,5 +237,5 @@ test('unpacks up to its limit, and keeps only the end', async () => {
     ok: true,
     value: { bytes: Buffer.alloc(10), offset: limits.total - 10 },
   })
-  expect(await unpack(limits.total + 1)).toMatchObject({ text: 'it contains more than 1 MiB' })
+  expect(await unpack(limits.total + 1)).toMatchObject({ text: 'it contains more than the limit of 1 MiB' })
 })

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../core/address.ts'
+import { explainLongName } from '../../../core/endpoint.ts'
 import type { Kind } from '../../../runtime/cli/option.ts'
 
 /** A name without its last dot, the root, or an address. */
@@ -15,7 +16,7 @@ export const queryName: Kind<string> = {
       ? name
       : undefined
   },
-  advise: text => (/[^\0-\x7f]/.test(text) ? 'write an international name with xn--' : undefined),
+  advise: text => (/[^\0-\x7f]/.test(text) ? 'write an international name with xn--' : explainLongName(text)),
 }
 
 /** One word of a list, in any case. */

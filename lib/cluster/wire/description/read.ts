@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { fix } from '../../../core/action.ts'
 import { type DescribedModel, tooManyServices } from '../../../parsers/keepalived/configuration.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import { findLine, readEnvelope } from '../envelope.ts'
+import { explainExcess, findLine, readEnvelope } from '../envelope.ts'
 import { type Description, descriptionFormat, nrpeBytes, sentSchema } from './description.ts'
 import { TooLarge } from './pack.ts'
 import { packedParts, unpackParts } from './parts.ts'
@@ -30,7 +30,8 @@ export function readDescription(
   } catch (error) {
     if (error instanceof TooLarge)
       return failure('missing', error.message, [fix('Split the cluster into smaller ones')])
-    if (!(error instanceof z.ZodError) || error.issues[0]?.message !== tooManyServices) return undefined
+    if (!(error instanceof z.ZodError) || error.issues[0]?.message !== tooManyServices)
+      return explainExcess(error)
     return failure('missing', tooManyServices, [fix('Use smaller ranges of addresses')])
   }
 }

@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { formatSize } from '../../../core/limits.ts'
 import { maskSecrets } from '../../../parsers/keepalived/file/secrets.ts'
 import type { Page, Question } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../deadline.ts'
@@ -66,7 +67,7 @@ async function judgePage(
       text: `${path} answers, but the server does not close the connection`,
     }
   }
-  if (ended === 'limit') return unknown(`the answer is longer than ${maxAnswer} bytes`)
+  if (ended === 'limit') return unknown(`the answer is longer than the limit of ${formatSize(maxAnswer)}`)
   if (page.digest !== undefined && digest.finish() !== page.digest) {
     return {
       ...wrongAnswer(`${path} has changed: its digest differs from keepalived.conf`),
