@@ -1,36 +1,55 @@
 /**
- * `npm start` asks the built `lvs-checks status` about a small cluster on the loopback, before and after a fault.
- * Then it shows a prediction.
+ * `npm start` lets the built `lvs-checks status` judge what the lab has recorded on a real cluster, before and after a fault.
+ * Its files stay in a folder, for the commands that it suggests. An argument names another folder.
  */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { join } from 'node:path'
-import { startCluster } from './demo/cluster.ts'
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { quoteWord } from '../lib/core/shell-word.ts'
+import { readTexts } from '../test/lab/status/look-files.ts'
 import { writePair } from './demo/pair.ts'
 
-const program: string = join(import.meta.dirname, '../dist/lvs-checks')
+const root: string = join(import.meta.dirname, '..')
+const folder: string = process.argv[2] ?? relative('.', join(root, '.demo'))
+const program: string = relative('.', join(root, 'dist/lvs-checks'))
+const recorded: Map<string, string> = readTexts(
+  new URL('../test/fixtures/status/wall.txt.zst', import.meta.url),
+)
 
-await using cluster = await startCluster()
+mkdirSync(folder, { recursive: true })
+const healthy: string = saveLook('healthy', 'healthy.json')
 console.log(
-  'Three web servers run on the loopback. A relay stands in for their director, so no VRRP role is known.',
+  'This demo replays measurements of a real cluster: keepalived on lvs1 and lvs2, with four web servers.',
 )
-await showStatus('Everything works:')
-cluster.broken.add('127.0.0.12')
-await showStatus(
-  'One server begins to answer with errors. Its port stays open, so the director still uses it:',
+show('Everything works:', 'status', '--from', healthy)
+show('Somebody stops keepalived on lvs1:', 'status', '--from', saveLook('failedOver', 'failover.json'))
+console.log('\nTry next:')
+suggest('A web server has failed', 'status', '--from', saveLook('serverDown', 'web1.json'))
+suggest('May I stop lvs1 now?', 'what-if', '--from', healthy, '--stop', 'lvs1')
+suggest(
+  'These two files look correct. Would a failover work?',
+  'what-if',
+  '--files-only',
+  ...writePair(folder),
 )
-await show(
-  'Another cluster has two directors with HAProxy. Their files are correct, but would a failover work?',
-  ['what-if', '--files-only', ...writePair(cluster.folder)],
-)
-console.log('\nTo monitor your own cluster, read docs/guide.md.')
+suggest('Your own cluster, after you have read docs/guide.md', 'status', 'HOST1', 'HOST2', '--ssh')
 
-function showStatus(introduction: string): Promise<void> {
-  return show(introduction, ['status', '--site', 'shop.yaml'])
+function saveLook(scene: string, name: string): string {
+  const path: string = join(folder, name)
+  writeFileSync(path, recorded.get(scene) ?? '')
+  return path
 }
 
-async function show(introduction: string, argv: readonly string[]): Promise<void> {
-  console.log(`\n${introduction}\n\n$ lvs-checks ${argv.join(' ')}`)
-  const env = { ...process.env, LVS_CHECKS_CACHE: cluster.folder }
-  await once(spawn(program, argv, { cwd: cluster.folder, env, stdio: 'inherit' }), 'close')
+function writeCommand(argv: readonly string[]): string {
+  return [program, ...argv].map(quoteWord).join(' ')
+}
+
+function show(introduction: string, ...argv: readonly string[]): void {
+  console.log(`\n${introduction}\n\n$ ${writeCommand(argv)}`)
+  const { error } = spawnSync(program, argv, { stdio: 'inherit' })
+  if (error !== undefined) throw error
+}
+
+function suggest(title: string, ...argv: readonly string[]): void {
+  console.log(`  # ${title}\n  ${writeCommand(argv)}`)
 }

@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Writes the files of a pair whose tracked script can never move the VIP. Returns the words that name them. */
+/** Writes the files of a pair whose tracked script can never move the VIP. Returns their paths. */
 export function writePair(folder: string): string[] {
   return Object.entries({ lvs1: 150, lvs2: 100 }).map(([name, priority]) => {
-    writeFileSync(join(folder, `${name}.conf`), renderConfig(name, priority))
-    return `${name}=${name}.conf`
+    const path: string = join(folder, `${name}.conf`)
+    writeFileSync(path, renderConfig(name, priority))
+    return path
   })
 }
 

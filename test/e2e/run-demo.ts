@@ -1,18 +1,23 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
+import { makeFolder } from '../support/temporary.ts'
 
 const script: string = fileURLToPath(new URL('../../scripts/demo.ts', import.meta.url))
 
-/** Runs the demo of `npm start`, and expects a sentence and a picture for the healthy and for the broken cluster, and a prediction. */
+/** Runs the demo of `npm start`, and the commands that it suggests for its own files. */
 export function expectDemo(wrapper: readonly string[] = []): void {
-  const [program = '', ...argv] = [...wrapper, process.execPath, script]
-  const { status, stdout, stderr } = spawnSync(program, argv, { encoding: 'utf8', timeout: 90_000 })
+  using folder = makeFolder()
+  const run = (...words: readonly string[]) => {
+    const [program = '', ...argv] = [...wrapper, ...words]
+    return spawnSync(program, argv, { encoding: 'utf8', timeout: 90_000 })
+  }
+  const { status, stdout, stderr } = run(process.execPath, script, folder.path)
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
-  const [, healthy, broken] = stdout.split('$ lvs-checks status --site shop.yaml\n')
+  const [, healthy, broken] = stdout.split(/^\$ .*\n/m)
   expect(healthy).toMatch(/^shop is OK: .*\n\nclients\n/)
-  expect(broken).toMatch(/^shop is CRITICAL: .*\. 127\.0\.0\.12 fails a direct request too: 503 /)
-  expect(broken).toMatch(/└─ 127\.0\.0\.10:\d+ {2}rr DR {2}<== CRITICAL, look here\n/)
-  expect(stdout).toContain('\nnot safe: if chk_haproxy fails on lvs1, 192.0.2.10 stays there')
-  expect(stdout).not.toContain('UNKNOWN')
+  expect(broken).toMatch(/^shop is CRITICAL: .*\nfix it on lvs1: systemctl start keepalived\n.*look here/s)
+  const suggested: string[] = stdout.match(/^ {2}\S.* --f(?:rom|iles-only) .*/gm) ?? []
+  const verdicts = suggested.map(line => run('/bin/sh', '-c', line).stdout.split(':', 1)[0])
+  expect(verdicts).toEqual(['shop is CRITICAL', 'safe', 'not safe'])
 }

@@ -7,18 +7,18 @@ import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import type { Result } from '../../../lib/runtime/run.ts'
 import { parts } from '../../../plugins/parts.ts'
-import { type Cluster, startCluster } from '../../../scripts/demo/cluster.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { type Cluster, startCluster } from './loopback/cluster.ts'
 
 const stack = new AsyncDisposableStack()
 afterAll(() => stack.disposeAsync())
 const [healthy, broken] = [stack.use(await startCluster()), stack.use(await startCluster())]
 broken.broken.add('127.0.0.12')
 
-/** The site file of a demo, for any folder. */
+/** The site file of a cluster, for any folder. */
 function siteOf({ folder }: Cluster, name: string, director = 'lvs1'): string {
   const plugins = stack.use(makeFolder())
-  const agent = join(import.meta.dirname, '../../../scripts/demo/check_nrpe')
+  const agent = join(import.meta.dirname, 'loopback/check_nrpe')
   plugins.write('check_nrpe', `#!/bin/sh\ncd '${folder}' && exec '${agent}' "$@"\n`, 0o755)
   return readFileSync(join(folder, 'shop.yaml'), 'utf8')
     .replace('cluster: shop', `cluster: ${name}`)
@@ -67,6 +67,8 @@ describe('lvs-checks status on a monitoring host', () => {
     expect(result.exitCode).toBe(2)
     expect(result.stdout).toMatch(/^b is UNKNOWN: invalid YAML/m)
     expect(result.stdout.match(/^clients$/gm)).toHaveLength(1)
+    expect(result.stdout).toMatch(/ 127\.0\.0\.12 +weight 1 +fails /)
+    expect(readFileSync(page, 'utf8')).toContain('127.0.0.12</b> <span>fails</span>')
     expect(readFileSync(page, 'utf8').match(/(?<=<title>|<h1>)[^<]+/g)).toEqual([
       'shop is CRITICAL',
       '3 clusters',

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { startBalancer } from '../../test/support/balancer.ts'
-import { listen, type RunningServer } from '../../test/support/servers.ts'
+import { startBalancer } from '../../../support/balancer.ts'
+import { listen, type RunningServer } from '../../../support/servers.ts'
 
 const vip = '127.0.0.10'
 const addresses: readonly string[] = ['127.0.0.11', '127.0.0.12', '127.0.0.13']
@@ -18,7 +18,7 @@ export interface Cluster extends AsyncDisposable {
 
 export async function startCluster(): Promise<Cluster> {
   await using stack = new AsyncDisposableStack()
-  const folder: string = mkdtempSync(join(tmpdir(), 'lvs-demo-'))
+  const folder: string = mkdtempSync(join(tmpdir(), 'lvs-loopback-'))
   stack.defer(() => rmSync(folder, { recursive: true }))
   const broken = new Set<string>()
   const servers: RunningServer[] = []
@@ -45,7 +45,7 @@ directors:
 services:
   "${vip}:${port}": { check: http }
 nrpe: { plugins: ${JSON.stringify(import.meta.dirname)} }
-# The demo must also run on a host without ping.
+# The tests must also run on a host without ping.
 host-check: { port: ${port}, state: [cannot-ask=ok] }
 vips:
   ${vip}: { ping: false }
