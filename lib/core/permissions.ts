@@ -119,6 +119,7 @@ export const sources = {
       '/usr/bin/journalctl --no-pager _TRANSPORT=kernel --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
     ],
   },
+  'raw sockets': { what: '/proc/net/raw, raw6', everybody: true },
   'udp sockets': { what: '/proc/net/udp, udp6', everybody: true },
   'systemctl show': {
     what: 'systemctl show, for keepalived and for a service that a failed script tracks',

@@ -32,6 +32,7 @@ export type Trait =
   | 'answered' // the server has accepted the connection
   | 'wrong content' // the same, and it has reported success
   | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
+  | 'guess' // it only counts while a VIP fails for no proven reason
   | 'certificate'
   | 'script cannot run'
   | 'of back end' // each director reports it about the same servers behind its proxy

@@ -82,6 +82,11 @@ export interface Probes {
   environment(name: string): Outcome<string>
   /** Checks that run together get the same result for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
+  /**
+   * Whether the directors have shown that the neighbour entry of this host for a VIP is wrong. An ARP request would correct it
+   * only here, and so hide from the next run what routers still do. A look at a cluster adds this.
+   */
+  isKnownStale?(address: string): Promise<boolean>
   /** The runtime adds this for each check. Readers call it through gaps.ts. */
   noteGap?(gap: Gap): void
 }

@@ -27,6 +27,7 @@ const readings: Readonly<Record<OpenSource, readonly string[]>> = {
     'cat /run/keepalived.pid /run/vrrp.pid /proc/uptime',
     'for each in $(cat /run/keepalived.pid /run/vrrp.pid); do cd /proc/$each; cat stat status cmdline net/dev; done',
   ],
+  'raw sockets': ['cat /proc/net/raw /proc/net/raw6'],
   'udp sockets': ['cat /proc/net/udp /proc/net/udp6'],
   'systemctl show': ['systemctl show keepalived.service'],
   'journald settings': ['cat /etc/systemd/journald.conf /proc/cmdline'],

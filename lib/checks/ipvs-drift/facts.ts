@@ -57,6 +57,8 @@ export interface HealthFact {
   /** The real server does not answer, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
   readonly ignoresPing?: boolean
+  /** Its host has passed another health check in this run. */
+  readonly passesOthers?: true
   /** New clients of the other director get answers from this host meanwhile. */
   readonly answersOthers?: true
   /**

@@ -1,6 +1,6 @@
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { findOtherOwner } from '../../probe/host/ipvs-owners.ts'
+import { findOtherOwner, type OtherOwner } from '../../probe/host/ipvs-owners.ts'
 import {
   type ConfigLocation,
   findKeepalivedOf,
@@ -44,7 +44,10 @@ export async function gatherDrift(
   const facts = canAsk ? await repeatChecks(settled, read, options, probes, deadline) : settled
   const { expected } = facts
   if (!expected.ok) return facts
-  const more = options.table === undefined ? await examineTable(facts, read, options, probes, deadline) : {}
+  const more =
+    options.table === undefined
+      ? await examineTable(facts, read, options, probes, deadline)
+      : await examineSavedTable(facts, probes, deadline)
   const virtualServers = expected.value.virtualServers.map(concealChecks)
   return { ...facts, expected: success({ ...expected.value, virtualServers }), ...more }
 }
@@ -74,6 +77,18 @@ async function examineTable(
     otherOwner: program ?? keepalived,
     shares: await gatherShares(services, readAgain, pid, probes, deadline),
   }
+}
+
+/** A saved table may be that of another host. It is that of a program here if it has the addresses of this program. */
+async function examineSavedTable(
+  { expected, table }: DriftFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<DriftFacts, 'otherOwner'>> {
+  if (!expected.ok || !table.ok || compare(expected.value, table.value, undefined).strays.length === 0)
+    return {}
+  const owner: OtherOwner | undefined = await findOtherOwner(table.value.services, probes, deadline)
+  return owner?.services.length ? { otherOwner: owner } : {}
 }
 
 async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadline): Promise<DriftFacts> {

@@ -1,7 +1,7 @@
 import { type Finding, group } from '../../core/finding.ts'
 import { fitHints } from '../fit-hints.ts'
 import { compare, type Drift, isFailed, isHealthy, listServers } from './compare/compare.ts'
-import { setAside, suspectOwner } from './differences/judge/other-owner.ts'
+import { blameOwner, setAside } from './differences/judge/other-owner.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
 import {
   judgeSettings,
@@ -43,8 +43,9 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const { strays, details } = setAside(all.strays, facts.otherOwner)
   const drift = select({ ...all, strays, services: attachHealth(all.services, facts.health) }, options)
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)
+  const configured = all.services.map(each => each.expected.service)
   const findings = [
-    ...problems.map(each => suspectOwner(each, facts.otherOwner)),
+    ...problems.map(each => blameOwner(each, facts.otherOwner, configured)),
     ...errors,
     ...judgeShares(drift.services, facts.shares),
   ]

@@ -1,4 +1,14 @@
+import type { BondedLink } from '../../parsers/host/interface.ts'
+import type { Rise } from '../../probe/host/counter-memory.ts'
 import type { Shaper } from '../../probe/host/traffic-control.ts'
 
 /** `halfDuplex` is the speed in Mbit/s. */
 export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }
+
+/** What the counters of the kernel show, compared with earlier runs. */
+export interface Losses {
+  /** Packets and entries that a full connection tracking table has dropped. */
+  readonly conntrack?: Rise & { readonly limit: number }
+  /** Links of bonds that are down, or that have been down lately. */
+  readonly links: readonly (BondedLink & { readonly rise?: Rise })[]
+}

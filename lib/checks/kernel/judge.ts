@@ -1,9 +1,12 @@
-import { fix } from '../../core/action.ts'
+import { fix, look } from '../../core/action.ts'
+import { describeAge } from '../../core/days.ts'
 import { type Finding, makeReporter } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { count } from '../../core/text.ts'
 import type { Shaper } from '../../probe/host/traffic-control.ts'
-import { keepNetwork } from '../lasting.ts'
-import type { SlowLink } from './facts.ts'
+import { keepNetwork, setSysctls } from '../lasting.ts'
+import { largerConntrack } from './commands.ts'
+import type { Losses, SlowLink } from './facts.ts'
 import { kernelRules } from './rules.ts'
 
 const report = makeReporter(kernelRules)
@@ -24,6 +27,37 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   const values = { qdisc: kind, lossShare: loss, delaySeconds: delay, bytesPerSecond: rate }
   const actions = [fix('If this test is over, remove it', removal)]
   return [report('slow-link', `${name} ${harm} (${kind})`, { about, values, actions })]
+}
+
+/** @param others findings of the same run. A table that is still full has its own one */
+export function judgeLosses(
+  { conntrack, links }: Losses = { links: [] },
+  others: readonly Finding[],
+): Finding[] {
+  const isFull: boolean = others.some(({ rule, state }) => rule === 'conntrack-full' && state !== 'OK')
+  return [...(conntrack === undefined || isFull ? [] : [reportDrops(conntrack)]), ...links.map(reportLink)]
+}
+
+function reportDrops({ by, seconds, limit }: NonNullable<Losses['conntrack']>): Finding {
+  const text: string = `connection tracking was full, and dropped ${count(by, 'connection')} within ${describeAge(seconds)}`
+  return report('conntrack-drops', text, {
+    values: { dropped: by, seconds, limit },
+    details: [`the table has room for ${limit} connections`],
+    actions: [setSysctls([largerConntrack(limit)])],
+  })
+}
+
+function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][number]): Finding {
+  const text: string =
+    isDown || rise === undefined
+      ? `${bond} works without its link ${name}, which is down`
+      : `${bond} lost its link ${name} ${rise.by === 1 ? 'once' : `${rise.by} times`} within ${describeAge(rise.seconds)}`
+  return report('bond-link-lost', text, {
+    case: failures === 0 ? 'if the link has never been up' : undefined,
+    about: { interfaces: [name] },
+    values: { bond, isDown, times: rise?.by, seconds: rise?.seconds },
+    actions: [look('Check its cable and its switch port', `ip -s -d link show ${quoteWord(name)}`)],
+  })
 }
 
 /** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */

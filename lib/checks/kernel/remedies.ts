@@ -46,4 +46,30 @@ export const kernelRemedies = {
     never:
       'Do not empty the table (conntrack -F) during the day: this breaks every connection that the packet filter accepts because of its state.',
   },
+  'conntrack-drops': {
+    means:
+      'The connection tracking table was full for a moment, so the kernel dropped new connections. It has room again, but the next peak will fill it. The warning ends after 15 minutes, or with a new limit.',
+    confirm: [
+      { run: 'conntrack -S', text: 'drop and early_drop count since the start of the host. Run it twice.' },
+      { run: 'journalctl -k -g "table full"', text: 'The times of the peaks.' },
+    ],
+    fix: [
+      {
+        run: 'sysctl -w net.netfilter.nf_conntrack_max=NUMBER',
+        text: 'Use twice the current limit, and add it to a file in /etc/sysctl.d.',
+      },
+    ],
+  },
+  'bond-link-lost': {
+    means:
+      'A bond joins several links, so that one of them may fail. This has happened. Clients notice nothing until the last link fails too. If the link is back, the warning ends after 15 minutes.',
+    confirm: [
+      { run: 'grep -r . /proc/net/bonding', text: 'The MII Status and the Link Failure Count of each link.' },
+      { run: 'journalctl -k -g "link status"', text: 'When the link went down.' },
+    ],
+    fix: [
+      { text: 'Check the cable, the transceiver and the switch port of this link.' },
+      { text: 'If the link is unused on purpose, remove it from the bond.' },
+    ],
+  },
 } as const satisfies Remedies<typeof kernelRules>

@@ -13,4 +13,18 @@ export const kernelRules = {
     when: 'the connection tracking table of the kernel is nearly full',
     reads: ['sysctls'],
   },
+  'conntrack-drops': {
+    state: 'WARNING',
+    explains: ['log-errors:conntrack-full'],
+    when: 'the connection tracking table has dropped connections between two runs, within the last 15 minutes',
+    reads: ['sysctls', 'counters'],
+  },
+  'bond-link-lost': {
+    state: 'WARNING',
+    cases: { 'if the link has never been up': 'advice' },
+    breaks: [],
+    when: 'a link of a bond is down, or has gone down between two runs, within the last 15 minutes',
+    silence: 'The bond stays up with its other link, so keepalived notices nothing.',
+    reads: ['ip address'],
+  },
 } as const satisfies Rules

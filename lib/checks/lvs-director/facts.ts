@@ -1,16 +1,18 @@
+import type { BondedLink } from '../../parsers/host/interface.ts'
 import type { SyncRole } from '../../parsers/host/sync-sockets.ts'
 import type { Candidate } from '../../parsers/keepalived/candidate.ts'
 import type { GlobalModel, SyncDaemon } from '../../parsers/keepalived/model.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import type { Outcome } from '../../probe/outcome.ts'
+import type { Losses } from '../kernel/facts.ts'
 import type { SecondKeepalivedFacts } from './daemon/facts.ts'
 import type { RemoteFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
 import type { Ipv6Loss, MisplacedVip, OffLink, PathFacts, RealServer, VmacSettings } from './path/facts.ts'
-import type { SenderFacts, StoppedProgram, VipElsewhere } from './roles/facts.ts'
+import type { SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
 
 /** Plain JSON without passwords and arguments of scripts, so the facts of an incident can become a test. */
 export interface DirectorFacts {
@@ -53,6 +55,9 @@ export interface LocalFacts {
   /** Who answers for VIPs that are not here. Only if a tracked script fails, or if a MASTER may have other VIPs. */
   readonly elsewhere?: readonly VipElsewhere[]
   readonly stopped?: readonly StoppedProgram[]
+  readonly stuck?: readonly StuckInstance[]
+  /** What the counters of the kernel show since earlier runs. */
+  readonly losses?: Losses
   /** Hosts whose adverts an instance has rejected. Only if the log does not show whether it still does. */
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
@@ -145,6 +150,9 @@ export interface NetworkFacts {
   readonly isRealServer?: true
   /** VIPs outside all networks of this host: a router brings their packets. */
   readonly routed?: readonly string[]
+  /** Those of all its interfaces, without virtual MACs. */
+  readonly macs?: readonly string[]
+  readonly bonded?: readonly BondedLink[]
   readonly misplaced?: readonly MisplacedVip[]
   /** Some of the real servers with DR that are behind a router. */
   readonly offLink?: readonly OffLink[]

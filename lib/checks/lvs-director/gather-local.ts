@@ -15,6 +15,7 @@ import { readLastReload } from '../../probe/host/systemd.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
+import { findLosses } from '../kernel/losses.ts'
 import type { FirewallFacts } from '../packet-filter/facts.ts'
 import { mayReadPacketFilter, readPacketFilter } from '../packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
@@ -35,6 +36,7 @@ import { readVmacs } from './path/gather/vmacs.ts'
 import { gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findStoppedPrograms } from './roles/gather/stopped-programs.ts'
+import { findStuck } from './roles/gather/stuck.ts'
 import { findElsewhere } from './roles/gather/vip-takeover.ts'
 import { addressesOf } from './words.ts'
 
@@ -129,7 +131,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const canAsk = running !== undefined && vrrp === undefined && known !== undefined
   const isFiltered = known !== undefined && (known.virtualServers > 0 ? table : vrrp) === undefined
   const hasServers = known === undefined || known.virtualServers > 0
-  const [elsewhere, senders, stopped] =
+  const [elsewhere, senders, stopped, stuck] =
     canAsk && network.ok && log?.ok === true
       ? await Promise.all([
           findElsewhere(known, network.value, log.value, probes, deadline),
@@ -140,6 +142,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
             probes,
             deadline,
           ),
+          findStuck(instances, log.value, now, probes),
         ])
       : []
   const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
@@ -152,6 +155,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
       : await gatherPath({ ...request, expected: known, table: found, pid: table }, probes, deadline)
+  const settings = await gatherSettings(known, table, probes)
   const isFollowed = located.ok && located.value.origin === 'process'
   return {
     now,
@@ -173,7 +177,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     vmacs:
       canAsk && instances.some(({ usesVmac }) => usesVmac) ? await readVmacs(instances, probes) : undefined,
     syncDaemons,
-    settings: await gatherSettings(known, table, probes),
+    settings,
     packetFilter: isFiltered
       ? await selectPacketFilter(firewall, known, network, probes, deadline)
       : undefined,
@@ -181,6 +185,8 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     elsewhere,
     senders,
     stopped,
+    stuck: stuck?.length ? stuck : undefined,
+    losses: await findLosses(network.ok ? network.value.bonded : [], settings.conntrackMax, probes, deadline),
     reloaded,
   }
 }

@@ -8,6 +8,7 @@ import type { Method } from '../../parsers/keepalived/model.ts'
 import type { Unit } from '../../probe/host/idle-units.ts'
 import type { Program } from '../../probe/host/listeners.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
+import type { Losses } from '../kernel/facts.ts'
 import type { FirewallFacts } from '../packet-filter/facts.ts'
 import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
@@ -80,6 +81,8 @@ export interface LocalFacts {
     readonly 6?: Outcome<readonly DefaultRoute[]>
   }
   readonly path?: PathFacts
+  /** What the counters of the kernel show since earlier runs. */
+  readonly losses?: Losses
   readonly load: Outcome<Load>
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */

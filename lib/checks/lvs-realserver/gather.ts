@@ -1,10 +1,13 @@
 import { parseAddress } from '../../core/address.ts'
+import { listBonded } from '../../parsers/host/interface.ts'
 import { localRouteOf } from '../../parsers/host/local-route.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { shareCommands } from '../../probe/share.ts'
+import { readConntrack } from '../kernel/gather.ts'
+import { findLosses } from '../kernel/losses.ts'
 import { gatherPacketFilter } from '../packet-filter/gather.ts'
 import { gatherDirector } from './also-director/gather.ts'
 import { readArpSettings } from './arp/gather.ts'
@@ -82,9 +85,10 @@ async function gatherLocal(
   const asked = gatherSockets(targets, isLocal, probes, deadline)
   const { likely = [], gateways = [], directors = [] } = expected.ok ? expected.value : {}
   const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }
-  const [sockets, path, arp, rpFilter, defaultRoutes, director, filter] = await Promise.all([
+  const [sockets, path, losses, arp, rpFilter, defaultRoutes, director, filter] = await Promise.all([
     asked,
     gatherPath(request, probes, deadline),
+    readConntrack(probes).then(table => findLosses(listBonded(all), table?.max, probes, deadline)),
     readArpSettings(vips, facing, all, probes),
     readRpFilter(targets, all, probes),
     readGateways(targets, probes, deadline),
@@ -98,6 +102,7 @@ async function gatherLocal(
     facing,
     routes,
     sockets,
+    losses,
     path,
     load,
     ...filter,

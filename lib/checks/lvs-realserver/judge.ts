@@ -2,6 +2,7 @@ import { familyOf } from '../../core/address.ts'
 import { type Finding, joinAlike } from '../../core/finding.ts'
 import type { RuleId } from '../../core/rule.ts'
 import { count } from '../../core/text.ts'
+import { judgeLosses } from '../kernel/judge.ts'
 import { judgeDirectorLoop } from './also-director/judge.ts'
 import { isArpQuiet, judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.ts'
@@ -60,6 +61,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),
     ...way.leaving,
+    ...judgeLosses(facts.losses, way.arriving),
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
     ...judgeArp(vips, facts),

@@ -1,4 +1,4 @@
-import { elsewhere, look } from '../../core/action.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import {
   type About,
@@ -10,11 +10,12 @@ import {
   state,
 } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
-import { hostAt, type Phrase, say } from '../../core/phrase.ts'
+import { askingHost, hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { atLeast, formatNumber } from '../../core/range.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { State } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
+import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
 import type { Failure, FailureKind } from '../../probe/outcome.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
@@ -92,8 +93,7 @@ export function judgeTarget(
   const subject =
     reply.address === undefined || reply.address === target ? name : say`${name} (${reply.address})`
   const extras = { details: describeDetails(reply), metrics }
-  if (reply.received === 0)
-    return judgeSilence(subject, reply, firstHop?.answersArp === true, { about, ...extras })
+  if (reply.received === 0) return judgeSilence(subject, reply, firstHop, { about, ...extras })
   const time = say`${subject} answers in ${formatMs(rta.value)}`
   const { sent, received } = reply
   const judged = [
@@ -139,7 +139,8 @@ function lossOf({ sent, received }: PingReply): number | undefined {
 }
 
 /** No packet was answered. If a router has reported why, the target is unreachable. */
-function judgeSilence(subject: Phrase, reply: PingReply, answersArp: boolean, facts: Facts): Finding {
+function judgeSilence(subject: Phrase, reply: PingReply, hop: FirstHop | undefined, facts: Facts): Finding {
+  const { answersArp, movedTo, neighbour } = hop ?? {}
   const { sent, notices } = reply
   if (sent === 0) return report('ping-failed', say`${subject} was not pinged: ping sent no packet`, facts)
   const [notice] = notices
@@ -151,6 +152,16 @@ function judgeSilence(subject: Phrase, reply: PingReply, answersArp: boolean, fa
     sent === undefined
       ? 'did not answer ping before the deadline'
       : `does not answer ping (${count(sent, 'packet')} sent)`
+  if (movedTo !== undefined && neighbour !== undefined) {
+    const text = say`${subject} ${silence}: ${askingHost} sent them to ${neighbour.mac ?? ''}, but the address has moved to ${movedTo}`
+    const flush: string = `ip neigh flush to ${neighbour.address}`
+    const actions = [elsewhere(fix('Remove the old entry on routers and other hosts', flush))]
+    return report('no-reply', text, {
+      ...facts,
+      values: { sent, oldMac: neighbour.mac, macs: movedTo, namesCause: true },
+      actions,
+    })
+  }
   if (!answersArp) return report('no-reply', say`${subject} ${silence}`, { ...facts, values: { sent } })
   // The host is up, and the network between the two works.
   const search = look(

@@ -119,12 +119,13 @@ function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
 }
 
 const mostAddresses = 500
+const mostMacs = 100
 
 /** Only the monitoring host knows which addresses are floating. */
 async function describeAddresses(
   { expected, network, keepalived }: LocalFacts,
   { probes }: Context,
-): Promise<Pick<View, 'addresses' | 'routed'>> {
+): Promise<Pick<View, 'addresses' | 'routed' | 'macs'>> {
   if (!expected.ok || !network.ok || (keepalived.ok && keepalived.value.running?.network === 'other'))
     return {}
   const vips = new Set(expected.value.instances.flatMap(each => each.vips.map(({ address }) => address)))
@@ -133,6 +134,7 @@ async function describeAddresses(
   return {
     addresses: own !== undefined && own.length <= mostAddresses ? own : undefined,
     routed: network.value.routed?.slice(0, mostAddresses),
+    macs: network.value.macs?.slice(0, mostMacs),
   }
 }
 

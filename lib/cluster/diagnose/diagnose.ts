@@ -3,6 +3,7 @@ import type { Director } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { type Harm, indexHarms } from './clients.ts'
+import { type CutOff, findCutOff, withoutNeedlessGuesses } from './evidence.ts'
 import { type Disagreement, findDisagreement } from './health-checks.ts'
 import { findIncidents, type Incident } from './incidents.ts'
 import { findStay, type Stay } from './stay/stay.ts'
@@ -13,16 +14,19 @@ export interface Fault extends Incident {
   /** Why the VIP has not left the director on which its service fails. */
   readonly stay?: Stay
   readonly disagreement?: Disagreement
+  readonly cutOff?: CutOff
 }
 
 /** Tells causes from their consequences. */
-export function findFaults(cluster: Cluster): Fault[] {
+export function findFaults(observed: Cluster): Fault[] {
+  const cluster: Cluster = withoutNeedlessGuesses(observed)
   const listHarms = indexHarms(cluster)
   return findIncidents(cluster, expectPlanned(cluster)).map(each => ({
     ...each,
     harms: listHarms(each),
     stay: findStay(each, cluster),
     disagreement: findDisagreement(each, cluster),
+    cutOff: findCutOff(each, cluster),
   }))
 }
 

@@ -1,3 +1,4 @@
+import { isProven } from '../../probe/host/health/verdict.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import { doClientsNotice, type Statement } from '../model/problem.ts'
@@ -108,6 +109,7 @@ const forbidding = ['403', '429']
 function findWrong(cause: Statement, cluster: Cluster): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
+  if (`${values.failure}`.split(',').some(isProven)) return undefined
   if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
   for (const service of services) {
     const used = listUsed(host, service, cluster)
@@ -175,7 +177,7 @@ function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
 }
 
 /** The addresses to which a director sends new clients; undefined if its table is unknown. */
-function listUsed(host: string, { key }: Service, { findDirector }: Cluster): Set<string> | undefined {
+export function listUsed(host: string, { key }: Service, { findDirector }: Cluster): Set<string> | undefined {
   const row = findDirector(host)?.table.or(undefined)?.get(key)
   return row && new Set(row.servers.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
 }

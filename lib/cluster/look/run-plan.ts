@@ -6,10 +6,12 @@ import { AddressIndex } from '../site/address-index.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { hasTimedService } from '../site/site-options.ts'
+import type { Report } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
+import { type Running, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 
 /** Milliseconds in which a healthy service answers, without those in which this process is busy. */
@@ -23,7 +25,11 @@ const startMs = 1_500
 
 /** Runs all checks of a plan. */
 export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gathered> {
-  const { here, checks, lookAt } = await listTasks(plan, layout, asking)
+  const stale = Promise.withResolvers<ReadonlySet<string>>()
+  const isKnownStale = async (address: string) =>
+    layout.vips.includes(address) && (await stale.promise).has(address)
+  const probes = { ...asking.probes, isKnownStale }
+  const { here, checks, lookAt } = await listTasks(plan, layout, { ...asking, probes })
   const most = asking.options['max-hosts']
   const isFew = {
     director: true,
@@ -88,9 +94,23 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
     })
     return later
   }
-  const ofFew = runInTurns(few, host => follow(lookFirst(host))).then(all =>
-    repeat(all, matchUnconfirmed(all)),
+  const firsts = new Map(few.map(host => [host, Promise.withResolvers<Heard>()]))
+  const ofFew = runInTurns(few, async host => {
+    const heard = await follow(lookFirst(host))
+    firsts.get(host)?.resolve(heard)
+    return heard
+  }).then(all => repeat(all, matchUnconfirmed(all)))
+  const listFirst = (kind: PlanHost['kind']) =>
+    [...firsts].flatMap(([host, { promise }]) => (host.kind === kind ? { host, heard: promise } : []))
+  const ofVips = Promise.all([connecting, ...listFirst('VIP').map(({ heard }) => heard)])
+  const running: Running = {
+    areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isLost))),
+    directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => lookAt(host, 2) })),
+  }
+  const watching = watchNeighbours(layout, running, stale.resolve, asking).finally(() =>
+    stale.resolve(new Set()),
   )
+  watching.catch(() => undefined)
   const results = (await Promise.all([ofFew, connecting])).flat()
   const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
@@ -98,16 +118,21 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   const chosen = select(findSuspects(first, index)).slice(0, most)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])
-  const direct = await askedDirectly
+  const [direct, neighbours] = await Promise.all([askedDirectly, watching])
   return {
     layout,
     reports: heard.flatMap(({ reports }) => reports),
     views,
+    ...(neighbours && { neighbours }),
     ...(directors.length > 0 && {
       direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, asking))],
     }),
     skipped: countServers(many) - countServers(chosen) || undefined,
   }
+}
+
+function isLost({ check, state }: Report): boolean {
+  return state === 'CRITICAL' && (check === 'check_vip_ping' || check === 'check_vip_service')
 }
 
 function countServers(hosts: readonly PlanHost[]): number {

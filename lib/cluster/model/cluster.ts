@@ -17,6 +17,7 @@ import { listHosts } from './hosts.ts'
 import { followOwnServers } from './own-servers.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Statement } from './problem.ts'
+import { judgeAnnouncements } from './problems/announcements.ts'
 import { blameRefusedProxy, compareBackEnds } from './problems/back-ends.ts'
 import { findFilteredAdverts } from './problems/filtered-adverts.ts'
 import { joinFlapping } from './problems/flapping.ts'
@@ -119,7 +120,10 @@ function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, Stat
     const data = { about: {}, clients: 'unknown', values: {}, actions } as const
     return [{ rule: 'cluster-unreadable', state: 'UNKNOWN', text, ...data, ...place }]
   }
-  const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
+  const known = {
+    ...look,
+    reports: [...look.reports, ...findFilteredAdverts(look), ...judgeAnnouncements(look, parts)],
+  }
   const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
   const joined = joinFlapping(addOwnership(listStatements(all, parts, states), parts), parts)
   const explained = addStoppers(joined, look.reports).map(each => blameRefusedProxy(each, parts))

@@ -22,7 +22,7 @@ function readDirector(director: Director, parts: Parts, problems: readonly State
     model,
     addresses: description?.addresses ?? [],
     keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
-    instances: Object.fromEntries(instances.flatMap(readInstance)),
+    instances: Object.fromEntries(instances.flatMap(each => readInstance(each, own))),
     failing,
     unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnlogged(each)))).filter(
       tracker => !failing.some(each => each.name === tracker.name),
@@ -34,10 +34,15 @@ function readDirector(director: Director, parts: Parts, problems: readonly State
   }
 }
 
-function readInstance({ name, role, standing }: Instance): [string, InstanceState][] {
+function readInstance(
+  { name, role, standing }: Instance,
+  own: readonly Statement[],
+): [string, InstanceState][] {
   if (role === 'stopped' || role === 'unknown') return []
   // If a script has failed since the start, the log does not mention the FAULT state.
-  const isBarred = standing?.trackers.some(each => each.state === 'fails' && each.weight === 0)
+  const isBarred =
+    standing?.trackers.some(each => each.state === 'fails' && each.weight === 0) ||
+    own.some(({ rule, instances }) => rule === 'instance-stuck' && instances?.has(name))
   return [
     [name, { role: role === 'BACKUP' && isBarred ? 'FAULT' : role, priority: standing?.effectivePriority }],
   ]

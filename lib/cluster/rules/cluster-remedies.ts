@@ -8,6 +8,16 @@ const showScripts = {
   text: 'Run it on each director: it shows the last results of the script.',
 }
 
+const announce = [
+  {
+    run: 'arping -U -c 3 -I IFACE VIP',
+    text: 'On the director that has the VIP. It corrects all routers and hosts at once.',
+  },
+  {
+    text: 'Add vrrp_garp_master_refresh 60 to global_defs on all directors, above the instances, and reload keepalived. The MASTER then announces its VIPs at once and every minute, also those of IPv6.',
+  },
+] as const
+
 export const clusterRemedies = {
   'agent-silent': {
     means:
@@ -54,6 +64,29 @@ export const clusterRemedies = {
         text: 'If all directors have the address on purpose, or none, write bound: all or bound: none in the site file.',
       },
     ],
+  },
+  'vip-not-announced': {
+    means:
+      'The monitoring host sends the packets for a VIP to a director that does not have it. Routers and clients in the same network probably do the same. This happens if they miss a failover, or after a short split brain that the MASTER has not noticed. The monitoring host may correct its entry within seconds, but a router can need hours.',
+    confirm: [
+      {
+        run: 'ip neigh show to VIP',
+        text: 'On routers and clients: should show the MAC of the director that has the VIP.',
+      },
+    ],
+    fix: announce,
+    never: 'Do not only correct the entry on the monitoring host: the alarm would end, but not the outage.',
+  },
+  'short-split-brain': {
+    means:
+      'A second director was MASTER for a while, and has announced the VIP. If the first one has not noticed that, the router still sends the packets to the second one. The check cannot see the router, so this is a guess.',
+    confirm: [
+      {
+        run: 'ip neigh show to VIP',
+        text: 'On the router: should show the MAC of the director that has the VIP.',
+      },
+    ],
+    fix: announce,
   },
   'no-leader': {
     means:

@@ -79,9 +79,21 @@ export const clusterRules = {
   'vip-not-routed': {
     state: 'CRITICAL',
     clients: 'all fail',
-    traits: ['address not moved'],
+    traits: ['address not moved', 'guess'],
     when: 'a routed VIP or a floating address fails, although its director has no problem',
     breaks: ['VIP'],
+  },
+  'vip-not-announced': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    when: 'a VIP fails, and the ARP entry of the monitoring host (IPv6: its neighbour entry) points to a director that does not have it',
+    breaks: ['VIP'],
+    reads: ['ip neighbour'],
+  },
+  'short-split-brain': {
+    state: 'WARNING',
+    traits: ['guess'],
+    when: 'a VIP behind a router is silent for no known reason, and a second director was MASTER within the last 4 hours',
   },
   'no-leader': {
     state: 'CRITICAL',

@@ -297,6 +297,8 @@ export const sentView = z.object({
   counters: z.array(counters).optional().catch(undefined),
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: names.optional().catch(undefined),
+  /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
+  macs: z.array(name).max(100).optional().catch(undefined),
   /** undefined for keepalived.service, and from agents before 0.8.0. */
   manager: field.managerSchema,
   /** VIPs outside its networks. */

@@ -39,6 +39,18 @@ const directAnswer = z.object({
 /** The answer of one director for a service that it serves itself. */
 export type DirectAnswer = TypeOf<typeof directAnswer>
 
+const vipNeighbour = z.object({
+  vip: name,
+  /** Absent if no host has answered. */
+  mac: name.optional(),
+  /** The director that has this MAC address. */
+  director: name.optional(),
+  /** Only if the entry is wrong: this other director had the VIP before and after the entry was read. */
+  holder: name.optional(),
+})
+/** Where the monitoring host sends the packets for a VIP in its own network. */
+export type VipNeighbour = TypeOf<typeof vipNeighbour>
+
 const origin = z.object({
   host: name,
   from: z.enum(['director', 'earlier answer', 'copy', 'nothing']),
@@ -72,6 +84,8 @@ export const lookSchema = z.object({
   views: z.array(viewSchema),
   /** What the directors answer if they get the request to a VIP themselves. */
   direct: z.array(directAnswer).optional(),
+  /** Only if a VIP has failed. A VIP behind a router has no entry. */
+  neighbours: z.array(vipNeighbour).optional(),
   /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */
   skipped: z.int().min(0).optional(),
   /** The names of the hosts in maintenance. */

@@ -1,4 +1,5 @@
 import { networkOf } from '../../core/subnet.ts'
+import { readVirtualMac } from '../arp/mac.ts'
 
 /** A network interface with its addresses, as `ip -j -d address show` describes it. Plain JSON. */
 export interface Interface {
@@ -19,7 +20,17 @@ export interface Interface {
   readonly carries?: 4 | 6
   /** The VRF that the interface belongs to. */
   readonly vrf?: string
+  readonly bonded?: BondedLink
   readonly addresses: readonly InterfaceAddress[]
+}
+
+/** An interface as its bond sees it. */
+export interface BondedLink {
+  readonly name: string
+  readonly bond: string
+  readonly isDown: boolean
+  /** How often it has gone down since it joined the bond. */
+  readonly failures: number
 }
 
 export interface InterfaceAddress {
@@ -70,4 +81,18 @@ export function selectRouted(vips: readonly string[], interfaces: readonly Inter
   return vips.filter(
     vip => !vip.startsWith('fe80:') && !prefixes.some(prefix => networks.has(networkOf(vip, prefix))),
   )
+}
+
+const loopbackMac = '00:00:00:00:00:00'
+
+/** Without virtual MACs: those belong to the MASTER, although each director has an interface for them. */
+export function ownMacsOf(interfaces: readonly Interface[]): string[] {
+  const macs = interfaces.flatMap(({ mac }) => mac ?? [])
+  return [...new Set(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))]
+}
+
+/** The links of all bonds that still work. Other rules report a bond without any link. */
+export function listBonded(interfaces: readonly Interface[]): BondedLink[] {
+  const working = new Set(interfaces.flatMap(each => (isRunning(each) ? each.name : [])))
+  return interfaces.flatMap(({ bonded }) => (bonded !== undefined && working.has(bonded.bond) ? bonded : []))
 }

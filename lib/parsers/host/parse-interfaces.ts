@@ -1,5 +1,5 @@
 import { parseAddress } from '../../core/address.ts'
-import type { Interface, InterfaceAddress } from './interface.ts'
+import type { BondedLink, Interface, InterfaceAddress } from './interface.ts'
 import { type Fields, isFilled, isObject, numberIn, objectsIn, readEach, textIn, textsIn } from './json.ts'
 
 /** The output of `ip -j -d address show` (iproute2's ip/ipaddress.c); undefined for any other text. */
@@ -34,8 +34,17 @@ function readInterface(fields: Fields): Interface | undefined {
     below: kind === 'macvlan' ? below : undefined,
     carries: kind === 'ip6tnl' && isObject(info.info_data) ? modes.get(info.info_data.proto) : undefined,
     vrf: info.info_slave_kind === 'vrf' ? textIn(fields.master) : undefined,
+    ...(info.info_slave_kind === 'bond' && { bonded: readBonded(name, fields.master, info.info_slave_data) }),
     addresses,
   }
+}
+
+function readBonded(name: string, master: unknown, data: unknown): BondedLink | undefined {
+  const { mii_status: status, link_failure_count: count }: Fields = isObject(data) ? data : {}
+  const [bond, failures] = [textIn(master), numberIn(count)]
+  return bond === undefined || failures === undefined
+    ? undefined
+    : { name, bond, isDown: status === 'DOWN', failures }
 }
 
 function isOfIp(fields: Fields): boolean {

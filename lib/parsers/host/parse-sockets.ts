@@ -124,3 +124,14 @@ export function parseListeners(text: string): Listener[] {
     return port === undefined ? [] : [{ port: Number(port), processes, ...(unit !== undefined && { unit }) }]
   })
 }
+
+/** VRRP, and the authentication header that auth_type AH puts before it. */
+const vrrpProtocols: readonly number[] = [112, 51]
+
+/** The local addresses of the sockets for adverts in /proc/net/raw or raw6. There, the place of the port has the protocol. */
+export function parseVrrpSockets(text: string): string[] {
+  return text.split('\n').flatMap(line => {
+    const local = readHexEndpoint(line.trim().split(/\s+/, 2)[1] ?? '')
+    return local !== undefined && vrrpProtocols.includes(local.port) ? local.address : []
+  })
+}

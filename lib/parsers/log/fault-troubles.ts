@@ -4,7 +4,7 @@ import { type Phrase, say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Trouble } from './event.ts'
 import { ofInstance } from './instance-line.ts'
-import { newProcess } from './reloads.ts'
+import { newProcess, untilReload } from './reloads.ts'
 import { aboutInterface, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -50,6 +50,15 @@ export const faultTroubles: readonly TroubleKind[] = [
     text: (kind = '', name = '') => texts[kind]?.(name) ?? '',
     hint: (kind = '', name = '') => hints[kind]?.(name) ?? [],
     subject: (_, name = '') => name,
+  },
+  {
+    // keepalived may not open its sockets on the new interface. It then logs BACKUP, but has no part in any election.
+    id: 'link-deleted',
+    state: 'warning',
+    ...untilReload,
+    about: aboutInterface,
+    patterns: [/^Interface (\S{1,40}) deleted$/],
+    text: name => `interface ${name} was deleted`,
   },
 ]
 

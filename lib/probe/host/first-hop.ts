@@ -27,9 +27,11 @@ export interface FirstHop {
   readonly macs?: readonly string[]
   /** A host on this link answers ARP for the address, so it is up. */
   readonly answersArp?: true
+  /** This MAC address answers for it, but the entry of this host had another one. The answer has corrected the entry. */
+  readonly movedTo?: string
 }
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost'>
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'isKnownStale'>
 
 /**
  * Looks at the first hop after an address has not answered: is this host itself the reason? A suspicion is tested, because a
@@ -74,10 +76,12 @@ export async function findFirstHop(
   }
   if (neighbour?.mac === undefined) return hop
   const isFixed = isPermanent(neighbour.state)
-  if (!isFixed && (gateway !== undefined || scope === 'this host')) return hop
+  if (!isFixed && (gateway !== undefined || scope === 'this host' || (await probes.isKnownStale?.(address))))
+    return hop
   const macs = await askWhoAnswers(neighbour, probes, deadline)
   if (isFixed) return { ...hop, macs }
-  return macs?.includes(neighbour.mac) === true ? { ...hop, answersArp: true } : hop
+  if (macs?.[0] === undefined) return hop
+  return macs.includes(neighbour.mac) ? { ...hop, answersArp: true } : { ...hop, movedTo: macs[0] }
 }
 
 /** Seconds: longer than a look takes. */

@@ -155,6 +155,37 @@ export const health: Scenarios = {
     rules: ['real-server-missing'],
     names: ['only broadcasts reach 00:00:5e:00:53:10'],
   },
+  'a clone has the address of a real server, and a request like that of a client reaches the right host': {
+    ...ask(
+      shop('TCP_CHECK {', 'connect_port 81', '}'),
+      kernel(vip, ...places.slice(1)),
+      {
+        ...allOf(''),
+        ...Object.fromEntries(places.slice(1).map(place => [place.replace(':80', ':81'), ''])),
+      },
+      [''],
+      {
+        ...nearby,
+        'arping -b -c 1 -I eth0 192.0.2.11': {
+          stdout: `${['10', '99'].map(end => `Unicast reply from 192.0.2.11 [00:00:5E:00:53:${end}]  0.5ms\n`).join('')}Sent 1 probes (1 broadcast(s))\nReceived 2 response(s)\n`,
+        },
+      },
+    ),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    names: ['2 hosts have this address'],
+    hints: ['should not have 192.0.2.11'],
+  },
+  'one port of a real server behind a router is silent, but another one passes its health check': {
+    ...ask(
+      `${shop()}\n${virtual('192.0.2.10 81', real('192.0.2.11 81'))}`,
+      kernel(vip, ...places.slice(1)) + kernel('-t 192.0.2.10:81 -s rr', '192.0.2.11:81'),
+      { ...allOf(''), '192.0.2.11:80': silent, '192.0.2.11:81': '' },
+    ),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    hints: ['is running: it passes'],
+  },
   'a real server is in the wrong VLAN': {
     ...ask(shop(), kernel(vip, ...places.slice(1)), { ...allOf(''), '192.0.2.11:80': silent }, [''], {
       ...nearby,

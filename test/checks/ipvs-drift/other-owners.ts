@@ -9,6 +9,7 @@ const ofKube =
   kernel('-t 192.0.2.2:8443 -s rr', pod)
 
 function withInterface(name: string, table: string, ...argv: string[]) {
+  const source = argv.includes('--table') ? [] : ['--ipvsadm']
   const addresses = ['10.96.0.1', '10.96.0.10'].map(local => ({
     family: 'inet',
     local,
@@ -24,6 +25,7 @@ function withInterface(name: string, table: string, ...argv: string[]) {
     addr_info: addresses,
   }
   const files = {
+    '/table': table,
     '/proc/net/ip_vs': titles,
     '/proc/self/net/dev': `Inter-| Receive\n face |bytes\n${name}: 0 0\n`,
   }
@@ -31,7 +33,7 @@ function withInterface(name: string, table: string, ...argv: string[]) {
     'ipvsadm -Sn': { stdout: table },
     'ip -j -d address show': { stdout: JSON.stringify([link]) },
   }
-  return onHost({ config: web, files, commands }, '--ipvsadm', ...argv)
+  return onHost({ config: web, files, commands }, ...source, ...argv)
 }
 
 /** Another program writes to the table, too. */
@@ -53,8 +55,26 @@ export const otherOwners: Scenarios = {
     ...withInterface('kube-ipvs0', ofKube),
     state: 'CRITICAL',
     rules: ['virtual-server-missing'],
-    names: ['192.0.2.10:80 TCP is missing'],
-    hints: ['--ipvs-exclude-cidrs'],
+    names: ['192.0.2.10:80 TCP is missing', 'kube-proxy'],
+    hints: ['192.0.2.10/32', '--ipvs-exclude-cidrs'],
+  },
+  'kube-router has deleted it, according to a table that was saved on this host': {
+    ...withInterface('kube-dummy-if', ofKube, '--table', '/table'),
+    state: 'CRITICAL',
+    rules: ['virtual-server-missing'],
+    names: ['192.0.2.10:80 TCP is missing', 'kube-router'],
+    hints: ['--excluded-cidrs'],
+  },
+  'a host with kube-proxy judges the saved table of another director': {
+    ...withInterface(
+      'kube-ipvs0',
+      kernel('-t 192.0.2.50:80 -s rr') + kernel('-t 192.0.2.51:80 -s rr'),
+      '--table',
+      '/table',
+    ),
+    state: 'CRITICAL',
+    rules: ['virtual-server-missing'],
+    names: ["another director's"],
   },
   'an unknown program has virtual servers, and --ignore names one of its networks': {
     ...withInterface('dummy0', webUp + ofKube, '--ignore', '10.96.0.0/12'),

@@ -1,3 +1,4 @@
+import type { Losses } from '../../../lib/checks/kernel/facts.ts'
 import type { ipvsRules } from '../../../lib/checks/lvs-director/ipvs/rules.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import {
@@ -19,6 +20,13 @@ import {
 } from './edits.ts'
 import { withPath } from './path-problems.ts'
 import type { Problem } from './problems.ts'
+
+const dropped = { by: 1200, seconds: 300, limit: 4096 }
+const link = { name: 'eth1', bond: 'bond0', isDown: false, failures: 3 }
+const withLosses =
+  (losses: Partial<Losses>): Edit =>
+  facts =>
+    void Object.assign(facts, { losses: { links: [], ...losses } })
 
 const withoutModule: Edit = facts => {
   Object.assign(known(facts.ipvs), { noModule: true, services: 0 })
@@ -119,7 +127,35 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
       names: ['192.0.2.10 8080', '1 other', 'net.ipv4.vs.expire_quiescent_template'],
     },
   },
+  'conntrack-drops': {
+    'the table was full between two runs': {
+      facts: master(withLosses({ conntrack: dropped })),
+      names: ['1200 connections', '5 min'],
+      hints: ['nf_conntrack_max=8192'],
+    },
+  },
+  'bond-link-lost': {
+    'the link is down, and the kernel has logged that': {
+      facts: master(
+        withLosses({ links: [{ ...link, isDown: true }] }),
+        troubled({ id: 'link-down', subject: 'eth1' }),
+      ),
+      names: ['bond0', 'eth1'],
+    },
+    'the link is back': {
+      facts: backup(withLosses({ links: [{ ...link, rise: { by: 2, seconds: 300 } }] })),
+      names: ['eth1', '2 times'],
+    },
+    'the link has never been up': {
+      facts: master(withLosses({ links: [{ ...link, isDown: true, failures: 0 }] })),
+      state: 'OK',
+    },
+  },
   'conntrack-full': {
+    'it has dropped packets, and is still full': {
+      facts: master(withSetting('conntrackCount', 3950), withLosses({ conntrack: dropped })),
+      state: 'CRITICAL',
+    },
     'nearly full': {
       facts: master(withSetting('conntrackCount', 3300)),
       state: 'WARNING',

@@ -250,6 +250,15 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
       names: ['VI_1', 'nginx'],
     },
   },
+  'instance-stuck': {
+    'the interface was deleted and created again': {
+      facts: backup(facts => {
+        facts.stuck = [{ instance: 'VI_1', device: 'eth0', deleted: facts.now - 300_000 }]
+      }),
+      names: ['VI_1', 'eth0'],
+      hints: ['systemctl restart keepalived'],
+    },
+  },
   'addresses-unreadable': {
     'ip is not installed': {
       facts: master(facts => {

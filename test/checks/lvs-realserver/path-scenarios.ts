@@ -343,6 +343,25 @@ export const pathScenarios: Scenarios = {
     rules: ['conntrack-full'],
     names: ['85 of 100'],
   },
+  'connection tracking was full between two runs': {
+    facts: scene(
+      'dr-well',
+      replace({ losses: { conntrack: { by: 1200, seconds: 60, limit: 100 }, links: [] } }),
+    ),
+    state: 'WARNING',
+    rules: ['conntrack-drops'],
+    names: ['1200 connections'],
+    hints: ['nf_conntrack_max=200'],
+  },
+  'a bond has lost a link': {
+    facts: scene(
+      'dr-well',
+      replace({ losses: { links: [{ name: 'eth1', bond: 'bond0', isDown: true, failures: 1 }] } }),
+    ),
+    state: 'WARNING',
+    rules: ['bond-link-lost'],
+    names: ['bond0', 'eth1'],
+  },
   'connection tracking is half full': {
     facts: withPath({ conntrack: { count: 60, max: 100 } }),
     state: 'OK',

@@ -37,6 +37,16 @@ export const proxyScenarios: Scenarios = {
     }),
     state: 'OK',
   },
+  'one port of a back end is silent, but another one passes its health check': {
+    ...proxy({
+      pools: [
+        pool('app', { state: 'down', reason: 'no connection within 2 s' }, {}, { address: '192.0.2.21:81' }),
+      ],
+    }),
+    state: 'WARNING',
+    rules: ['back-end-down'],
+    hints: ['is running: it passes'],
+  },
   'one of two back ends is down': {
     ...proxy({ pools: [pool('app', {}, refused)] }),
     state: 'WARNING',

@@ -50,4 +50,10 @@ export const firstHops = {
     neighbour: { address: vip, device: 'eth0', mac: '00:00:5e:00:53:d1', state: 'REACHABLE' },
     answersArp: true,
   },
+  stale: {
+    address: vip,
+    route: link,
+    neighbour: { address: vip, device: 'eth0', mac: '00:00:5e:00:53:d2', state: 'DELAY' },
+    movedTo: '00:00:5e:00:53:d1',
+  },
 } as const satisfies Readonly<Record<string, FirstHop>>

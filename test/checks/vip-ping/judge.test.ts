@@ -80,6 +80,12 @@ testScenarios(check, import.meta.dirname, {
     names: ['but it answers ARP'],
     hints: ['check_lvs_director --firewall'],
   },
+  'no packet answered, because the ARP entry points to the other director': {
+    facts: { targets: [{ ...answers(silent), firstHop: firstHops.stale }] },
+    state: 'CRITICAL',
+    rules: ['no-reply'],
+    names: ['00:00:5e:00:53:d2', '00:00:5e:00:53:d1'],
+  },
   'no packet answered, at -c 500,100%': {
     argv: ['-c', '500,100%'],
     facts: { targets: [answers({ ...silent, sent: 1 })] },

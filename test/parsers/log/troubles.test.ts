@@ -216,6 +216,7 @@ const singleLines: readonly (readonly [LogLine['source'], string, string, ...str
     '(VI_1): entering FAULT state (src address not configured)',
     '(VI_1) Cannot use unicast without any peers - going to fault state',
   ].map(text => ['keepalived', text, 'critical fault-cause'] as const),
+  ['keepalived', 'Interface eth0 deleted', 'warning link-deleted', 'eth0'],
   ['keepalived', 'Quorum lost for tracked process nginx', 'critical tracking-lost', 'nginx'],
   [
     'keepalived',

@@ -136,4 +136,6 @@ export const ipvsRemedies = {
     ],
   },
   'conntrack-full': kernelRemedies['conntrack-full'],
+  'conntrack-drops': kernelRemedies['conntrack-drops'],
+  'bond-link-lost': kernelRemedies['bond-link-lost'],
 } as const satisfies Remedies<typeof ipvsRules>

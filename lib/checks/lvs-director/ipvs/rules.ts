@@ -51,6 +51,8 @@ export const ipvsRules = {
     cases: { 'if it is unreadable': 'UNKNOWN' },
     breaks: ['forwarding'],
   },
+  'conntrack-drops': kernelRules['conntrack-drops'],
+  'bond-link-lost': kernelRules['bond-link-lost'],
 } as const satisfies Rules
 
 export const report = makeReporter(ipvsRules)

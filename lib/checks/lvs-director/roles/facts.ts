@@ -23,3 +23,12 @@ export interface StoppedProgram {
   readonly hasUnit: boolean
   readonly unstarted?: Unstarted
 }
+
+/** An instance without a socket for adverts. */
+export interface StuckInstance {
+  readonly instance: string
+  /** The interface that was deleted. */
+  readonly device: string
+  /** Milliseconds since the epoch. */
+  readonly deleted?: number
+}

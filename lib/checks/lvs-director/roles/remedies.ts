@@ -297,6 +297,17 @@ export const rolesRemedies = {
     never:
       'Do not remove the tracking to make the instance MASTER: the VIPs would then be on a director that cannot serve.',
   },
+  'instance-stuck': {
+    means:
+      'Somebody has deleted the interface and created it again, as a restart of the network does with a VLAN or a bond. keepalived has not opened its sockets again. So this director hears no adverts, and never takes over.',
+    confirm: [keepalivedLog, { run: 'ss -wap', text: 'A working instance has two sockets for vrrp.' }],
+    fix: [
+      {
+        run: 'systemctl restart keepalived',
+        text: 'It opens the sockets. Do this after each restart of the network.',
+      },
+    ],
+  },
   'addresses-unreadable': {
     means: 'Until you fix this, the check does not notice if a VIP is missing.',
     confirm: [

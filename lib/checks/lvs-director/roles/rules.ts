@@ -91,6 +91,15 @@ export const rolesRules = {
     when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
     reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
   },
+  'instance-stuck': {
+    state: 'CRITICAL',
+    breaks: ['instance'],
+    explains: ['flapping'],
+    traits: ['cannot take over'],
+    when: 'the interface of an instance was deleted and created again, and keepalived has no socket for adverts on the new one',
+    silence: 'keepalived logs that the instance is BACKUP, but it never becomes MASTER.',
+    reads: ['journal', 'log file', 'raw sockets', 'keepalived.conf'],
+  },
   'addresses-unreadable': {
     state: 'UNKNOWN',
     when: 'the check cannot read the addresses of this host',

@@ -61,6 +61,8 @@ export const pathRules = {
     when: `the connection tracking table of the kernel is fuller than ${conntrackLimits.warning} % (${conntrackLimits.critical} %: CRITICAL)`,
     reads: ['sysctls', 'counters'],
   },
+  'conntrack-drops': kernelRules['conntrack-drops'],
+  'bond-link-lost': kernelRules['bond-link-lost'],
 } as const satisfies Rules
 
 export const report = makeReporter(pathRules)

@@ -81,7 +81,7 @@ function judgeDown(pools: readonly ServedPool[], held: ReadonlySet<string>, prog
         ...(getsClients && { variant: 'gets-clients', clients: isHeld ? 'some fail' : undefined }),
         values: { role: 'proxy', cause: first.reason, seconds: first.seconds, isHeld },
         actions: [
-          advise(first, servers),
+          advise(first, servers, pools),
           getsClients && program !== 'nginx'
             ? fix(`Add the word check to the server line of ${joinWords(names, 3)} on all directors`)
             : orElse(
@@ -112,7 +112,11 @@ function describeRest(pools: readonly ServedPool[]): string {
 }
 
 /** @param all its host may have several ports among these */
-function advise({ address, reason = '' }: BackEnd, all: readonly BackEnd[]): Action {
+function advise(
+  { address, reason = '' }: BackEnd,
+  all: readonly BackEnd[],
+  pools: readonly ServedPool[],
+): Action {
   const locate = (target: string) =>
     (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)
@@ -128,6 +132,14 @@ function advise({ address, reason = '' }: BackEnd, all: readonly BackEnd[]): Act
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
   if (isBlocked(reason)) return place(unblock(isHere ? 'the database server' : host))
   if (failure === 'program') return place(look(`Read the log of ${service}`))
+  const passes = (each: BackEnd): boolean =>
+    each.state === 'up' && !each.isUnchecked && locate(each.address).host === host
+  if (pools.some(({ servers }) => servers.some(passes)))
+    return place(
+      look(
+        `Look for a firewall that blocks ${where} of ${host}. The host is running: it passes another health check`,
+      ),
+    )
   return look(
     `Check whether ${host} runs, and whether a firewall blocks ${where}`,
     `ping -c 3 ${quoteWord(host)}`,
@@ -168,6 +180,7 @@ function judgeEmpty(
       ? advise(
           dead,
           same.flatMap(pool => pool.servers),
+          all,
         )
       : failing.length > 0
         ? elsewhere(look('Ask the database which host is its leader'))

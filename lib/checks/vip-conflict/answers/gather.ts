@@ -1,6 +1,5 @@
-import { readVirtualMac } from '../../../parsers/arp/mac.ts'
 import { macsOf } from '../../../parsers/arp/round.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
+import { type Interface, ownMacsOf } from '../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
@@ -141,12 +140,4 @@ function describeHosts(
     const seenOn = isUnicastPeer && entries.length > 0 ? entries.map(({ device }) => device) : undefined
     return { role, name, address, macs, isThisHost, seenOn }
   })
-}
-
-const loopbackMac = '00:00:00:00:00:00'
-
-/** Without virtual MACs: those belong to the MASTER, although each director has an interface for them. */
-export function ownMacsOf(interfaces: readonly Interface[]): string[] {
-  const macs = interfaces.flatMap(({ mac }) => mac ?? [])
-  return [...new Set(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))]
 }

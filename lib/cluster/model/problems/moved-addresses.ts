@@ -112,22 +112,8 @@ function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: rea
 function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Look): Report[] {
   const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
-  const own = reports.filter(({ host }) => host === vip)
-  const [pings = [], services = []] = ['check_vip_ping', 'check_vip_service'].map(name =>
-    own.filter(({ check }) => check === name),
-  )
-  const findOutage = ({ check, problems }: Report) =>
-    problems.find(each =>
-      check === 'check_vip_ping'
-        ? hasTrait(each.rule, 'silent host')
-        : each.clients === 'all fail' && findLinks(check, each).shows === 'service',
-    )
+  const services = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
   const isRefused = (each: Report) => findOutage(each)?.values?.reason === 'refused'
-  const isUnheard = (each: Report) => {
-    const { reason, isConnected } = findOutage(each)?.values ?? {}
-    return (reason === 'no-answer' || reason === 'unreachable') && isConnected !== true
-  }
-  const isSilent = pings.every(each => findOutage(each) !== undefined) && services.every(isUnheard)
   // The former MASTER still has such an address, so it answers.
   const isEverywhere = floating !== undefined && floating.bound !== 'master'
   const sockets = views.flatMap(({ host, services = [] }) => (host === holder ? services : []))
@@ -138,7 +124,7 @@ function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }
     state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
   const isSound = !reports.some(({ host, problems }) => host === holder && problems.some(isSuspect))
   // A packet filter that only drops ping is common.
-  if (services.length === 0 || !(isSilent || isElsewhere) || !isSound) return []
+  if (services.length === 0 || !(isUnheard(vip, { reports }) || isElsewhere) || !isSound) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
   const actions = [
@@ -146,4 +132,23 @@ function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }
     look('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
   ].map(elsewhere)
   return [toOwnReport(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }))]
+}
+
+function findOutage({ check, problems }: Report): SentProblem | undefined {
+  return problems.find(each =>
+    check === 'check_vip_ping'
+      ? hasTrait(each.rule, 'silent host')
+      : each.clients === 'all fail' && findLinks(check, each).shows === 'service',
+  )
+}
+
+/** Neither a ping nor a connection to this VIP has got any answer. */
+export function isUnheard(vip: string, { reports }: Pick<Look, 'reports'>): boolean {
+  return reports.every(each => {
+    if (each.host !== vip) return true
+    if (each.check !== 'check_vip_service')
+      return each.check !== 'check_vip_ping' || findOutage(each) !== undefined
+    const { reason, isConnected } = findOutage(each)?.values ?? {}
+    return (reason === 'no-answer' || reason === 'unreachable') && isConnected !== true
+  })
 }

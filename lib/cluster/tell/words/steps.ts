@@ -3,11 +3,13 @@ import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
+import type { Fault } from '../../diagnose/diagnose.ts'
 import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
 import type { Statement } from '../../model/problem.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { adviseCutOff } from './cut-off.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command'> {
@@ -21,8 +23,10 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
 }
 
-export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
-  const { cause, alike, consequences, uncertain } = incident
+export function listSteps(incident: Fault, cluster: Cluster): NextStep[] {
+  const { cause, alike, consequences, uncertain, cutOff } = incident
+  if (cutOff !== undefined)
+    return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
   if ((isUnexplained(cause) || lacksHint) && !isOneHost)
@@ -30,7 +34,9 @@ export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
   const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
   if (ofSource !== undefined) return [ofSource]
   const steps = listOwnSteps(incident, cluster)
-  const open = consequences.filter(each => uncertain.has(each))
+  const open = consequences.filter(
+    each => uncertain.has(each) && (each.place === 'service' || each.place === 'VIP'),
+  )
   return [
     ...steps,
     ...adviseLoading(incident, cluster),
@@ -158,7 +164,14 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
   ]
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
-  const serving = isLocal ? directors : servers
+  // The program of a real server that answers a direct request is not the cause of silence.
+  const isCleared = (name: string): boolean =>
+    failing[0]?.values.reason === 'no-answer' &&
+    failing[0].values.isConnected !== true &&
+    service?.servers.some(
+      each => index.nameOf(each.address) === name && each.answerSeconds.or(undefined) !== undefined,
+    ) === true
+  const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
   const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
   const { name, unit } =
     cluster

@@ -15,6 +15,11 @@ export type Cause =
   | 'several-hosts'
   | 'misdelivered'
 
+/** These causes lie in the network. A client may get through by chance, so its success says nothing against the health check. */
+export function isProven(cause: string | undefined): boolean {
+  return /^(?:no-host|several-hosts|misdelivered|no-own-route|no-route-at-router)$/.test(cause ?? '')
+}
+
 /** The result of a health check that was repeated. Plain JSON without secrets. */
 export type Verdict =
   | { readonly result: 'passed' }

@@ -1,6 +1,7 @@
 import { daemon, fix, runAfter } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
-import { formatService } from '../../../../core/service.ts'
+import { say } from '../../../../core/phrase.ts'
+import { formatService, type Service } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import type { OtherOwner } from '../../../../probe/host/ipvs-owners.ts'
@@ -17,6 +18,8 @@ export function setAside(
   return { strays, details: skipped === 0 ? [] : [text] }
 }
 
+const mostNamed = 20
+
 /** These options keep a program from deleting the virtual servers that it does not know. */
 const excluding: Readonly<Record<string, string>> = {
   'kube-proxy': '--ipvs-exclude-cidrs',
@@ -24,14 +27,26 @@ const excluding: Readonly<Record<string, string>> = {
 }
 
 /** A restart of keepalived alone would restore a missing virtual server only until the other program deletes it again. */
-export function suspectOwner(finding: Finding, owner: OtherOwner | undefined): Finding {
+export function blameOwner(
+  finding: Finding,
+  owner: OtherOwner | undefined,
+  all: readonly Service[],
+): Finding {
   const option = excluding[owner?.program ?? '']
   if (finding.rule !== 'virtual-server-missing' || owner === undefined || option === undefined) return finding
-  const actions = [
-    fix(
-      `Add the VIPs to ${option} of ${owner.program}, which may delete virtual servers that it does not know`,
-    ),
-    runAfter('Then', daemon.restart),
-  ]
-  return { ...finding, values: { ...finding.values, otherOwner: owner.program }, actions }
+  const { program } = owner
+  const networks = new Set(
+    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${each.family === 4 ? 32 : 128}` : [])),
+  )
+  const vips: string =
+    networks.size > 0 && networks.size <= mostNamed ? [...networks].join() : 'the networks of all VIPs'
+  return {
+    ...finding,
+    text: say`${finding.text}. ${program} deletes virtual servers that it does not know`,
+    values: { ...finding.values, otherOwner: program },
+    actions: [
+      fix(`Add ${vips} to ${option} of ${program}, and restart ${program}`),
+      runAfter('Then', daemon.restart),
+    ],
+  }
 }

@@ -59,6 +59,14 @@ function adviseCause(pair: ServerPair): Hint | undefined {
     const check = `${health.check}${health.port === undefined ? '' : ` on port ${health.port}`}`
     return [fix(`If ${address} should get clients, correct its health check (${check}) at ${place}`)]
   }
+  if (cause === 'silent' && health.passesOthers)
+    return [
+      elsewhere(
+        look(
+          `Look for a packet filter that drops this port of ${address}. The host is running: it passes another health check`,
+        ),
+      ),
+    ]
   if (health.answersArp) {
     return [
       fix(`${address} is running: allow this director in its packet filter`),

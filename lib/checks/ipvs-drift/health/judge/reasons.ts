@@ -1,9 +1,10 @@
+import { parseEndpoint } from '../../../../core/endpoint.ts'
 import type { Values } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { formatService } from '../../../../core/service.ts'
 import { count, plural } from '../../../../core/text.ts'
-import type { Cause, FailedVerdict } from '../../../../probe/host/health/verdict.ts'
+import { type Cause, type FailedVerdict, isProven } from '../../../../probe/host/health/verdict.ts'
 import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
 import { nameServers } from '../../names.ts'
@@ -18,7 +19,10 @@ export function attachHealth(
   const isMark = ({ service }: HealthFact) => service.startsWith('FWM')
   const isAlone = health.every(each => isMark(each) || each.verdict.result !== 'failed')
   const shown = health.map(each => (isMark(each) && !isAlone ? { ...each, port: undefined } : each))
-  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, each]))
+  const running = new Set(
+    health.flatMap(each => (each.verdict.result === 'passed' && !each.elsewhere ? addressOf(each) : [])),
+  )
+  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, weigh(each, running)]))
   return services.map(drift => {
     const service = formatService(drift.expected.service)
     const pairs = drift.pairs.map(pair => ({
@@ -27,6 +31,17 @@ export function attachHealth(
     }))
     return { ...drift, pairs }
   })
+}
+
+function addressOf({ server }: HealthFact): string {
+  return parseEndpoint(server)?.host ?? server
+}
+
+/** A proven cause rules out a mistake in the health check, and a passed check rules out that the host is down. */
+function weigh(fact: HealthFact, running: ReadonlySet<string>): HealthFact {
+  if (fact.verdict.result !== 'failed') return fact
+  if (isProven(fact.verdict.cause)) return { ...fact, client: undefined }
+  return running.has(addressOf(fact)) ? { ...fact, passesOthers: true } : fact
 }
 
 export function failureOf({ health }: ServerPair): FailedVerdict | undefined {

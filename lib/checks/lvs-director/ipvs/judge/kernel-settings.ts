@@ -6,6 +6,7 @@ import { placeholder, say } from '../../../../core/phrase.ts'
 import { clean, count, withVerb } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { largerConntrack, listConntrack } from '../../../kernel/commands.ts'
+import { judgeLosses } from '../../../kernel/judge.ts'
 import { setSysctls } from '../../../lasting.ts'
 import { type DirectorView, hintToEnter, ifServing, listVips } from '../../director-view.ts'
 import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
@@ -16,7 +17,8 @@ import { report } from '../rules.ts'
 export function judgeKernelSettings(view: DirectorView): Finding[] {
   const forwarding = [judgeForwarding(view, 4), judgeForwarding(view, 6), judgeInterfaces(view)]
   const others = [judgeFlappingServers(view), judgeLingering(view), judgeConntrack(view)]
-  return [...forwarding, ...others].flatMap(each => each ?? [])
+  const found = [...forwarding, ...others].flatMap(each => each ?? [])
+  return [...found, ...judgeLosses(view.facts.losses, found)]
 }
 
 const unreadable = 'if it is unreadable'

@@ -28,6 +28,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
   const rules = new Set(reported.map(({ rule }) => rule))
   const down = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const priorities = judgePriorities(view)
+  const ofLinks = [...priorities, ...reported.filter(({ rule }) => rule === 'bond-link-lost')]
   const isReported = ({ id, state: deserved, subject }: Trouble) =>
     // A process that dies again and again is worse than its last restart.
     (id === 'child-died' && deserved !== 'critical' && rules.has('child-respawning')) ||
@@ -37,7 +38,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     (id === 'no-sockets' && (rules.has('real-server-unroutable') || rules.has('few-local-ports'))) ||
     // The kernel removes the addresses of an interface that goes down or loses IPv6.
     (removals.includes(id) && lossOfAddresses.some(rule => rules.has(rule))) ||
-    (id === 'link-down' && priorities.some(({ about }) => about?.interfaces?.includes(subject ?? ''))) ||
+    (id === 'link-down' && ofLinks.some(({ about }) => about?.interfaces?.includes(subject ?? ''))) ||
     (id === 'link-down' && rules.has('interface-down') && down.has(subject ?? ''))
   const found = [
     ...judgeLasting(view, log, isReported),
@@ -92,7 +93,7 @@ export function errorsMetric({ log, options }: DirectorView): Metric[] {
 }
 
 /** Other rules report these. */
-const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracking-lost']
+const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracking-lost', 'link-deleted']
 
 /** Faults that have not ended. Neither --since nor the thresholds concern them. */
 function judgeLasting(

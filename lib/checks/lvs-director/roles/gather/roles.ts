@@ -1,4 +1,11 @@
-import { type Interface, isLoopback, isRunning, selectRouted } from '../../../../parsers/host/interface.ts'
+import {
+  type Interface,
+  isLoopback,
+  isRunning,
+  listBonded,
+  ownMacsOf,
+  selectRouted,
+} from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readDevices } from '../../../../probe/host/devices.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
@@ -99,12 +106,15 @@ async function readOwn(
   const own = new Set(found.value.flatMap(each => each.addresses.map(({ address }) => address)))
   const isRealServer = servers.some(({ address }) => own.has(address))
   const routed = selectRouted([...vips], found.value)
+  const bonded = listBonded(found.value)
   const strange = {
     ...(routed.length > 0 && { routed }),
     ...(misplaced.length > 0 && { misplaced }),
     ...(isRealServer && { isRealServer }),
+    ...(bonded.length > 0 && { bonded }),
   }
-  return success({ from: 'ip address', holdings, interfaces, withoutIpv6, offLink, ...strange })
+  const macs = ownMacsOf(found.value)
+  return success({ from: 'ip address', holdings, interfaces, macs, withoutIpv6, offLink, ...strange })
 }
 
 /** A director may have hundreds of addresses. Adverts come from the first one of their family. */

@@ -90,6 +90,27 @@ function findCause(
   )
 }
 
+/** If its interface is down, that is the problem. */
+export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorView): Finding[] {
+  return [...Map.groupBy(stuck, ({ device }) => device)].flatMap(([device, same]) => {
+    const users = instances.filter(
+      each =>
+        each.role !== 'MASTER' &&
+        !hasVisibleCause(each) &&
+        same.some(({ instance }) => instance === each.expected.name),
+    )
+    if (users.length === 0) return []
+    const seconds: number = Math.round((now - (same[0]?.deleted ?? now)) / 1000)
+    const text: string = `${withVerb(namesOf(users))} stuck in BACKUP, because ${device} was deleted and created again`
+    return report('instance-stuck', text, {
+      about: aboutInstances(users),
+      values: { interface: device, seconds },
+      details: [`keepalived logged the deletion ${describeAge(seconds)} ago, and has no socket for adverts`],
+      actions: [runCommand(daemon.restart, 'Restart keepalived')],
+    })
+  })
+}
+
 function judgeInterfaces(view: DirectorView): Finding[] {
   return [...new Set(view.instances.flatMap(each => each.downInterfaces))].map(device => {
     const users = view.instances.filter(each => each.downInterfaces.includes(device))

@@ -14,7 +14,7 @@ import { describeLocation } from '../../words.ts'
 import { report } from '../rules.ts'
 import { isSplit, type Role } from '../vip-locations.ts'
 import { describeDelay, findOtherRole, judgeRoles } from './expected-roles.ts'
-import { isExplained, judgeFaults } from './faults.ts'
+import { isExplained, judgeFaults, judgeStuck } from './faults.ts'
 import { nameRole } from './summary.ts'
 import { judgeDuplicates, judgeVips } from './vips.ts'
 
@@ -32,6 +32,7 @@ export function judgeInstances(view: DirectorView): Finding[] {
   const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
   return [
     ...judgeFaults(view),
+    ...judgeStuck(view),
     ...(isGroupExplained ? [] : judgeGroups(view)),
     ...found,
     ...judgeRoles(view),

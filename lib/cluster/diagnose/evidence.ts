@@ -1,0 +1,123 @@
+/** A guess only counts while nothing is proven, and a question only while nothing has answered it. */
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { locateFailure } from '../../parsers/proxy/haproxy-state.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Statement } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
+import { listUsed } from './health-checks.ts'
+import type { Incident } from './incidents.ts'
+import { traceOrigins } from './trace.ts'
+
+/** Removes the guesses about VIPs whose failures all have a proven cause. */
+export function withoutNeedlessGuesses(cluster: Cluster): Cluster {
+  const { guesses, proofs = [] } = Object.groupBy(cluster.problems, ({ rule }) =>
+    hasTrait(rule, 'guess') ? 'guesses' : 'proofs',
+  )
+  if (guesses === undefined) return cluster
+  const origins = traceOrigins({ ...cluster, problems: proofs })
+  const isOpen = (symptom: Statement): boolean =>
+    origins.get(symptom)?.isCertain !== true || origins.get(symptom)?.causes.has(symptom) === true
+  const symptoms = Map.groupBy(proofs, ({ host, shows }) => `${shows} ${host}`)
+  // A packet filter often drops ping, so ping only counts if no service fails.
+  const needsGuess = (vip: string): boolean =>
+    (symptoms.get(`service ${vip}`) ?? symptoms.get(`VIP ${vip}`))?.some(isOpen) === true
+  const needless = new Set(guesses.filter(({ vips = [] }) => ![...vips].some(needsGuess)))
+  return { ...cluster, problems: cluster.problems.filter(each => !needless.has(each)) }
+}
+
+/** What shows that a host is running. */
+export type SignOfLife =
+  | { readonly of: 'agent' | 'request' | 'ping' }
+  | { readonly of: 'health check'; readonly director: string }
+  | { readonly of: 'VIP'; readonly vip: string }
+
+/** Hosts that are running, although they are silent towards one host. So the fault lies between the two. */
+export interface CutOff {
+  readonly hosts: readonly string[]
+  /** The director that gets no answer; undefined for the monitoring host. */
+  readonly from: string | undefined
+  /** That of the first host. */
+  readonly sign: SignOfLife
+}
+
+/** So many hosts are silent for a common reason. */
+const mostSilent = 20
+
+/** undefined unless the cause is the silence of hosts, and each of them shows a sign of life elsewhere. */
+export function findCutOff({ cause, alike }: Incident, cluster: Cluster): CutOff | undefined {
+  const hosts: string[] = [...new Set(alike.flatMap(listSilent))]
+  const signs = hosts.length > mostSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
+  const [sign] = signs
+  if (sign === undefined || signs.includes(undefined)) return undefined
+  return { hosts, from: hasTrait(cause.rule, 'silent host') ? undefined : cause.host, sign }
+}
+
+/** The hosts of which a statement does not know whether they are running. */
+function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Statement): string[] {
+  if (hasTrait(rule, 'silent host')) {
+    const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
+    return !isKnown && (place === 'director' || place === 'real server') ? [host] : []
+  }
+  const isSilence: boolean = hasTrait(rule, 'of back end')
+    ? values.witnesses === undefined && locateFailure(`${values.cause}`) === 'way'
+    : check === 'check_ipvs_drift' &&
+      values.reachedByOtherDirector === undefined &&
+      `${values.failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
+  return isSilence ? [...servers] : []
+}
+
+function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined {
+  const { directors, realServers, services, results, vips, index } = cluster
+  if ([...directors, ...realServers].some(each => each.name === name && each.agent.or(false)))
+    return { of: 'agent' }
+  const own = services.flatMap(({ servers }) =>
+    servers.filter(({ address }) => index.nameOf(address) === name),
+  )
+  if (own.some(({ answerSeconds }) => answerSeconds.or(undefined) !== undefined)) return { of: 'request' }
+  const answersPing = ({ host, metrics }: Cluster['results'][number]): boolean =>
+    host === name && metrics.some(({ label, value }) => label === 'rta' && value !== undefined)
+  if (results.some(answersPing)) return { of: 'ping' }
+  const director: string | undefined = findPassingCheck(name, cluster)
+  if (director !== undefined) return { of: 'health check', director }
+  const others = directors.filter(each => each.name !== name)
+  const served = vips.find(
+    ({ address, holders, instances, answersPing, floating }) =>
+      floating === undefined &&
+      holders.length === 0 &&
+      others.every(each => instances.has(each.name)) &&
+      (answersPing.or(false) || services.some(({ vip, answers }) => vip === address && answers.or(false))),
+  )
+  return served !== undefined && others.length < directors.length
+    ? { of: 'VIP', vip: served.address }
+    : undefined
+}
+
+/** The director on which a host passes a health check. */
+function findPassingCheck(name: string, cluster: Cluster): string | undefined {
+  const { directors, services, backEnds, problems, index } = cluster
+  if (problems.some(({ rule, servers }) => rule === 'failed-server-used' && servers?.has(name)))
+    return undefined
+  // keepalived may not have noticed a failure yet. But then some connections through the VIP would fail.
+  const tested = services.flatMap(service =>
+    service.servers.flatMap(({ address, checks = [] }) =>
+      service.answers.or(false) &&
+      index.nameOf(address) === name &&
+      checks.some(each => each.address === address)
+        ? { service, address }
+        : [],
+    ),
+  )
+  const addresses = backEnds.find(each => each.name === name)?.addresses ?? []
+  return directors.find(
+    ({ name: host, isActive, programs }) =>
+      (isActive && tested.some(({ service, address }) => listUsed(host, service, cluster)?.has(address))) ||
+      programs
+        .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
+        .some(
+          each =>
+            each.state === 'up' &&
+            !each.isUnchecked &&
+            addresses.includes(parseEndpoint(each.address)?.host ?? ''),
+        ),
+  )?.name
+}

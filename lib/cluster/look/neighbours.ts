@@ -1,0 +1,80 @@
+/** If a VIP fails, the neighbour table of this host shows to which director its packets go. */
+
+import { isPermanent, type Neighbour } from '../../parsers/host/neighbour.ts'
+import { waitUntilIdle } from '../../probe/concurrency.ts'
+import { readNeighbours } from '../../probe/host/neighbours.ts'
+import { waitAtMost } from '../../probe/pause.ts'
+import type { View } from '../wire/answer.ts'
+import type { Layout } from '../wire/layout.ts'
+import type { VipNeighbour } from '../wire/look.ts'
+import type { Asking, Heard } from './agents.ts'
+
+/** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */
+const patience = { vips: 2_500, directors: 1_500 }
+
+/** The checks of a run, while they are running. */
+export interface Running {
+  /** True if no check of a VIP has failed. */
+  readonly areVipsWell: Promise<boolean>
+  readonly directors: readonly { readonly heard: Promise<Heard>; askAgain(): Promise<Heard> }[]
+}
+
+/**
+ * undefined if no VIP has failed: a healthy look starts no program for this.
+ * @param onStale gets the VIPs whose entries seem to be wrong, as early as possible
+ */
+export async function watchNeighbours(
+  layout: Layout,
+  { areVipsWell, directors }: Running,
+  onStale: (vips: ReadonlySet<string>) => void,
+  asking: Asking,
+): Promise<VipNeighbour[] | undefined> {
+  if ((await waitUntilIdle(patience.vips, areVipsWell, asking.deadline)) && (await areVipsWell))
+    return undefined
+  const first = await Promise.all(directors.map(({ heard }) => waitAtMost(patience.directors, heard)))
+  const before: View[] = first.flatMap(each => each?.view ?? [])
+  const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, asking)
+  const stale = new Set(entries?.flatMap(each => (findMissedHolder(each, before) ? each.vip : [])))
+  onStale(stale)
+  if (stale.size === 0) return entries
+  // The VIP may have moved between the answers of the directors and the look at the table.
+  const second = await Promise.all(directors.map((each, at) => first[at]?.view && each.askAgain()))
+  const after: View[] = second.flatMap(each => each?.view ?? [])
+  return entries?.map(each => {
+    const holder: string | undefined = findMissedHolder(each, before)
+    return holder !== undefined && holder === findMissedHolder(each, after) ? { ...each, holder } : each
+  })
+}
+
+async function readVipNeighbours(
+  { vips, directors }: Layout,
+  views: readonly View[],
+  { probes, deadline }: Asking,
+): Promise<VipNeighbour[] | undefined> {
+  const table = await readNeighbours(probes, deadline, 'with times')
+  if (!table.ok) return undefined
+  const entries = Map.groupBy(table.value, ({ address }) => address)
+  const owners = directors.map(({ name, addresses }) => {
+    const sent = views.find(({ host }) => host === name)?.macs
+    // An older agent sends none, and a director that is down has no agent.
+    return { name, macs: sent ?? addresses.flatMap(each => entries.get(each) ?? []).map(({ mac }) => mac) }
+  })
+  const describe = ({ address: vip, mac, state }: Neighbour): VipNeighbour => {
+    // No announcement changes a permanent entry. The checks of the VIP report it.
+    const [owner, second] =
+      mac === undefined || isPermanent(state) ? [] : owners.filter(({ macs }) => macs.includes(mac))
+    return { vip, mac, director: second === undefined ? owner?.name : undefined }
+  }
+  return vips.flatMap(vip => entries.get(vip) ?? []).map(describe)
+}
+
+/** The director that has the VIP, if the entry points to another one. */
+function findMissedHolder({ vip, director }: VipNeighbour, views: readonly View[]): string | undefined {
+  const [holder, second] = views.filter(
+    ({ instances, addresses }) =>
+      instances?.some(({ held }) => held.includes(vip)) || addresses?.includes(vip),
+  )
+  return director === undefined || second !== undefined || holder?.host === director
+    ? undefined
+    : holder?.host
+}

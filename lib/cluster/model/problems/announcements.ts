@@ -1,0 +1,123 @@
+/** Routers and clients send the packets for a VIP to the director that has announced it last, even if it has lost the VIP since. */
+import { fitToDirectors } from '../../../checks/fit-hints.ts'
+import { type Action, daemon, elsewhere, fix, repeatFor } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import { describeAge } from '../../../core/days.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords } from '../../../core/text.ts'
+import { toOwnReport } from '../../agent/summarize.ts'
+import { report } from '../../rules/cluster.ts'
+import type { Report } from '../../wire/answer.ts'
+import type { Look, VipNeighbour } from '../../wire/look.ts'
+import type { Director, Parts, Vip } from '../parts.ts'
+import { isUnheard } from './moved-addresses.ts'
+
+/** Seconds for which a router of Cisco keeps an ARP entry. */
+const longestEntry = 4 * 3_600
+/** Seconds. In an ordinary failover, both directors change their roles within this time. */
+const handOver = 5
+
+export function judgeAnnouncements(look: Look, parts: Parts): Report[] {
+  const { neighbours, views } = look
+  if (neighbours === undefined) return []
+  const findHolder = ({ holders, isCertain }: Vip): string | undefined =>
+    isCertain && holders.length === 1 ? holders[0] : undefined
+  const stale = neighbours.filter(
+    ({ vip, holder }) => holder !== undefined && holder === findHolder(parts.findVip(vip)),
+  )
+  // No ARP entry leads to a routed VIP.
+  const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
+  const unseen = parts.vips.filter(
+    each => !seen.has(each.address) && findHolder(each) && isUnheard(each.address, look),
+  )
+  return parts.directors.flatMap(holder => [
+    ...reportStale(
+      stale.filter(each => each.holder === holder.name),
+      holder,
+    ),
+    ...guessSplit(
+      unseen.filter(each => findHolder(each) === holder.name),
+      holder,
+      look,
+    ),
+  ])
+}
+
+function reportStale(entries: readonly VipNeighbour[], holder: Director): Report[] {
+  if (entries.length === 0) return []
+  const vips: string[] = [...new Set(entries.map(({ vip }) => vip))]
+  const formers: string = joinWords([...new Set(entries.flatMap(({ director }) => director ?? []))])
+  const entry: string = vips.some(vip => familyOf(vip) === 4) ? 'ARP entry' : 'neighbour entry'
+  const text = say`${thisHost} has ${vips.length === 1 ? vips.join() : 'the VIPs'}, but the ${entry} of the monitoring host points to ${formers}`
+  const finding = report('vip-not-announced', text, {
+    about: { vips },
+    values: { former: formers, oldMac: entries[0]?.mac },
+    actions: adviseAnnouncement(vips, holder),
+  })
+  return [toOwnReport(holder.name, finding)]
+}
+
+/** Another director has left the MASTER role long after the holder has taken it, so both were MASTER. */
+function guessSplit(vips: readonly Vip[], holder: Director, { began }: Look): Report[] {
+  const splits = vips.flatMap(({ address, instances }) => {
+    const since: number | undefined = instances.get(holder.name)?.past?.master?.since
+    const age: number = since === undefined ? 0 : (began + holder.clock.ahead - since) / 1000
+    return [...instances].flatMap(([other, { past }]) =>
+      other !== holder.name &&
+      past?.idle?.isExact &&
+      past.idle.seconds < Math.min(age - handOver, longestEntry)
+        ? { address, other, seconds: past.idle.seconds }
+        : [],
+    )
+  })
+  const [first] = splits
+  if (first === undefined) return []
+  const addresses: string[] = [...new Set(splits.map(({ address }) => address))]
+  const text = say`${thisHost} and ${first.other} were both MASTER ${describeAge(first.seconds)} ago, so a router may have an old ARP entry`
+  const finding = report('short-split-brain', text, {
+    about: { vips: addresses },
+    values: { former: first.other, seconds: first.seconds },
+    actions: adviseAnnouncement(addresses, holder),
+  })
+  return [toOwnReport(holder.name, finding)]
+}
+
+/** The other VIPs of their instances have moved with them, even if the monitoring host has no entry for these. */
+function adviseAnnouncement(
+  failing: readonly string[],
+  { name, manager, model, instances }: Director,
+): Action[] {
+  const moved: string[] = instances
+    .or([])
+    .flatMap(({ held }) => (held.some(vip => failing.includes(vip)) ? held : []))
+  const devices = new Map(
+    model.instances.flatMap(each =>
+      each.vips.map(({ address, device }) => [address, device ?? each.ownInterface ?? each.interface?.value]),
+    ),
+  )
+  // keepalived.conf does not name a floating address.
+  const [only, second] = new Set(model.instances.map(each => each.interface?.value))
+  const findDevice = (vip: string): string | undefined =>
+    devices.get(vip) ?? (second === undefined ? only : undefined)
+  const vips: string[] = [...new Set([...failing, ...moved])]
+  const lasting: Action = {
+    ...elsewhere(
+      fix('Add vrrp_garp_master_refresh 60 to global_defs on all directors, and reload keepalived'),
+    ),
+    isLasting: true,
+  }
+  // No usual program sends an unsolicited neighbour advertisement.
+  if (vips.some(vip => familyOf(vip) === 6 || findDevice(vip) === undefined)) {
+    const restart = (host: string): Action =>
+      fix(`Restart keepalived on ${host}, so that the next MASTER announces the VIPs`, daemon.restart)
+    return [...fitToDirectors([{ host: name, manager }], restart), lasting]
+  }
+  const commands: string[] = [...Map.groupBy(vips, findDevice)].map(([device = '', same]) =>
+    repeatFor(same.map(quoteWord), vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`),
+  )
+  return [
+    elsewhere(fix(`Send gratuitous ARP on ${name}, for all routers and clients`, commands.join('; '))),
+    lasting,
+  ]
+}

@@ -1,0 +1,28 @@
+import { type Action, elsewhere, look } from '../../../core/action.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { CutOff, SignOfLife } from '../../diagnose/evidence.ts'
+
+/** It replaces the question whether these hosts are running. */
+export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
+  const [first = ''] = hosts
+  const way = `the packet filters and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
+  const packets: string =
+    from === undefined || addresses[0] === undefined ? 'icmp or icmp6' : `host ${addresses[0]}`
+  const text = `Check ${way}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`
+  return elsewhere(look(text, `tcpdump -c 20 -ni any ${packets}`))
+}
+
+function describeSign(sign: SignOfLife): string {
+  switch (sign.of) {
+    case 'agent':
+      return 'its agent answers'
+    case 'request':
+      return 'it answers a direct request'
+    case 'ping':
+      return 'it answers ping'
+    case 'health check':
+      return `it passes a health check of ${sign.director}`
+    case 'VIP':
+      return `${sign.vip} answers, and no other director has it`
+  }
+}

@@ -1,0 +1,68 @@
+/** Keeps counters of the kernel from one run to the next. Several checks read them, so a rise stays in the file for a while. */
+import type { Deadline } from '../deadline.ts'
+import type { Probes } from '../probes.ts'
+import { readUptime } from './processes.ts'
+
+/** A counter has risen by so much within the last seconds. */
+export interface Rise {
+  readonly by: number
+  readonly seconds: number
+}
+
+/** Between two times, in milliseconds since the epoch. */
+type Step = readonly [by: number, from: number, until: number]
+type Stored = readonly [name: string, value: number, steps: readonly Step[]]
+
+/** Milliseconds for which a rise counts, as errors in the log do by default. */
+const lasting = 900_000
+/** Milliseconds. After a longer pause between two runs, a rise may be old. */
+const longestPause = 3_600_000
+const mostSteps = 100
+
+/** The counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
+export async function findRises(
+  read: () => Promise<ReadonlyMap<string, number>>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Map<string, Rise>> {
+  // Each network namespace has its own counters.
+  const namespace = await probes.describeFile('/proc/self/ns/net', 'optional')
+  if (!namespace.ok) return new Map()
+  const file = `counters-${namespace.value.inode}`
+  const counters: ReadonlyMap<string, number> = await read()
+  const found = await probes.recall(file)
+  const now: number = deadline.today()
+  // The clock may have been set back.
+  const isRecent = (time: number, limit: number): boolean => now - time > -1_000 && now - time <= limit
+  const earlier = found.ok && isRecent(found.value.time, longestPause) ? found.value : { text: '', time: now }
+  const before = new Map(parseStored(earlier.text).map(each => [each[0], each]))
+  let next = [...counters].map(([name, value]): Stored => {
+    const [, last = value, steps = []] = before.get(name) ?? []
+    const all: readonly Step[] = value > last ? [...steps, [value - last, earlier.time, now]] : steps
+    return [name, value, all.filter(([, , until]) => isRecent(until, lasting)).slice(-mostSteps)]
+  })
+  if (next.some(([, , steps]) => steps.length > 0)) {
+    const uptime = await readUptime(probes)
+    const boot: number = uptime.ok ? now - uptime.value * 1000 : now
+    next = next.map(([name, value, steps]) => [name, value, steps.filter(([, from]) => from > boot)])
+  }
+  await probes.remember(file, JSON.stringify(next))
+  return new Map(
+    next.flatMap(([name, , steps]): [string, Rise][] => {
+      const by: number = steps.reduce((sum, [each]) => sum + each, 0)
+      return steps[0] === undefined ? [] : [[name, { by, seconds: Math.ceil((now - steps[0][1]) / 1000) }]]
+    }),
+  )
+}
+
+/** Another user may have written the file. */
+function parseStored(text: string): readonly Stored[] {
+  const isStep = (step: Step): boolean => step.length === 3 && step.every(Number.isFinite)
+  try {
+    return (JSON.parse(text) as Stored[]).filter(
+      ([, value, steps]) => Number.isFinite(value) && steps.every(isStep),
+    )
+  } catch {
+    return []
+  }
+}
