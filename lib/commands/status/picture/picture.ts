@@ -123,10 +123,12 @@ function placeMarks({ causes }: Story): Marks {
       for (const key of listPlaces(statement, isCause))
         marks.getOrInsert(key, { state: statement.state, fault, isCause })
   }
-  // A cause is as bad as its consequences.
+  // A director must not look better than the outage that it causes.
   for (const [at, { cause, alike, state }] of causes.entries())
     add(
-      alike.map(each => (each.state === cause.state ? { ...each, state } : each)),
+      alike.map(each =>
+        each.place === 'director' && each.state === cause.state ? { ...each, state } : each,
+      ),
       at + 1,
       true,
     )
