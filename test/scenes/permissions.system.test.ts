@@ -148,7 +148,7 @@ need(
       names: ['inet wall input', '80'],
       hint: 'nft insert rule inet wall input tcp dport 80 accept',
     })
-    await follow(r1, commandsIn(seen, /nft insert [^;]+/))
+    await follow(r1, commandsIn(seen, /nft insert [^;]+? accept/))
     await see('filter-open', r1, 'check_lvs_realserver', [...argv, '--firewall'], {
       state: 'OK',
       names: ['port 80'],

@@ -21,7 +21,14 @@ const changesKernel =
 /** The fix restores what keepalived or the kernel does at each start. */
 const restoredAtStart: readonly string[] = [
   ...['vip-bound-without-keepalived', 'vip-bound-on-backup', 'vip-partly-bound', 'vip-missing-on-master'],
-  ...['vip-without-arp', 'duplicate-on-holder', 'address-twice', 'vmac-setting', 'vmac-arp-mixed'],
+  ...[
+    'vip-without-arp',
+    'duplicate-on-holder',
+    'address-twice',
+    'vmac-setting',
+    'interface-down',
+    'vmac-arp-mixed',
+  ],
 ]
 
 /** Why the commands of a problem would not work as printed, or not last. */

@@ -41,7 +41,7 @@ export async function runPrivileged(
 }
 
 /** No line for sudoers would help then. */
-const allowSudo = [fix('Set NoNewPrivileges=no in the unit that runs this check', 'systemctl edit UNIT')]
+const allowSudo = [fix('Set NoNewPrivileges=no in the unit that runs this check, with systemctl edit')]
 
 export function explainRefusal(program: string, hint: Hint | undefined): Failure {
   const text = `cannot run ${program}: permission denied, even with sudo -n`

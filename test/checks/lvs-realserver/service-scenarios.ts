@@ -13,6 +13,17 @@ export const serviceScenarios: Scenarios = {
     names: ['80', vip, vip6],
     hints: ['systemctl --failed'],
   },
+  'the unit of the service has failed, because it could not listen on the VIP': {
+    facts: scene('dr-service-down', ({ sockets }) => {
+      const error = 'cannot bind socket (Cannot assign requested address) for [10.99.0.100:80]'
+      known(sockets).units = [
+        { unit: 'proxy.service', state: 'failed', error, isDisabled: true, ports: [80] },
+      ]
+    }),
+    state: 'CRITICAL',
+    rules: ['service-down'],
+    hints: ['sysctl -w net.ipv4.ip_nonlocal_bind=1; ', 'systemctl enable --now proxy.service'],
+  },
   ...Object.fromEntries(
     (
       [

@@ -111,7 +111,7 @@ function describeRest(pools: readonly ServedPool[]): string {
   return `. ${withVerb(listNames(left), 'serves', 'serve', 2)} all clients`
 }
 
-/** @param all its host may have several ports among these */
+/** @param all those with the same reason get the same advice */
 function advise(
   { address, reason = '' }: BackEnd,
   all: readonly BackEnd[],
@@ -122,15 +122,16 @@ function advise(
   const { host, port } = locate(address)
   const alike = all.flatMap(each => ((each.reason ?? '') === reason ? locate(each.address) : []))
   const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
+  const hosts: string[] = [...new Set(alike.flatMap(each => (each.port === port && each.host) || []))]
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
-  const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${host}`}`
+  const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
   const failure = locateFailure(reason)
   if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
-  if (isBlocked(reason)) return place(unblock(isHere ? 'the database server' : host))
+  if (isBlocked(reason)) return place(unblock(isHere ? 'the database server' : joinWords(hosts, 3)))
   if (failure === 'program') return place(look(`Read the log of ${service}`))
   const passes = (each: BackEnd): boolean =>
     each.state === 'up' && !each.isUnchecked && locate(each.address).host === host
@@ -251,7 +252,7 @@ function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | 
       : say`${name} on ${thisHost} would not start again`
     return report('proxy-would-not-start', say`${start}: ${error}`, {
       ...facts,
-      actions: [fix('Correct that, then run', again)],
+      actions: [fix('Correct the error in its settings, then run', again)],
     })
   }
   const text = say`the last reload of ${name} on ${thisHost} has failed, so it still uses its earlier files${reload?.error ? `: ${reload.error}` : ''}`
@@ -261,6 +262,6 @@ function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | 
       : `journalctl -n 30 _TRANSPORT=stdout -u ${quoteWord(unit)}`
   return report('proxy-reload-failed', text, {
     ...facts,
-    actions: [look('Read why', log), fix('Correct that, then run', again)],
+    actions: [look('Read why', log), fix('Correct the error in its settings, then run', again)],
   })
 }

@@ -33,7 +33,11 @@ export function judgeClosedPorts(ports: readonly Listening[], sockets: SocketFac
     const facts = { about: aboutTargets(targets), clients: impactOf(checksPass) }
     const values = { ports: ports.join(' '), checksPass }
     if (openOn.length === 0) {
-      const { unit, error, reason, actions } = explainClosed(own, sockets)
+      const { unit, error, reason, actions } = explainClosed(
+        own,
+        sockets,
+        targets.flatMap(({ vip }) => vip ?? []),
+      )
       const then = reason === '' ? effect : forecast('are refused', checksPass, ', so')
       const text = say`nothing listens on ${names}${place && ` of ${place}`}${reason}${then}`
       return report('service-down', text, { ...facts, values: { ...values, unit, error }, actions })

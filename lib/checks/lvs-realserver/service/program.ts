@@ -1,10 +1,11 @@
 import { type Action, fix, look, runCommand } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
 import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Unit } from '../../../probe/host/idle-units.ts'
 import type { Program } from '../../../probe/host/listeners.ts'
-import { commandToStart } from '../../lasting.ts'
+import { commandToSet, commandToStart, keepSysctls, type Setting } from '../../lasting.ts'
 import type { SocketFacts } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 
@@ -27,6 +28,7 @@ export function nameProgram(program: Program | undefined): string {
 export function explainClosed(
   ports: readonly ServicePort[],
   { units = [] }: SocketFacts,
+  vips: readonly string[],
 ): { readonly unit?: string; readonly error?: string; readonly reason: string; readonly actions: Action[] } {
   const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
   if (own !== undefined) {
@@ -35,7 +37,7 @@ export function explainClosed(
       unit,
       error,
       reason: `: ${describeUnit(own)}${error ? ` (${error})` : ''}`,
-      actions: adviseUnit(own),
+      actions: adviseUnit(own, vips),
     }
   }
   const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
@@ -59,16 +61,31 @@ function describeUnit({ unit, state, seconds }: Unit): string {
   return `${unit} ${endings[state]}`
 }
 
-function adviseUnit({ unit, state, isDisabled }: Unit): Action[] {
+function adviseUnit({ unit, state, isDisabled, error = '' }: Unit, vips: readonly string[]): Action[] {
   const name = quoteWord(unit)
   const start = commandToStart(
     unit,
     state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
   )
   if (state !== 'failed' && state !== 'restarting') return [runCommand(start)]
+  // After several failures, systemd refuses to start a unit.
+  const again = `systemctl reset-failed ${name}; ${start}`
+  const words: string[] = error.split(/[^\w.:]+/)
+  const absent = /cannot assign requested address/i.test(error)
+    ? vips.filter(vip => words.some(word => word === vip || word.replace(/:\d+$/, '') === vip))
+    : []
+  if (absent.length === 0)
+    return [
+      look('Read why it has failed', `journalctl -n 30 -u ${name}`),
+      fix('Fix that, then start it', again),
+    ]
+  const settings = [...new Set(absent.map(familyOf))].map(
+    (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
+  )
   return [
-    look('Read why it has failed', `journalctl -n 30 -u ${name}`),
-    // After several failures, systemd refuses to start a unit.
-    fix('Fix that, then start it', `systemctl reset-failed ${name}; ${start}`),
+    keepSysctls(
+      fix('Let it listen on a VIP that the host does not have yet', `${commandToSet(settings)}; ${again}`),
+      settings,
+    ),
   ]
 }

@@ -1,6 +1,6 @@
 /** Puts together what the directors, the VIP and the direct requests show about a service that the directors serve themselves. */
 
-import { elsewhere, look } from '../../../core/action.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
@@ -104,10 +104,16 @@ function reportStandbys(
       findDirector(host)?.programs.find(each => each.services.includes(key)) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
-    const action = look(
-      `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
-      `sudo ${listSockets(service)} sport = :${port}`,
-    )
+    const isCertificate: boolean =
+      problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
+    const action = isCertificate
+      ? fix(
+          `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
+        )
+      : look(
+          `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
+          `sudo ${listSockets(service)} sport = :${port}`,
+        )
     return {
       rule: 'standby-failed',
       variant: problem.rule,

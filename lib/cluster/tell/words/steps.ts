@@ -50,7 +50,8 @@ export function listSteps(incident: Fault, cluster: Cluster): NextStep[] {
 function adviseLoading({ cause, alike }: Incident, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
-  if (!isChange || actions.some(({ command }) => command === daemon.restart.usual)) return []
+  // A later command among its own actions loads the file.
+  if (!isChange || actions.slice(1).some(({ kind, command }) => kind === 'fix' && command)) return []
   const hosts: string[] = alike.flatMap(({ host, peer }) => [host, peer ?? []].flat())
   const changed = directors.filter(({ name }) => hosts.includes(name))
   return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
@@ -64,13 +65,17 @@ function adviseLoading({ cause, alike }: Incident, { directors }: Cluster): Next
 const mostGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
-function listOwnSteps({ cause, alike }: Incident, cluster: Cluster): NextStep[] {
+function listOwnSteps({ cause, alike, consequences }: Incident, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
   const same = [cause, ...alike.filter(each => isLocal && each !== cause && isOnItsHost(each, cluster))]
   const hints = [...Map.groupBy(same, ({ host }) => host)].map(([host, own]) => {
-    const all: Hint = mergeHints(own.map(({ actions }) => actions))
+    // A tracked script only shows that a program does not run. Its unit shows why a plain start would fail.
+    const ofUnit = consequences.find(
+      each => cause.shows === 'tracker' && each.host === host && each.values.unit && each.values.error,
+    )
+    const all: Hint = ofUnit?.actions ?? mergeHints(own.map(({ actions }) => actions))
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
     return { host, actions: useful.length > 0 ? useful : all }
   })
@@ -103,8 +108,9 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
 }
 
 /** The check has found the problem on the host itself, not from outside. */
-function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: Cluster): boolean {
-  const isOutside = place === 'service' || place === 'monitoring host' || check === 'check_lvs_cluster'
+function isOnItsHost({ rule, place, host, peer, about, check }: Statement, { index }: Cluster): boolean {
+  const isOfCluster: boolean = check === 'check_lvs_cluster' && rule !== 'not-enabled'
+  const isOutside = place === 'service' || place === 'monitoring host' || isOfCluster
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 

@@ -128,9 +128,12 @@ function judgeInterfaces(view: DirectorView): Finding[] {
       return report('interface-down', ...allowForChange(view, text, { ...facts, actions }))
     }
     const word = quoteWord(device)
+    const raise = runCommand(`ip link set ${word} up`)
+    // keepalived makes its own interfaces at each start.
+    const isOwn: boolean = users.some(({ expected }) => expected.ownInterface === device)
     const [problem, action] =
       link === 'down'
-        ? ['is down', keepNetwork(runCommand(`ip link set ${word} up`))]
+        ? ['is down', isOwn ? raise : keepNetwork(raise)]
         : ['has no carrier', look('Check the cable and the switch port', `ip -br link show ${word}`)]
     return report('interface-down', `${subject} ${problem}`, { ...facts, actions: [action] })
   })
