@@ -20,7 +20,7 @@ Expect that some faults of your cluster get no name: [supported.md](../supported
 | pairs with a proxy | before 0.10.0 | 8 of 10 | \`npm run lab -- pairs kept-back\` | [record](../../test/lab/pairs/first-sight.md) |
 | IPVS | before 0.10.0 | 123 of 182 | \`npm run lab -- unlisted\` | [later runs](../../test/lab/unlisted.md) |
 
-- For the pairs, the first line of \`status\` had to name the cause and its host. The patterns found no false statement.
+- For the pairs, the first sentences of \`status\` had to name the cause and its host. The patterns found no false statement.
   These sets have only kinds of faults that the rules were planned for. The two sets of 0.11.0 also had five harmless scenes each, and no false alarm.
 - For IPVS, any statement of any check counted, also beside a false one. The figure is the sum of five sets: 24 of 45, 19 of 36, 27 of 31, 26 of 34 and 27 of 36.
   The checks got new rules after each set, and typical faults occur in several sets.

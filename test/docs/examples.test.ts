@@ -16,6 +16,7 @@ import { makeFolder } from '../support/temporary.ts'
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
 looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
+looks.set('database-full', readTexts(new URL('../fixtures/status/pairs.txt.zst', import.meta.url)).get('postgresql-is-full') ?? '')
 
 /** Gets the first line of a block, and returns the whole block. */
 type Example = (firstLine: string) => string | Promise<string>
@@ -23,18 +24,18 @@ type Example = (firstLine: string) => string | Promise<string>
 async function answer(look: string, command: string): Promise<string> {
   using folder = makeFolder()
   folder.write('look.json', looks.get(look) ?? '')
-  const [, , verb, ...words] = command.replace(/ --site \S+/, '').split(' ')
+  const [, , verb, ...words] = command.replace(/ \S+\.yaml/, '').split(' ')
   const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
   const run = verb === 'status' ? runStatus : runWhatIf
   const argv: string[] = ['--from', join(folder.path, 'look.json'), ...words]
   return (await run(argv, new AbortController().signal, program)).stdout
 }
 
-/** The command in the first line, and its first lines of output. */
+/** The command in the first line, and the part of its output that matches. */
 const typed =
-  (look: string, lines: number = Number.POSITIVE_INFINITY): Example =>
+  (look: string, part: RegExp = /.*/s): Example =>
   async command =>
-    `${command}\n${(await answer(look, command)).split(/^/m).slice(0, lines).join('')}`
+    `${command}\n${part.exec(await answer(look, command))?.[0]}`
 
 const mail =
   (look: string, about: string): Example =>
@@ -47,10 +48,10 @@ const guide: readonly Example[] = [
   mail('vip-stays', 'clients'),
   typed('vip-stays'),
   typed('real-server-down'),
-  typed('database-full', 3),
+  typed('database-full', /(?:.+\n)+/),
   typed('weight-too-small'),
   typed('healthy'),
-  typed('master-stopped', 1),
+  typed('master-stopped', /.+\n/),
 ]
 
 test.each<[string, readonly Example[]]>([

@@ -108,6 +108,7 @@ async function expectAlarmAndRecovery(monitor: BootedHost, system: MonitoringSys
   expect(mails.match(/^Subject: .*(?:lvs|shop).*/gm)).toEqual([
     expect.stringMatching(/PROBLEM.*Redundancy.*WARNING/),
   ])
+  expect(mails).toContain('lvs-checks explain keepalived-not-running')
   await monitor.shell(step(7, 'start'))
   await untilMail(monitor, system, /^Subject: .*RECOVERY.*Redundancy/m)
 }
@@ -302,7 +303,8 @@ need(...bootNeeds)('docs/guide.md, on stock hosts with an include folder', () =>
     const { monitor } = cluster
     expect(isMonitored).toBe(true)
     await expectAlarmAndRecovery(monitor, nagios)
-    const history: string = await monitor.shell('lvs-checks status --history')
+    const history: string = await expectExample(monitor, 'lvs-checks status --history')
+    console.log(history)
     const [command = 'false'] = /lvs-checks status --at .*/.exec(history) ?? []
     for (const text of [history, await monitor.shell(`${command} || true`)])
       expect(text).toContain('keepalived on lvs2 was stopped')
@@ -311,7 +313,7 @@ need(...bootNeeds)('docs/guide.md, on stock hosts with an include folder', () =>
   test('the work on a director is safe, and causes no alarm', async () => {
     const { monitor } = cluster
     expect(isMonitored).toBe(true)
-    await expectExample(monitor, 'lvs-checks what-if --site /etc/lvs-checks/shop.yaml --stop lvs1')
+    await expectExample(monitor, 'lvs-checks what-if /etc/lvs-checks/shop.yaml --stop lvs1')
     const pipe: string = await scheduleDowntime(monitor, nagios)
     await monitor.shell(step('Work on', 'stop'))
     await expectExample(monitor, 'lvs-checks status --planned lvs1')
@@ -376,6 +378,8 @@ need(...bootNeeds)('docs/guide.md, on stock hosts with an include folder', () =>
     const { monitor } = cluster
     expect(isMonitored).toBe(true)
     const expected = { ...allGreen('NRPE'), 'shop-vip-192.0.2.11!': 0, 'shop-vip-192.0.2.11!Ping': 0 }
+    // Otherwise the failovers of the tests above would count as flapping.
+    for (const host of cluster.directors) await host.shell('journalctl -q --rotate --vacuum-time=1us')
     await expectGreenAfterReboot(cluster, nagios, expected)
     expect(await askServe(monitor)).toMatch(isServing)
     await expectGreenPage(monitor, expected)

@@ -1,6 +1,4 @@
 /** `npm run record-examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
-import { Pair } from '../lab/pairs/pair.ts'
-import { chooseScenes } from '../lab/pairs/report.ts'
 import { writeTexts } from '../lab/status/look-files.ts'
 import type { BootedHost } from '../support/booted-host.ts'
 import { until } from '../support/host.ts'
@@ -8,8 +6,8 @@ import { makeStockCluster } from './stock-cluster.ts'
 
 const looks = new Map<string, string>()
 
-async function save(name: string, host: BootedHost, options: string = ''): Promise<void> {
-  console.log(await host.shell(`lvs-checks status ${options} --save /run/look.json || true`))
+async function save(name: string, host: BootedHost): Promise<void> {
+  console.log(await host.shell(`lvs-checks status --save /run/look.json || true`))
   looks.set(name, await host.shell('cat /run/look.json'))
 }
 
@@ -46,15 +44,5 @@ async function recordPair(): Promise<void> {
   await save('vip-stays', monitor)
 }
 
-async function recordDatabase(): Promise<void> {
-  for (const { design, prepare, play } of await chooseScenes(['postgresql-is-full'])) {
-    const { isUnprivileged: _, ...asRoot } = design
-    await using pair = await Pair.start(asRoot, prepare)
-    await play(pair)
-    await save('database-full', pair.hosts.m, '--site /run/shop.yaml')
-  }
-}
-
 await recordPair()
-await recordDatabase()
 writeTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url), looks)
