@@ -16,7 +16,10 @@ import { makeFolder } from '../support/temporary.ts'
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
 looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
-looks.set('database-full', readTexts(new URL('../fixtures/status/pairs.txt.zst', import.meta.url)).get('postgresql-is-full') ?? '')
+looks.set(
+  'database-full',
+  readTexts(new URL('../fixtures/status/pairs.txt.zst', import.meta.url)).get('postgresql-is-full') ?? '',
+)
 
 /** Gets the first line of a block, and returns the whole block. */
 type Example = (firstLine: string) => string | Promise<string>
