@@ -46,6 +46,7 @@ export const directReaders: readonly string[] = [
   'cluster/look/ssh.ts',
   'cluster/look/transport.ts',
   'cluster/site/read-cluster.ts',
+  'cluster/site/typed-words.ts',
   'probe/host/adverts.ts',
   'probe/host/arp.ts',
   'probe/host/boot/files.ts',
