@@ -116,9 +116,13 @@ async function expectAlarmAndRecovery(monitor: BootedHost, system: MonitoringSys
 /** Schedules the downtime as the guide does, and returns the line that names the pipe for commands. */
 async function scheduleDowntime(monitor: BootedHost, system: MonitoringSystem): Promise<string> {
   const prepare: string = step('Work on', system.commandFile)
-  await monitor.shell(`${prepare}${step('Work on', 'SCHEDULE')}`)
+  const pipe: string = /^commands=.*\n/m.exec(prepare)?.[0] ?? ''
+  await monitor.shell(prepare)
+  // Unlike a reader, the test could be faster than the start of Icinga 2.
+  await expectStates(monitor, system, { 'lvs1!': 0 }, new Date())
+  await monitor.shell(pipe + step('Work on', 'SCHEDULE'))
   await untilDowntime(monitor, system, '1')
-  return /^commands=.*\n/m.exec(prepare)?.[0] ?? ''
+  return pipe
 }
 
 async function untilDowntime(monitor: BootedHost, system: MonitoringSystem, depth: string): Promise<void> {
