@@ -49,7 +49,9 @@ export async function runSshSetup(
     const parsed = parseOptions(sshSetupOptions, words, 'site')
     if (!parsed.ok) throw new Refusal(parsed.problem)
     const script: string = await writeScript(parsed.values, program, deadline)
-    return parsed.values.run ? runScript(script) : { exitCode: exitCodes.OK, stdout: script }
+    return parsed.values.run
+      ? runScript(script, parsed.values.undo)
+      : { exitCode: exitCodes.OK, stdout: script }
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
     const finding = state('UNKNOWN', error.message, {
@@ -69,9 +71,10 @@ export async function runSshSetup(
 }
 
 /** ssh may ask on the terminal, so the script gets the environment of the user, and no time limit. */
-function runScript(script: string): Result {
+function runScript(script: string, isUndo: boolean): Result {
   const { status } = spawnSync('/bin/sh', { input: script, stdio: ['pipe', 'inherit', 'inherit'] })
-  return { exitCode: status === 0 ? exitCodes.OK : exitCodes.UNKNOWN, stdout: '' }
+  if (status !== 0) return { exitCode: exitCodes.UNKNOWN, stdout: '' }
+  return { exitCode: exitCodes.OK, stdout: `The ${isUndo ? 'undo' : 'setup'} has ended without an error.\n` }
 }
 
 async function writeScript(

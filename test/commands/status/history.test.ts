@@ -233,7 +233,7 @@ describe('--history', () => {
   test('lists incidents, downtimes and gaps', async () => {
     const host = await makeHost().play('osossuuoppos     sso')
     expect((await host.ask('--history')).stdout).toMatchInlineSnapshot(`
-      "shop: 5 incidents in the looks from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
+      "shop: 5 incidents, besides planned work, in the looks from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
 
       2024-03-05 03:01:10 to 03:02:10 (seen by one look)
         CRITICAL: keepalived on lvs2 is not running

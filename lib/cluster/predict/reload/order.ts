@@ -100,7 +100,7 @@ function finishSteps(
   reloads: readonly Reload[],
   cluster: Cluster,
 ): Step[] {
-  const confirm = { action: look('Run this command again, to see whether the file has arrived') }
+  const confirm = { action: look('Run this command again, to see whether keepalived has loaded the file') }
   const all = cluster.isFilesOnly || cluster.isSaved ? steps : [...steps, confirm]
   const hosts: string[] = reloads.map(({ host }) => host).toSorted()
   return [

@@ -62,11 +62,15 @@ function isIncident(event: Incident | Blank): event is Incident {
 
 /** The newest incident comes last, next to the prompt. */
 function renderList({ cluster, history, start, end, events }: Listed, style: Style): string {
-  const { length } = events.filter(each => isIncident(each) && !each.isPlanned)
+  const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
+    each.isPlanned ? 'planned' : 'faults',
+  )
   const shown = style.isVerbose ? events : events.slice(-mostShown)
   const hidden = events.length - shown.length
   const source = cluster.histories.length > 1 ? `, according to ${recorders[history.recorder]}` : ''
-  const number = length === 0 ? 'no incident' : count(length, 'incident')
+  const number =
+    (faults.length === 0 ? 'no incident' : count(faults.length, 'incident')) +
+    (planned ? ', besides planned work,' : '')
   return [
     `${clean(cluster.name)}: ${number} in the looks from ${formatTime(start)} to ${formatTime(end)}${source}`,
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier entry', 'earlier entries')}: use -v`]),
