@@ -113,14 +113,14 @@ async function expectAlarmAndRecovery(monitor: BootedHost, system: MonitoringSys
   await untilMail(monitor, system, /^Subject: .*RECOVERY.*Redundancy/m)
 }
 
-/** Schedules the downtime as the guide does, and returns the line that names the pipe for commands. */
+/** Schedules the downtime as the guide does, and returns the lines that set its variables. */
 async function scheduleDowntime(monitor: BootedHost, system: MonitoringSystem): Promise<string> {
   const prepare: string = step('Work on', system.commandFile)
-  const pipe: string = /^commands=.*\n/m.exec(prepare)?.[0] ?? ''
+  const pipe: string = /^commands=.*\nlog=.*\n/m.exec(prepare)?.[0] ?? ''
   await monitor.shell(prepare)
   // Unlike a reader, the test could be faster than the start of Icinga 2.
   await expectStates(monitor, system, { 'lvs1!': 0 }, new Date())
-  await monitor.shell(pipe + step('Work on', 'SCHEDULE'))
+  expect(await monitor.shell(pipe + step('Work on', 'SCHEDULE'))).toContain('lvs1')
   await untilDowntime(monitor, system, '1')
   return pipe
 }
@@ -308,7 +308,6 @@ need(...bootNeeds)('docs/guide.md, on stock hosts with an include folder', () =>
     expect(isMonitored).toBe(true)
     await expectAlarmAndRecovery(monitor, nagios)
     const history: string = await expectExample(monitor, 'lvs-checks status --history')
-    console.log(history)
     const [command = 'false'] = /lvs-checks status --at .*/.exec(history) ?? []
     for (const text of [history, await monitor.shell(`${command} || true`)])
       expect(text).toContain('keepalived on lvs2 was stopped')
@@ -317,7 +316,7 @@ need(...bootNeeds)('docs/guide.md, on stock hosts with an include folder', () =>
   test('the work on a director is safe, and causes no alarm', async () => {
     const { monitor } = cluster
     expect(isMonitored).toBe(true)
-    await expectExample(monitor, 'lvs-checks what-if /etc/lvs-checks/shop.yaml --stop lvs1')
+    await expectExample(monitor, 'lvs-checks what-if --stop lvs1')
     const pipe: string = await scheduleDowntime(monitor, nagios)
     await monitor.shell(step('Work on', 'stop'))
     await expectExample(monitor, 'lvs-checks status --planned lvs1')
