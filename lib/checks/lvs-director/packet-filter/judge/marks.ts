@@ -121,14 +121,12 @@ function adviseMarks(
   services: readonly BalancedService[],
   vips: readonly string[],
 ): Action {
-  const rules = marks.map(({ family, mark, checked }) => {
-    const { servers = [], protocol = 'TCP' } =
-      services.find(each => each.mark === mark && each.family === family) ?? {}
-    const port = servers[0]?.port || checked
+  // A mark has neither a protocol nor a port. Only a health check over TCP shows them.
+  const rules = marks.map(({ family, mark, checked: port }) => {
     const isTaken = (vip: string) =>
       services.some(each => each.mark !== mark && each.address === vip && each.port === port)
     const free = vips.filter(vip => familyOf(vip) === family && !isTaken(vip))
-    const match = `-d ${free.join()} -p ${protocol.toLowerCase()} --dport ${port}`
+    const match = `-d ${free.join()} -p tcp --dport ${port}`
     const command = `${family === 6 ? 'ip6tables' : 'iptables'} -t mangle -A PREROUTING ${match} -j MARK --set-mark ${mark}`
     return { free, match, command, isKnown: port !== undefined && free.length > 0 && free.length <= mostVips }
   })
