@@ -89,27 +89,27 @@ async function measurePair(): Promise<Timing[]> {
 
   const target = { seconds: 6 }
   await drop(d1, `ip daddr ${vips[4]}`)
-  await time({ title: 'silent VIP', target, answer: /^shop is CRITICAL: 192\.0\.2\.10\b/ })
+  await time({ title: 'silent VIP', target, answer: /^shop is CRITICAL: clients .* 192\.0\.2\.10\b/ })
   await d1.shell('nft delete table inet silence')
 
   await drop(r1, '')
-  await time({ title: 'dead real server', target, answer: /^shop is CRITICAL: r1 / })
+  await time({ title: 'dead real server', target, answer: /^shop is CRITICAL: .*\. r1 / })
   await r1.shell('nft delete table inet silence')
 
   await dropVrrp(d1, d2)
   await untilBound(true, Object.values(vips), d2)
-  await time({ title: 'split brain', answer: /^shop is CRITICAL: .*d1 and d2 both answer/ }, byNrpe)
+  await time({ title: 'split brain', answer: /^shop is CRITICAL: .*d1 and d2 both answer/s }, byNrpe)
   await passVrrp(d1, d2)
 
   await scene.keepalived.d1.stop()
   await untilBound(true, Object.values(vips), d2)
   await time(
-    { title: 'keepalived stopped', answer: /^shop is CRITICAL: keepalived on d1 is not running/ },
+    { title: 'keepalived stopped', answer: /^shop is CRITICAL: .*keepalived on d1 is not running/ },
     byNrpe,
   )
 
   await d1.shell('ip link set eth0 down')
-  const dead: Case = { title: 'dead director', target, answer: /^shop is CRITICAL: d1 .* is down/ }
+  const dead: Case = { title: 'dead director', target, answer: /^shop is CRITICAL: .*\. d1 .* is down/ }
   await time(dead)
   await time(dead, { ...byNrpe, isFirst: true })
   return timings
@@ -142,6 +142,6 @@ async function measureLarge(): Promise<Timing[]> {
   const first: Timing = await time({ title: 'large cluster, healthy, first run', answer: healthy })
   await drop(large.server, 'ip daddr 198.51.100.0/23')
   const target = { seconds: 12, megabytes: 300 }
-  const answer = /^shop is CRITICAL: .*the same for 499 more services/
+  const answer = /^shop is CRITICAL: .*(?:499 more|500) services/
   return [first, await time({ title: 'large cluster, all VIPs silent', target, answer })]
 }

@@ -98,7 +98,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await edit('d2', ':808', ':908')
     await pair.untilPrinted('d2', 'journalctl -u haproxy -o cat', /has no server available/)
     expect(await askByNrpe()).toMatch(
-      /^shop is WARNING: .* no back end on d2: .*d2 would not serve after a failover/,
+      /^shop is WARNING: .* no back end on d2: .*d2 would not serve after a failover/s,
     )
   }, 300_000)
 
@@ -106,7 +106,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await pair.hosts.d2.shell('sysctl -qw net.ipv4.ip_nonlocal_bind=1')
     await Promise.all([edit('d2', 'bind *', `bind ${vip}`), pair.killProxy('d1')])
     const [whole, bare] = await Promise.all([askByNrpe(), ask('m', ...directors.map(addressOf), '--ssh')])
-    expect(whole).toMatch(/^shop is CRITICAL: on d1, nothing listens on port 80 /)
-    expect(bare).toMatch(/^lvs is CRITICAL: on \S+, nothing listens on ports 80 and 443 /)
+    expect(whole).toMatch(/^shop is CRITICAL: (?:.*\n {2})?.*on d1, nothing listens on port 80 /i)
+    expect(bare).toMatch(/^lvs is CRITICAL: (?:.*\n {2})?.*on \S+, nothing listens on ports 80 and 443 /i)
   }, 300_000)
 })

@@ -22,7 +22,7 @@ need(
     // Without a last known description, a first plan would ask the services of the site file once more.
     await run('check_lvs_cluster', '--configuration')
     const { stdout, megabytes } = await run('status', '-t', '60', '--html', page)
-    expect(stdout).toMatch(/^shop is CRITICAL: 203\.0\.113\.7 /)
+    expect(stdout).toMatch(/^shop is CRITICAL: .*203\.0\.113\.7 /)
     expect(stdout).toContain('look next: Check whether 203.0.113.7 is running')
     // Its neighbours have no agents here. They are asked early, but nothing points to them.
     expect(stdout).not.toContain('fault 2')

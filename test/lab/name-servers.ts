@@ -1,4 +1,5 @@
 /** Turns the cluster into one for DNS: NSD on r1 and r2, over UDP and TCP, and the echo of the lab beside it. */
+import { unfold } from '../support/lines.ts'
 import { type Cluster, reloadKeepalived, waitForDirector, write } from './cluster.ts'
 import { directorHead, vrrpInstance } from './config.ts'
 import { addressOf, configFile, type DirectorName, directors, vips } from './network.ts'
@@ -108,5 +109,5 @@ export async function serveNames(cluster: Cluster): Promise<void> {
 /** Runs `lvs-checks status`, when the health checks have removed so many real servers. */
 export async function askAboutNames(cluster: Cluster, removed = 0): Promise<string> {
   await waitForTables(cluster, removed)
-  return showStatus(cluster, extras)
+  return unfold(await showStatus(cluster, extras))
 }

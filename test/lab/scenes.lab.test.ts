@@ -61,7 +61,7 @@ need(
       await serveNames(cluster)
       await stopNameServer(cluster, 'r2')
       expect(await askAboutNames(cluster, 2)).toMatch(
-        /^shop is CRITICAL: on r2, nothing listens on ports 5300\/udp and 5300/,
+        /^shop is CRITICAL: .*[Oo]n r2, nothing listens on ports 5300\/udp and 5300/,
       )
     }, 240_000)
   })

@@ -5,3 +5,8 @@ const beginsWithPath = new RegExp(String.raw`^(?:${label})(?:[Oo]n \w+, )?'?(?:\
 export function isHardToRead(line: string): boolean {
   return beginsWithPath.test(line) || line.includes(') (')
 }
+
+/** The output of `status`, with the lines that continue a first line joined to it. */
+export function unfold(output: string): string {
+  return output.replace(/\n {2}(?=[\w.[])/g, ' ')
+}
