@@ -1,4 +1,4 @@
-import { type Action, daemon, fix, look, runAfter } from '../../core/action.ts'
+import { type Action, daemon, fix, look, runAfter, runCommand } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -59,6 +59,7 @@ export const faultTroubles: readonly TroubleKind[] = [
     about: aboutInterface,
     patterns: [/^Interface (\S{1,40}) deleted$/],
     text: name => `interface ${name} was deleted`,
+    hint: [runCommand(daemon.restart, 'Restart keepalived, so that it uses the new interface')],
   },
 ]
 

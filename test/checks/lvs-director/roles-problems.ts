@@ -22,6 +22,7 @@ import {
   withFaultCause,
   withInterface,
   withInterfaces,
+  withLines,
   withOtherMaster,
   withoutVips,
   withSecond,
@@ -225,6 +226,17 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
     },
   },
   'instance-fault': {
+    'the interface below a virtual MAC was deleted and created again': {
+      facts: backup(
+        withLines(
+          '(VI_1) Entering BACKUP STATE (init)',
+          '(VI_1) Entering FAULT STATE',
+          'Interface eth0 deleted',
+        ),
+      ),
+      names: ['eth0 was deleted'],
+      hints: ['systemctl restart keepalived'],
+    },
     'according to the log': { facts: backup(loggedRole('FAULT', 300)), names: ['VI_1', 'FAULT'] },
     'it should be MASTER': { argv: ['--role', 'master'], facts: backup(loggedRole('FAULT', 300)) },
     'the log shows the cause': {

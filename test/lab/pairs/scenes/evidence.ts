@@ -1,4 +1,5 @@
 /** Faults that only earlier events explain. */
+import { writeFileSync } from 'node:fs'
 import { directors, useUnicast, vip } from '../configs.ts'
 import type { Scene } from '../scene.ts'
 import { saysFiltered, saysNoKeepalived } from '../words.ts'
@@ -9,6 +10,16 @@ const addLink =
   'ip link add name lan0 link eth0 up type macvlan mode bridge; ip address add $address dev lan0'
 const moveAddress = `address=$(ip -4 -br address show eth0 | awk '{ print $3 }'); sysctl -qw net.ipv4.conf.all.arp_ignore=1
   ip address del $address dev eth0; ${addLink}; arping -U -c 1 -I lan0 \${address%/*} || true`
+const unit = `[Unit]
+After=network.target
+Before=keepalived.service
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/etc/keepalived/lan0.sh
+[Install]
+WantedBy=multi-user.target
+`
 
 export const scenes: readonly Scene[] = [
   {
@@ -41,7 +52,13 @@ export const scenes: readonly Scene[] = [
       instance: useUnicast,
       edit: config => config.replace('interface eth0', 'interface lan0'),
     },
-    prepare: pair => Promise.all(directors.map(each => pair.hosts[each].shell(moveAddress))),
+    async prepare(pair) {
+      for (const director of directors) {
+        pair.writeScript(director, 'lan0.sh', moveAddress)
+        writeFileSync(pair.hosts[director].path('/etc/systemd/system/lan0.service'), unit)
+        await pair.hosts[director].shell(`${moveAddress}; systemctl enable -q --no-reload lan0`)
+      }
+    },
     async play(pair) {
       const remove =
         'address=$(ip -4 -br address show lan0 | awk "{ print \\$3 }"); ip link del lan0; sleep 1'

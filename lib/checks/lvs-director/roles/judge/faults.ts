@@ -64,7 +64,7 @@ function reportFault(cause: Trouble | undefined, users: readonly InstanceView[])
     lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
   )
   const about = { ...aboutInstances(users), ...(cause && aboutFaultCause(cause)) }
-  const values = { cause: cause?.logged?.[0] }
+  const values = { cause: cause?.id === 'link-deleted' ? 'interface' : cause?.logged?.[0] }
   return report('instance-fault', say`${describeFaults(users)}${why}${describeFaultAge(users)}`, {
     about,
     values,
@@ -86,7 +86,7 @@ function findCause(
   return log?.lasting?.find(
     ({ id, subject = '', time = 0 }) =>
       (id === 'fault-cause' && members.includes(subject)) ||
-      (id === 'tracking-lost' && Math.abs(time - began) < atOnce),
+      ((id === 'tracking-lost' || id === 'link-deleted') && Math.abs(time - began) < atOnce),
   )
 }
 
