@@ -132,13 +132,20 @@ function fit(parts: readonly string[]): readonly string[] {
 /** One hint for several findings of one fault on one host: the first one, with the fixes of all. */
 export function mergeHints([first = [], ...others]: readonly Hint[]): Hint {
   const isFix = ({ kind, command }: Action) => kind === 'fix' && command !== undefined
-  const keyOf = ({ text, isAlternative }: Action) => `${isAlternative} ${text}`
-  const known = new Set(first.map(keyOf))
-  const added = others.flat().filter(each => each.isLasting || (isFix(each) && !each.isAlternative))
-  const all = [...first, ...others.flat().filter(each => known.has(keyOf(each)) || added.includes(each))]
-  const merged = [...Map.groupBy(all, keyOf).values()].flatMap(([action, ...same]) => {
+  // Findings of one rule have the same step at the same position. Only their lasting steps may move.
+  const number = (hint: Hint) =>
+    hint.map((action, at) => ({
+      action,
+      key: `${action.isLasting ? 'last' : at} ${isFix(action)} ${action.isAlternative}`,
+    }))
+  const known = new Set(first.map(({ command }) => command))
+  const more = others
+    .flatMap(number)
+    .filter(({ action }) => action.isLasting || (isFix(action) && !known.has(action.command)))
+  const merged = [...Map.groupBy([...number(first), ...more], ({ key }) => key).values()].flatMap(same => {
+    const action = same[0]?.action
     if (action === undefined || !isFix(action)) return action ?? []
-    const commands = [action, ...same].flatMap(({ command }) => command ?? [])
+    const commands = same.flatMap(each => each.action.command ?? [])
     // fit-hints.ts would write the command again from its intent.
     if (action[intent] !== undefined || new Set(commands).size === 1) return action
     return { ...action, command: joinCommands(commands) }

@@ -32,6 +32,8 @@ export function garble(look: Look): Look {
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`
   const messages = new Map<unknown, string>()
   const visit = (value: unknown, key: string): unknown => {
+    // Hosts with the same command share a step, so equal commands must stay equal.
+    if (key === 'command' && typeof value === 'string') return messages.getOrInsertComputed(value, next)
     if (typeof value === 'string') return sentences.has(key) && value !== '' ? next() : value
     if (Array.isArray(value)) return value.map(each => visit(each, key))
     if (typeof value !== 'object' || value === null || key === 'model' || key === 'layout') return value
