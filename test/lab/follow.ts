@@ -21,7 +21,7 @@ export interface Stage {
   askClient(): Promise<string | undefined>
   askStatus(): Promise<Look>
   /** The fix must survive each of these events on the hosts that it has changed. */
-  readonly events?: Readonly<Record<string, (hosts: readonly string[]) => Promise<unknown>>>
+  readonly events?: readonly (readonly [name: string, happen: (hosts: readonly string[]) => Promise<unknown>])[]
 }
 
 /** What a user knows beyond the printed steps. */
@@ -69,17 +69,16 @@ interface Task extends Pick<NextStep, 'kind' | 'command'> {
 }
 
 /** The steps of a cause without their alternatives, and without the advice for later. */
-export function listTasks(steps: readonly NextStep[]): Task[] {
-  const [first] = steps
+function listTasks(steps: readonly NextStep[]): Task[] {
+  // A step without a host is for that of the step before. The user begins on the monitoring host.
+  let hosts: readonly string[] = ['m']
   return steps
     .filter(({ label }) => !/^(or|for the next failover|if that does not help)\b/.test(label))
-    .map(({ kind, label, lead, text, command }) => ({
-      kind,
-      command: command && clean(command),
-      line: `${label}: ${text}`,
-      hosts: findHosts(label) ?? findHosts(lead) ?? findHosts(`${first?.label} ${first?.lead}`) ?? ['m'],
-      needsHand: command === undefined || /, then\b/.test(lead),
-    }))
+    .map(({ kind, label, lead, text, command }) => {
+      hosts = findHosts(label) ?? findHosts(lead) ?? hosts
+      const needsHand = command === undefined || /, then\b/.test(lead)
+      return { kind, command: command && clean(command), line: `${label}: ${text}`, hosts, needsHand }
+    })
 }
 
 const hostName = `(?:${hostNames.join('|')})\\b`
@@ -123,7 +122,7 @@ export async function follow(
     if (task === byHandAt && isCommandFirst) await byHand?.()
   }
   const hosts = [...new Set(tasks.flatMap(({ hosts }) => hosts))]
-  const events = Object.entries(stage.events ?? {})
+  const events = stage.events ?? []
   const remaining = new Set<string>()
   for (const [name, happen] of [['the fix', undefined] as const, ...events]) {
     await happen?.(hosts)

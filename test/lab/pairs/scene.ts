@@ -25,8 +25,8 @@ export interface Scene {
    * The host is a director, or a back end by its name in the proxy, or else by its address. Of a list, one is enough.
    */
   readonly cause?: { readonly host: string | readonly string[]; readonly words: readonly RegExp[] }
-  /** How a user follows the printed steps. `isLostAtBoot`: the scene has set up something that no boot restores. */
-  readonly reader?: Reader<(pair: Pair) => Promise<unknown>> & { readonly isLostAtBoot?: true }
+  /** How a user follows the printed steps. `cannotPlay`: the setup of the scene does not survive this event. */
+  readonly reader?: Reader<(pair: Pair) => Promise<unknown>> & { readonly cannotPlay?: 'a reload' | 'a reboot' }
   /** A line that matches one of these patterns is a false statement. */
   readonly untrue: readonly RegExp[]
 }

@@ -7,7 +7,7 @@ import { firewallCmd, reloadZone } from './surroundings.ts'
 
 /** Follows the printed steps. The fix must survive a reload and a reboot of each director that it has changed. */
 export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Followed> {
-  const { byHand, isLostAtBoot, ...reader } = scene.reader ?? {}
+  const { byHand, cannotPlay, ...reader } = scene.reader ?? {}
   const onDirectors =
     (happen: (director: Director) => Promise<unknown>) => async (hosts: readonly string[]) => {
       const changed = directors.filter(each => hosts.includes(each))
@@ -21,6 +21,7 @@ export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Foll
     await pair.reboot(director)
     await reloadZone(pair, director)
   })
+  const events = Object.entries({ 'a reload': reload, 'a reboot': reboot })
   const stage: Stage = {
     standIns: firewallCmd,
     lacks: /^(tcpdump|kubectl)\b/,
@@ -28,7 +29,7 @@ export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Foll
       pair.network.find(host as Director).run(['bash', '-c', script], { env: { HOME: '/root' } }),
     askClient: () => pair.findFailure(),
     askStatus: async () => (await pair.askStatus(scene.argv ?? [])).look,
-    events: { 'a reload': reload, ...(!isLostAtBoot && { 'a reboot': reboot }) },
+    events: events.filter(([name]) => name !== cannotPlay),
   }
   return follow(look, stage, { ...reader, byHand: byHand && (() => byHand(pair)) })
 }

@@ -174,7 +174,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilHeldBy(['d1'])
     },
     cause: { host: 'd1', words: [/eth1/, /sync.group/i] },
-    reader: { remains: ['own-network'], isLostAtBoot: true },
+    reader: { remains: ['own-network'], cannotPlay: 'a reboot' },
     untrue: [saysFiltered(), saysSplitBrain, saysNotListening('d1'), saysNotListening('d2')],
   },
   {

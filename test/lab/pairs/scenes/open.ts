@@ -279,6 +279,8 @@ export const scenes: readonly Scene[] = [
       await passMinutes(pair, 180)
     },
     cause: { host: 'd1', words: [packetFilter, adverts] },
+    // With the false uptime, the new workers would seem older than the reload.
+    reader: { cannotPlay: 'a reload' },
     untrue: [
       saysFiltered('d2'),
       saysNotListening('d1'),
