@@ -115,6 +115,8 @@ export async function follow(
   })
   const byHandAt = tasks.find(({ needsHand }) => needsHand)
   for (const task of tasks) {
+    // "When they have ended, run …"
+    if (/: When\b/.test(task.line)) await sleep(5000)
     const isCommandFirst = /\brun this\b/i.test(task.line)
     if (task === byHandAt && !isCommandFirst) await byHand?.()
     const error = await runTask(task, stage)

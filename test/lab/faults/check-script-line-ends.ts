@@ -38,5 +38,7 @@ export const fault: FaultByVersion = version => ({
       within: 8,
     },
   ],
+  // The script reports a failure as soon as it can run.
+  reader: { remains: ['script-failed'] },
   fix: [...restore('d1'), { on: 'd1', run: `rm ${script}` }],
 })

@@ -21,6 +21,7 @@ export const fault: Fault = {
   maySpeak: { 'by mark': ['refused'] },
   reader: {
     byHand: directors.map(on => edit(on, '/lb_algo sh/a\\    sh-fallback')),
+    remains: ['weight-differs'],
     undo: [...directors.flatMap(restore), { on: 'd1', run: put }],
   },
   fix: [{ on: 'd1', run: put }],

@@ -7,7 +7,10 @@ import { markPort, vips } from '../network.ts'
 import { pause, perform } from '../play.ts'
 import { pages } from './site.ts'
 
-/** The guest has no systemd, no journal and no tools for users. A call that these functions do not know fails. */
+/**
+ * The guest has no systemd, no journal and no tools for users. A call that these functions do not know fails.
+ * Its find and sed are those of BusyBox, so the printed commands get those of this machine.
+ */
 const standIns = `[ -d /etc/modules-load.d ] || mkdir /etc/modules-load.d
 unknown() { echo "unknown argument for the stand-in: $*" >&2; return 2; }
 start_keepalived() {
@@ -39,6 +42,8 @@ journalctl() {
   done
   grep -E "$pattern" /var/log/messages | tail -n $lines
 }
+find() { /host/usr/bin/find "$@"; }
+sed() { /host/usr/bin/sed "$@"; }
 sudo() { "$@"; }
 useradd() { echo "\${!#}:x:999:999::/:/usr/sbin/nologin" >>/etc/passwd; }`
 
