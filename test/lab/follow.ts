@@ -21,7 +21,10 @@ export interface Stage {
   askClient(): Promise<string | undefined>
   askStatus(): Promise<Look>
   /** The fix must survive each of these events on the hosts that it has changed. */
-  readonly events?: readonly (readonly [name: string, happen: (hosts: readonly string[]) => Promise<unknown>])[]
+  readonly events?: readonly (readonly [
+    name: string,
+    happen: (hosts: readonly string[]) => Promise<unknown>,
+  ])[]
 }
 
 /** What a user knows beyond the printed steps. */

@@ -26,7 +26,9 @@ export interface Scene {
    */
   readonly cause?: { readonly host: string | readonly string[]; readonly words: readonly RegExp[] }
   /** How a user follows the printed steps. `cannotPlay`: the setup of the scene does not survive this event. */
-  readonly reader?: Reader<(pair: Pair) => Promise<unknown>> & { readonly cannotPlay?: 'a reload' | 'a reboot' }
+  readonly reader?: Reader<(pair: Pair) => Promise<unknown>> & {
+    readonly cannotPlay?: 'a reload' | 'a reboot'
+  }
   /** A line that matches one of these patterns is a false statement. */
   readonly untrue: readonly RegExp[]
 }

@@ -66,6 +66,7 @@ export const scenes: readonly Scene[] = [
       await pair.hosts.d2.shell('sleep 3; ! grep -q :0070 /proc/net/raw')
     },
     cause: { host: 'd2', words: [/lan0/, /deleted/] },
+    reader: { cannotPlay: 'a reboot' },
     untrue: [saysFiltered(), saysNoKeepalived],
   },
 ]
