@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import { diagnose } from '../cluster/diagnose.ts'
+import { findPlaceholder, follow, type Stage } from './follow.ts'
+import { labRecordings, pairRecordings, recorded } from './status/recordings.ts'
+
+/** This recording has a step that the checks no longer print. To renew it: npm run lab -- status --write service-frozen */
+const outdated: string = 'service-frozen: ps -o pid,stat,wchan,cmd -p PID'
+
+test.each([
+  ['with IPVS', labRecordings],
+  ['with a proxy', pairRecordings],
+])('in the recorded scenes %s, each cause has a step, and no command has a placeholder', (_, recordings) => {
+  const flaws = recordings.list().flatMap(name =>
+    diagnose(recordings.open(name)).causes.flatMap(({ cause, steps }) =>
+      steps.length === 0
+        ? `${name}: ${cause.rule} has no step`
+        : steps.flatMap(({ command = '' }) => (findPlaceholder(command) ? `${name}: ${command}` : [])),
+    ),
+  )
+  expect(recordings.list().length).toBeGreaterThan(100)
+  expect(flaws.filter(flaw => flaw !== outdated)).toEqual([])
+})
+
+test.each([
+  ['iptables -t mangle -A PREROUTING -d VIP -j MARK --set-mark 1', 'VIP'],
+  ['modprobe ip_vs_SCHEDULER', 'SCHEDULER'],
+  ['ip addr del 192.0.2.10/24 dev eth0; …', '…'],
+  ['echo ip_vs >/etc/modules-load.d/lvs.conf', '›'],
+  ['iptables -D INPUT -j DROP', undefined],
+])('the placeholder of %s is %s', (command, placeholder) => {
+  expect(findPlaceholder(command)).toBe(placeholder)
+})
+
+const ended = { exitCode: 0, signal: null, stdout: '', stderr: '' }
+const healed: Stage = {
+  standIns: '',
+  run: async () => ended,
+  askClient: async () => undefined,
+  askStatus: async () => recorded('reload'),
+}
+
+test.each<[string, Partial<Stage>, string]>([
+  ['all is well', {}, 'fixed'],
+  ['the command fails', { run: async () => ({ ...ended, exitCode: 1 }) }, 'failed'],
+  ['a client gets no answer', { askClient: async () => 'timeout' }, 'failed'],
+])('a printed fix after which %s', async (_, stage, expected) => {
+  const { outcome } = await follow(recorded('tunnel-down'), { ...healed, ...stage }, {})
+  expect(outcome).toBe(expected)
+})
