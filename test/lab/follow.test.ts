@@ -10,13 +10,15 @@ test.each([
   ['with IPVS', labRecordings],
   ['with a proxy', pairRecordings],
 ])('in the recorded scenes %s, each cause has a step, and no command has a placeholder', (_, recordings) => {
-  const flaws = recordings.list().flatMap(name =>
-    diagnose(recordings.open(name)).causes.flatMap(({ cause, steps }) =>
-      steps.length === 0
-        ? `${name}: ${cause.rule} has no step`
-        : steps.flatMap(({ command = '' }) => (findPlaceholder(command) ? `${name}: ${command}` : [])),
-    ),
-  )
+  const flaws = recordings
+    .list()
+    .flatMap(name =>
+      diagnose(recordings.open(name)).causes.flatMap(({ cause, steps }) =>
+        steps.length === 0
+          ? `${name}: ${cause.rule} has no step`
+          : steps.flatMap(({ command = '' }) => (findPlaceholder(command) ? `${name}: ${command}` : [])),
+      ),
+    )
   expect(recordings.list().length).toBeGreaterThan(100)
   expect(flaws.filter(flaw => flaw !== outdated)).toEqual([])
 })
