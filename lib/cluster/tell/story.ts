@@ -177,7 +177,7 @@ function describeWell(cluster: Cluster, faults: readonly Fault[]): string | unde
     !faults.some(({ hurtsUsers, harms }) => hurtsUsers || harms.length > 0) &&
     !cluster.problems.some(isDoubt) &&
     followClients(cluster).ways.every(({ service, vip }) => service || vip)
-  return isWell ? describeServed(cluster) : undefined
+  return isWell ? describeServed(cluster, faults[0]?.state === 'CRITICAL') : undefined
 }
 
 function describePlanned({ planned: hosts }: Cluster, planned: readonly Cause[]): string[] {

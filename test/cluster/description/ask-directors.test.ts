@@ -245,16 +245,12 @@ test('a difference that only needs a reload says so', async () => {
   await monitor.compare()
   const vips = ['192.0.2.10', '192.0.2.11']
   monitor.load(first, instance({ vips }))
-  expect(await monitor.compare()).toContain(
-    '. Add it to d1, or remove it from d2',
-  )
+  expect(await monitor.compare()).toContain('. Add it to d1, or remove it from d2')
   monitor.answers['192.0.2.1'] = describeConfig(instance({ priority: 150, vips }), {
     loaded: 'no',
     loadedAgo: 3600,
   })
-  expect(await monitor.compare()).toContain(
-    '. Load the changed file on d1: systemctl reload keepalived',
-  )
+  expect(await monitor.compare()).toContain('. Load the changed file on d1: systemctl reload keepalived')
   monitor.answers['192.0.2.1'] = describeConfig(instance({ priority: 150, vips }), {
     loaded: 'no',
     loadedAgo: 3600,

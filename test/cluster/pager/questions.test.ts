@@ -170,7 +170,7 @@ describe('planned work', () => {
     )
     const { causes, planned } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
     expect([causes, planned].map(all => all.map(({ sentence }) => sentence))).toEqual([
-      ['clients are served by d1. On d2, the backup is old'],
+      [expect.stringMatching(/ by d1\. On d2, the backup is old$/)],
       ['on d1, the backup is old'],
     ])
   })

@@ -82,15 +82,19 @@ function nameTarget(target: Target, isVipKnown: boolean): string {
   return shortenKey(`${protocol} ${isVipKnown ? `:${target.port}` : endpoint}`)
 }
 
-/** For a cluster whose clients are well. It only claims what was checked. */
-export function describeServed(cluster: Cluster): string {
+/**
+ * For a cluster whose clients are well. It only claims what was checked.
+ * @param isSurprising it follows the word CRITICAL
+ */
+export function describeServed(cluster: Cluster, isSurprising = false): string {
+  const still: string = isSurprising ? 'still ' : ''
   if (listAsked(cluster).length === 0) return 'No check shows a problem for clients'
   const active = listHolders(cluster)
   if (onlyConnects(cluster))
     return active.length === 0
-      ? 'The VIPs accept connections'
-      : `${withVerb(active, 'accepts', 'accept', 3)} connections`
-  return active.length === 0 ? 'Clients are served' : `Clients are served by ${joinWords(active, 3)}`
+      ? `The VIPs ${still}accept connections`
+      : `${withVerb(active, `${still}accepts`, `${still}accept`, 3)} connections`
+  return `Clients are ${still}served${active.length === 0 ? '' : ` by ${joinWords(active, 3)}`}`
 }
 
 /** No check has got more than a connection. */
