@@ -10,7 +10,11 @@ const links = rules.flatMap(([, rule]) =>
 )
 
 test('rules explain only rules that exist', () => {
-  const known = new Set([...rules.map(([id]) => id), ...troubleKinds.map(({ id }) => `log-errors:${id}`)])
+  const known = new Set([
+    ...rules.map(([id]) => id),
+    ...troubleKinds.map(({ id }) => `log-errors:${id}`),
+    'firewall-refuses:keepalived',
+  ])
   expect(links.flatMap(({ explains = [] }) => explains).filter(id => !known.has(id))).toEqual([])
 })
 

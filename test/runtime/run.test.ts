@@ -85,7 +85,7 @@ describe('a run', () => {
       'critical',
       ['/a', '-c10'],
       2,
-      /^EXAMPLE CRITICAL - \/a is 50 bytes, expected at most 10 B \| size=50B;;10\n/,
+      /^EXAMPLE CRITICAL - the path \/a is 50 bytes, expected at most 10 B \| size=50B;;10\n/,
     ],
     [
       'with a rule set to WARNING',
@@ -215,7 +215,7 @@ describe('a probe fails', () => {
     const result = await call(['/a'], probesThatAnswer(failure('denied', 'permission denied')))
     expect(result).toEqual({
       exitCode: 3,
-      stdout: 'EXAMPLE UNKNOWN - /a: permission denied\nmore: lvs-checks explain unreadable\n',
+      stdout: 'EXAMPLE UNKNOWN - the path /a: permission denied\nmore: lvs-checks explain unreadable\n',
     })
   })
 
@@ -255,7 +255,7 @@ describe('the deadline', () => {
         new Promise(resolve => setTimeout(resolve, 200, failure('timeout', 'no answer in 0.1 s'))),
     }
     expect((await call(['/a', '-t', '0.1'], honest)).stdout).toBe(
-      'EXAMPLE UNKNOWN - /a: no answer in 0.1 s\nmore: lvs-checks explain unreadable\n',
+      'EXAMPLE UNKNOWN - the path /a: no answer in 0.1 s\nmore: lvs-checks explain unreadable\n',
     )
   })
 

@@ -21,12 +21,12 @@ test.each<[Partial<ConfigFiles>, string]>([
   [{ version: 'unknown', isVersionUnreadable: true }, 'the version of keepalived'],
 ])('the first line names a version that the check does not know: %o', async (program, subject) => {
   const line = await readFirstLine(program)
-  expect(line).toContain(`OK - ${mainPath} was read`)
+  expect(line).toContain(`OK - the file ${mainPath} was read`)
   expect(line).toContain(`(not checked: ${subject})`)
 })
 
 test.each(['2.0.19', '2.4.3', 'unknown'])('the version %s needs no note', async version => {
-  expect(await readFirstLine({ version })).toMatch(/OK - \S+ is correct: [^(]+$/)
+  expect(await readFirstLine({ version })).toMatch(/OK - the file \S+ is correct: [^(]+$/)
 })
 
 test.each(['2.1.5', 'v2.1.5', '2.1.5-9.el8', '1:2.1.5-0.2+deb11u1'])(

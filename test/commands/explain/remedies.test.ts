@@ -69,7 +69,7 @@ describe('a command that confirms an alarm', () => {
     /^journalctl /,
     /^keepalived (-t|-v|--version)/,
     /^(haproxy -c -f \S+|nginx -t)$/,
-    /^conntrack -[LC]/,
+    /^conntrack -[LCS]/,
     /^sudo -n -l/,
     /^lvs-checks what-if /,
     /^(runuser -u nagios -- )?lvs-checks status( --site FILE| -v)*$/,

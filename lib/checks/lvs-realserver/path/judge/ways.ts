@@ -2,6 +2,7 @@ import { type Action, elsewhere, fix, look, runCommand } from '../../../../core/
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, say, spell, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
+import { networkFolders } from '../../../../core/systems.ts'
 import { count } from '../../../../core/text.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '../../../../parsers/host/neighbour.ts'
@@ -23,7 +24,7 @@ interface Obstacle {
 /** Without its default route, the kernel does not know the gateway. */
 export const findGateway: Action = look(
   'Find the gateway in the network settings, then add the default route again',
-  'grep -rsiw -e gateway -e via /etc/network /etc/netplan /etc/systemd/network /etc/NetworkManager /etc/sysconfig',
+  `grep -rsiw -e gateway -e via ${Object.values(networkFolders).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
 )
 
 /** Reports where packets of clients stop on this host, with DR and TUN. */
