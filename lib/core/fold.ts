@@ -50,7 +50,7 @@ function cut(sentence: string, room: number): string {
   const plain: string = removeBrackets(sentence)
   const choices: string[] = [sentence.length, ...ends.toReversed()].flatMap(end => {
     const start: string = sentence.slice(0, end).trimEnd()
-    return [start, removeBrackets(start)]
+    return [start, start.replace(/ \([^()]*\)$/, ''), removeBrackets(start)]
   })
   const isUsable = ({ length }: string): boolean =>
     length <= room && length >= Math.min(shortestClause, room / 2, plain.length)

@@ -36,8 +36,8 @@ function examplesOf(kind: 'nagios' | 'icinga2') {
 
 /** The first line for each example. The cluster of the test has VRRP, but no virtual server and no service. */
 const results: Readonly<Record<string, string>> = {
-  'IPVS DRIFT': 'IPVS DRIFT UNKNOWN - /etc/keepalived/keepalived.conf has no virtual server',
-  'KEEPALIVED CONFIG': 'KEEPALIVED CONFIG OK - /etc/keepalived/keepalived.conf is correct',
+  'IPVS DRIFT': 'IPVS DRIFT UNKNOWN - the file /etc/keepalived/keepalived.conf has no virtual server',
+  'KEEPALIVED CONFIG': 'KEEPALIVED CONFIG OK - the file /etc/keepalived/keepalived.conf is correct',
   'LVS DIRECTOR': 'LVS DIRECTOR OK - VI_1 MASTER, VI_2 MASTER',
   'LVS REALSERVER': 'LVS REALSERVER CRITICAL - nothing listens on ports 80 and 443 of 192.0.2.10',
   'VIP CONFLICT': 'VIP CONFLICT OK - only lvs1 (00:00:5e:00:53:d1) answers for 192.0.2.10',

@@ -89,7 +89,7 @@ need(
     writeFileSync(r1.path('/run/zone'), zone('203.0.113.9'))
     await r1.shell("touch -d '1 minute' /run/zone; kill -HUP $(cat /run/nsd.pid)")
     const stale = await untilState('UDP 53', 2)
-    expect(stale.output).toContain('203.0.113.9')
+    expect(`${stale.output}\n${stale.more}`).toContain('203.0.113.9')
     expect((await nagios.force('ns', 'TCP 53')).state).toBe(0)
   })
 })

@@ -327,7 +327,14 @@ function read(run: Run): Report {
   const { state, sentence, more } = parseOutput(run.stdout)
   expect(run.exitCode).toBe(exitCodes[state])
   const after = (words: string) => more.flatMap(line => line.split(words)[1] ?? [])
-  return { state, sentence, rules: after('more: lvs-checks explain '), hints: after('hint: ') }
+  // The tree has the whole sentence of a first line that was cut.
+  const whole = more.find(line => line.startsWith('  \\_ ') && line.includes(sentence.slice(0, 40))) ?? ''
+  return {
+    state,
+    sentence: `${sentence}\n${whole}`,
+    rules: after('more: lvs-checks explain '),
+    hints: after('hint: '),
+  }
 }
 
 function expectReport(

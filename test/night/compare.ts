@@ -95,7 +95,10 @@ function listProblemRules(
       ],
     ),
     [!others.some(each => names(info, each)), 'names the port of another outage'],
-    [fixes.length === 0 || fixes.some(each => each.test(body)), `does not match ${fixes[0]}`],
+    [
+      fixes.length === 0 || fixes.some(each => each.test(body.replace(/ +$/gm, ''))),
+      `does not match ${fixes[0]}`,
+    ],
   ]
 }
 

@@ -73,7 +73,7 @@ cp /config/keepalived.conf /etc/keepalived; exec keepalived -nl`,
     ])
     expect(director.stdout).toContain('OK - VI_10 MASTER, keepalived is running in a container')
     expect(director.stdout).toContain(`no errors in /proc/${pid}/fd/2`)
-    expect(lint.stdout).toContain('OK - /etc/keepalived/keepalived.conf is correct')
+    expect(lint.stdout).toContain('OK - the file /etc/keepalived/keepalived.conf is correct')
     expect(closed).toMatchObject({ exitCode: 3, stdout: expect.stringContaining(`--config ${mounted}`) })
     expect(byPidFile.stdout).toContain('OK - VI_10 MASTER, keepalived is running in a container')
     expect(partly.stdout).toContain('OK - VI_10 MASTER')

@@ -106,7 +106,7 @@ need(
     await load(host, 'iptables-nft-restore', kubernetes(6_250))
     await host.shell(`iptables-nft -t nat -N OWN; iptables-nft -t nat -A SERVICES -d ${vips[4]} -j OWN
       iptables-nft -t nat -A OWN -p tcp --dport 80 -j REDIRECT --to-ports 81`)
-    expect(await check(host)).toMatch(/^LVS REALSERVER CRITICAL .*nat OWN .*--to-ports 81/)
+    expect(await check(host)).toMatch(/^LVS REALSERVER CRITICAL .*nat OWN .*--to-ports 81/s)
     const config = 'virtual_server fwmark 7 {\n lb_kind DR\n real_server 192.0.2.22 80 {\n }\n}\n'
     writeFileSync(host.path('/run/marked.conf'), config)
     const output = await measure(host, 'check_lvs_director', ['-f', '/run/marked.conf'])
