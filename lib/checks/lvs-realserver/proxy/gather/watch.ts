@@ -108,15 +108,17 @@ async function readHaproxyLog(
   deadline: Deadline,
 ): Promise<Pool<ConfiguredServer>[]> {
   if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
-  const { unit, loaded, words } = proxy
+  const { unit, words, worker } = proxy
   const all = unit === undefined ? [] : await readUnitLog(unit, true, probes, deadline)
+  // The workers of 1.8 may print nothing.
+  const starts = all.filter(({ text }) => /new worker/i.test(text))
+  const isOnTime: boolean = starts.some(({ time }) => Math.abs(time - proxy.loaded) < 5_000)
+  // After a step of the clock, only the process id shows the start.
+  const start = starts[0]?.text.includes(`(${worker})`) ? starts[0] : undefined
+  const loaded: number = isOnTime ? proxy.loaded : (start?.time ?? proxy.loaded)
   const since: number = Math.max(loaded - 100, all.find(({ isLoss }) => isLoss)?.time ?? 0)
   const isPrinted: boolean = !config.isQuiet && words.some(each => each === '-Ws' || each === '-db')
-  // The workers of 1.8 may print nothing.
-  const hasStart: boolean = all.some(
-    ({ time, text }) => Math.abs(time - loaded) < 5_000 && /new worker/i.test(text),
-  )
-  const isComplete: boolean = isPrinted && since < loaded && hasStart
+  const isComplete: boolean = isPrinted && since < loaded && (isOnTime || start !== undefined)
   const lines: readonly { readonly text: string; readonly time?: number }[] =
     all.length > 0 && isPrinted ? all.filter(({ time }) => time >= since) : await readLogFile(proxy, probes)
   const reports = new Map<string, Report>()
