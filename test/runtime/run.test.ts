@@ -91,7 +91,7 @@ describe('a run', () => {
       'with a rule set to WARNING',
       ['/a', '-c10', '--state', 'too-big=warning'],
       1,
-      /^EXAMPLE WARNING - \/a is 50 bytes/,
+      /^EXAMPLE WARNING - the path \/a is 50 bytes/,
     ],
     ['with a rule set to OK', ['/a', '-c10', '--state=too-big=ok'], 0, /^EXAMPLE OK - /],
     ['the other mode', ['--tell', '-F', 'x', '--loud'], 0, /^EXAMPLE OK - told x\n$/],
