@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
-import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { BuildProblem } from '../build/node-runtime.ts'
 import { type Content, compress, docs, listContent, type Places, readText } from './content.ts'
 import { type Order, pack } from './order.ts'
 import { maintainer, packageName, type Release } from './release.ts'
@@ -15,7 +14,7 @@ const places: Places = {
   licence: `${docs}/copyright`,
 }
 const architectures = { x64: 'amd64', arm64: 'arm64' } as const
-/** Bytes that users have to download at most. */
+/** Bytes that users have to download at most. A test demands it before each release, but it must not stop the build of a user. */
 export const largestDeb = 32e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
@@ -33,9 +32,6 @@ export async function makeDeb({ binary, arch, release, fast, work, output }: Ord
   const compression = fast ? ['-Zgzip', '-z1'] : ['-Znone', '--no-uniform-compression']
   await pack('dpkg-deb', [...compression, '--root-owner-group', '--build', work, join(output, name)], release)
   if (!fast) await compressData(join(output, name), { arch, release, work })
-  const { size } = statSync(join(output, name))
-  if (!fast && size > largestDeb)
-    throw new BuildProblem(`${name} has ${size} bytes, expected at most ${largestDeb}`)
   return name
 }
 

@@ -221,7 +221,10 @@ describe('on this host', () => {
       await using vip = await startBalancer([one, two, three, four].map(toBackend))
       const output = await check([...on(vip), '--connections', '8', '-s', 'Welcome', '-c', '1.5', '-t', '4'])
       expect(output.verdict).toBe('CRITICAL 2 connections-failed')
-      for (const name of [vip.endpoint, '2 of 8', '25 %', reason]) expect(output.sentence).toContain(name)
+      for (const name of [vip.endpoint, '2 of 8']) expect(output.sentence).toContain(name)
+      // A long reason continues below the first line.
+      for (const name of ['25 %', reason])
+        expect([output.sentence, ...output.more.slice(0, 1)].join()).toContain(name)
       expect(measured(output, 'failed')).toBe(25)
       expect(measured(output, 'connections')).toBe(8)
       expect(vip.connections).toBe(8)
