@@ -175,7 +175,8 @@ function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
   const place: string = /\. See \S{1,70}:\d+:\d+$/.exec(wordings[0] ?? '')?.[0] ?? ''
   const [whole = '', brief = ''] = wordings.map(each => each.slice(0, each.length - place.length))
   const { line, rest } = fold([whole, brief], room - place.length - more.length)
-  return { line: separateBrackets(line + place + more), rest: worst === finding ? rest : [] }
+  const end: string = line.endsWith('.') ? place.slice(1) : place
+  return { line: separateBrackets(line + end + more), rest: worst === finding ? rest : [] }
 }
 
 function findWorst(finding: Finding): [worst: Finding, more: string] {

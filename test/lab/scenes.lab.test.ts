@@ -181,7 +181,7 @@ function testNameServers(cluster: Cluster): void {
     await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
     const output = await askAboutNames(cluster)
     expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
-    expect(output).toMatch(/CRITICAL: .* r1 at 192\.0\.2\.21:5300 .*203\.0\.113\.79.* blind .* records/)
+    expect(output).toMatch(/CRITICAL: .* r1 fails a direct request .*203\.0\.113\.79.* blind .* records/)
   })
 
   test('a name server with the wrong zone is named', async () => {

@@ -22,7 +22,7 @@ export const fault: Fault = {
       by: 'drift d1',
       rule: 'config-error',
       state: 'UNKNOWN',
-      names: [':2:1:', 'global_defs'],
+      names: [':2:1', 'global_defs'],
       within: 5,
     },
   ],
