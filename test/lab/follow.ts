@@ -92,7 +92,7 @@ function findHosts(words: string): readonly string[] | undefined {
   return namedHosts.exec(words)?.[1]?.split(/, | and /)
 }
 
-/** Follows the steps for all causes of a look that begin with a fix. If there is none, it tries the first step. */
+/** Follows the steps for all causes of a look that begin with a fix. Without such a cause, it tries the first step. */
 export async function follow(
   look: Look,
   stage: Stage,
