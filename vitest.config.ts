@@ -18,8 +18,8 @@ process.env.NODE_COMPILE_CACHE ??= `${import.meta.dirname}/node_modules/.cache/c
 // The name of a file gives its tier. The name of a project starts with its tier.
 const system = ['test/**/*.system.test.ts']
 const lab = ['test/**/*.lab.test.ts']
-const packaging = ['test/**/*.packaging.test.ts']
-const notPlain = [...system, ...lab, ...packaging]
+const slow = ['test/**/*.slow.test.ts']
+const notPlain = [...system, ...lab, ...slow]
 
 /** Without a network, the error of a query would depend on the machine's resolver. */
 const noResolver = ['test/support/no-resolver.ts']
@@ -103,7 +103,7 @@ export default defineConfig({
           sequence: { groupOrder: 1 },
         },
       },
-      { extends: true, test: { name: 'packaging', include: packaging } },
+      { extends: true, test: { name: 'slow', include: slow } },
       { extends: true, test: { name: 'lab', include: lab, exclude: measured, retry } },
       {
         // Runs after all other tests, so that they do not disturb its measurements.

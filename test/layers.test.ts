@@ -199,7 +199,7 @@ describe('committed files', () => {
   test('sources have names in kebab-case, except for check_NAME.ts', () => {
     const odd = sources.filter(
       file =>
-        !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:(?:\.system|\.lab|\.packaging)?\.test)?\.ts$/.test(
+        !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:(?:\.system|\.lab|\.slow)?\.test)?\.ts$/.test(
           file,
         ),
     )

@@ -87,9 +87,9 @@ export const stages: readonly (readonly Step[])[] = [
   ],
   [
     {
-      name: 'packaging',
+      name: 'slow',
       about: 'the slow variants of packaging and of the build',
-      script: 'npm run test:prepare -- packaging\nnpm run test:packaging',
+      script: 'npm run test:prepare -- slow\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,
     },

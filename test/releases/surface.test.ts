@@ -42,8 +42,6 @@ describe.each(releases)('what users wrote for %s', release => {
 })
 
 test('the changelog has one section for each release', () => {
-  // The fixtures of 0.3.0 to 0.9.0 are states between two releases.
-  const published: string[] = releases.filter(each => !/^0\.[3-9]\./.test(each))
   const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8')
-  expect(changelog.match(/(?<=^## )\S+/gm)).toEqual([...new Set([...published, version])].reverse())
+  expect(changelog.match(/(?<=^## )\S+/gm)).toEqual([...new Set([...releases, version])].reverse())
 })

@@ -9,10 +9,8 @@ import { need } from '../support/need.ts'
 import { clusters, fixtures, releases, siteOf } from './fixtures.ts'
 
 const packaged = join(import.meta.dirname, '../../nagios-cfg')
-/** The versions from 0.3.0 to 0.9.0 were never released, so upgrade.test.ts is enough for them. */
-const published = releases.filter(release => !/^0\.[3-9]\./.test(release))
 /** Users of 0.2.0 and later call the commands of the package. */
-const cases = [['0.1.0', false], ...published.map(release => [release, true])] as [string, boolean][]
+const cases = [['0.1.0', false], ...releases.map(release => [release, true])] as [string, boolean][]
 
 /** Upgrades one cluster after the other. The monitoring system must accept each step. */
 async function upgradeAll(format: string, folder: string, main: string) {

@@ -11,7 +11,7 @@ describe('the choice of steps', () => {
   })
   test('only --all runs the slow steps', () => {
     expect(namesFor().flat()).toEqual(expect.arrayContaining(['static', 'test', 'bare', 'lab', 'system']))
-    expect(namesFor().flat()).not.toContain('packaging')
+    expect(namesFor().flat()).not.toContain('slow')
     expect(chooseStages(['--all'])).toEqual(stages)
   })
   test('an unknown step is an error', () => {

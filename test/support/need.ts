@@ -7,7 +7,7 @@ import { describeMissing, type NeedName } from './requirements.ts'
  * @throws an error in a file of `npm test`, which must run on every machine
  */
 export function need(...names: readonly NeedName[]): (title: string, body: () => unknown) => void {
-  if (!/\.(?:system|lab|packaging)\.test\.ts$/.test(expect.getState().testPath ?? ''))
+  if (!/\.(?:system|lab|slow)\.test\.ts$/.test(expect.getState().testPath ?? ''))
     throw new Error('npm test must need nothing: move these tests to a file NAME.system.test.ts')
   const missing = describeMissing(names)
   return (title, body) =>

@@ -7,7 +7,7 @@ import { expectPrintedCommandsWork, mustType, readInstallSteps } from './printed
 
 vi.setConfig({ testTimeout: 1000 * installSeconds, hookTimeout: 1000 * installSeconds })
 
-// npm.packaging.test.ts has the other ways and versions.
+// npm.slow.test.ts has the other ways and versions.
 need(
   'root',
   'npm',
