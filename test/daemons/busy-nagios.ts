@@ -1,5 +1,5 @@
 import { openSync, readSync } from 'node:fs'
-import type { Host } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { type Nagios, startNagios } from './nagios.ts'
 

@@ -13,7 +13,7 @@ import {
 import { icingaString, macroFree, nagiosArgument } from '../../lib/commands/objects/write/escape.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { registry } from '../../plugins/index.ts'
-import { makeHost } from '../support/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { type Site, startSite } from '../support/http-server.ts'
 import { need } from '../support/need.ts'
 import type { RunningServer } from '../support/servers.ts'

@@ -3,8 +3,9 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { isAlive } from '../support/process.ts'
+import { until } from '../support/until.ts'
 
 export interface DaemonOptions {
   /** The folder for `printed.txt`, its stdout and stderr. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { hideLoad } from '../support/host.ts'
+import { hideLoad } from '../support/hosts/host.ts'
 import { makeLan } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { checks } from '../support/plan.ts'

@@ -3,7 +3,8 @@ import { Agent, request } from 'node:https'
 import { Duplex } from 'node:stream'
 import { connect, type TLSSocket } from 'node:tls'
 import type { Identity } from '../support/certificate.ts'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { until } from '../support/until.ts'
 
 /** An object in Icinga's API. */
 export interface IcingaObject {

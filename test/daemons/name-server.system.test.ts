@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
-import { until } from '../support/host.ts'
 import { hosts, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
+import { until } from '../support/until.ts'
 import { vrrpConfig } from '../support/vrrp.ts'
 import { startNagios } from './nagios.ts'
 

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Run, type RunOptions, runProgram } from '../support/binary.ts'
-import type { Host } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { freePort, startDaemon } from './daemon.ts'
 

@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Run, runBinary } from '../support/binary.ts'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { until } from '../support/until.ts'
 import { type Daemon, startDaemon } from './daemon.ts'
 import { builtChecks, type Nagios } from './nagios.ts'
 

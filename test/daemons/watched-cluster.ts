@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PlanService } from '../../lib/cluster/site/plan.ts'
-import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
 import type { Alarm } from './alarms.ts'
 import { makeScene, type Scene, stopServing } from './scene.ts'
 

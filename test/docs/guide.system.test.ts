@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type BootedHost, bootNeeds } from '../support/booted-host.ts'
-import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
 import {
   checkOnce,
   expectStates,

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { type Checked, parseStatus } from '../daemons/status.ts'
 import type { BootedHost } from '../support/booted-host.ts'
-import { until } from '../support/host.ts'
+import { until } from '../support/until.ts'
 
 /** Nagios or Icinga 2 on a booted host. Both write the same status file, and read the same commands. */
 export interface MonitoringSystem {

@@ -1,7 +1,7 @@
 /** `npm run record-examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
 import { writeTexts } from '../lab/status/look-files.ts'
 import type { BootedHost } from '../support/booted-host.ts'
-import { until } from '../support/host.ts'
+import { until } from '../support/until.ts'
 import { makeStockCluster } from './stock-cluster.ts'
 
 const looks = new Map<string, string>()

@@ -2,8 +2,8 @@ import { copyFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { type BootedHost, Network } from '../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../support/booted-ssh.ts'
-import { until } from '../support/host.ts'
 import { makeHostPackage } from '../support/host-package.ts'
+import { until } from '../support/until.ts'
 
 /**
  * Two directors with keepalived and HAProxy, and a monitoring host whose nginx plays both back ends. Nothing of ours is installed.

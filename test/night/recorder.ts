@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { overload } from '../../lib/probe/overload.ts'
 import { builtChecks } from '../daemons/nagios.ts'
-import type { Host } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { type Question, questions } from './events.ts'
 
 export interface Mail {

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { builtChecks } from '../daemons/nagios.ts'
-import type { Host } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { hosts, vips } from '../support/lan.ts'
 import type { Director, Question } from './events.ts'
 

@@ -1,6 +1,7 @@
 import { runCheck } from '../../plugins/index.ts'
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
-import { type Host, makeHost } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { type Case, ourCommand, type Peer, splitWords } from './case.ts'
 import { openStage } from './scenes.ts'
 

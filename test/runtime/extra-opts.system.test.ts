@@ -2,7 +2,7 @@ import { chmodSync, chownSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { usualPaths } from '../../lib/runtime/extra-opts/section.ts'
-import { makeHost } from '../support/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
 

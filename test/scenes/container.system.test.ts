@@ -1,8 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
-import { type Host, makeHost, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
 
 const id = 'ab'.repeat(32)
 const mounted = '/run/kolla/keepalived/keepalived.conf'

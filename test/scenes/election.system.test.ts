@@ -4,10 +4,11 @@ import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { describeReason } from '../../lib/commands/status/output/data.ts'
 import { diagnose } from '../cluster/diagnose.ts'
 import { reportOf } from '../cluster/support.ts'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeLan } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { sceneNeeds } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { logOf, startKeepalived, untilBound } from '../support/vrrp.ts'
 
 const track = (line: string) => `track_script {\n${line}\n}`

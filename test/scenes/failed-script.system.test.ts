@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { type Expected, expectVerdict, sceneNeeds } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { ask } from '../support/verdict.ts'
 import { holderOf, startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 

@@ -1,9 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { allOptions, sceneNeeds } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { master, startKeepalived, startPair, untilBound } from '../support/vrrp.ts'
 

@@ -5,11 +5,12 @@ import { startNrpe } from '../daemons/nrpe.ts'
 import { addBackEnds, backEndLogs, findFailures, readLog, startBackEnds } from '../support/back-ends.ts'
 import type { Run } from '../support/binary.ts'
 import { makeCertificates } from '../support/certificates.ts'
-import { type Host, hideLoad, until } from '../support/host.ts'
+import { type Host, hideLoad } from '../support/hosts/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { sceneNeeds } from '../support/scene.ts'
 import { allowKey, makeRootKey, prepareForSsh, sshNeeds, startSshd, trustHost } from '../support/sshd.ts'
+import { until } from '../support/until.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 
 const looks = 200

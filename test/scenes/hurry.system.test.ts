@@ -8,9 +8,9 @@ import { batchQuestions } from '../../lib/probe/share-routes.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { until } from '../support/host.ts'
 import { hosts, type Lan, makeLan, secondVips, take } from '../support/lan.ts'
 import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
 
 /** Port 81 is silent. Port 82 answers only its first connection, and port 83 loses the first one for 4.5 s. */
 const filter = `table inet wall {

@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { runBinary } from '../support/binary.ts'
-import { type Host, hideLoad, makeHost } from '../support/host.ts'
+import { type Host, hideLoad } from '../support/hosts/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 

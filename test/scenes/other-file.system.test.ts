@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeLan, secondVips, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { expectVerdict, sceneNeeds } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { ask } from '../support/verdict.ts'
 import { untilBound, vrrpConfig } from '../support/vrrp.ts'
 

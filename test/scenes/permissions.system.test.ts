@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { Host } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { findMissing } from '../support/permissions.ts'

@@ -4,7 +4,7 @@ import { verifyIcinga } from '../daemons/icinga.ts'
 import { startNagios } from '../daemons/nagios.ts'
 import { serve } from '../daemons/scene.ts'
 import type { Run } from '../support/binary.ts'
-import { type Host, hideLoad, until } from '../support/host.ts'
+import { type Host, hideLoad } from '../support/hosts/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { sceneNeeds } from '../support/scene.ts'
@@ -17,6 +17,7 @@ import {
   startSshd,
   trustHost,
 } from '../support/sshd.ts'
+import { until } from '../support/until.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 
 const config = (priority: number): string =>

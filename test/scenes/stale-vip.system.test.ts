@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
 import { answersForBoth, hosts, isBound, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { allOptions, expectProblem, sceneNeeds, see } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { bothVips, startPair, untilBound } from '../support/vrrp.ts'
 
 const both = Object.values(vips)

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { until } from '../support/host.ts'
 import { makeLan, secondVips, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { expectVerdict, sceneNeeds } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { ask } from '../support/verdict.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { until } from '../support/host.ts'
 import { answersForBoth, connect, dropVrrp, hosts, makeLan, take, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { allOptions, allowTcpdump, expectProblem, sceneNeeds, see, vipOptions } from '../support/scene.ts'
+import { until } from '../support/until.ts'
 import { logOf, startKeepalived, startPair, untilBound, vrrpConfig } from '../support/vrrp.ts'
 
 need(

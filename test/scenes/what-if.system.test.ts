@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { type Design, keepalivedConfig, keepalivedFile, trackProcess, vip } from '../lab/pairs/configs.ts'
 import { Pair, pairNeeds } from '../lab/pairs/pair.ts'
-import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
 
 const weak: Design = { proxy: 'haproxy', script: trackProcess('haproxy', -20) }
 const strong: Design = { proxy: 'haproxy' }

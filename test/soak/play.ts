@@ -9,9 +9,9 @@ import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
 import { freePort } from '../daemons/daemon.ts'
 import { startServe } from '../daemons/serve.ts'
 import { makeIdentity } from '../support/certificate.ts'
-import { until } from '../support/host.ts'
 import { listen } from '../support/servers.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { until } from '../support/until.ts'
 
 export interface Soak {
   readonly checks: number

@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { backEndFolder } from './back-end-files.ts'
 import type { StoredIdentity } from './certificates.ts'
-import { type Host, until } from './host.ts'
+import type { Host } from './hosts/host.ts'
+import { until } from './until.ts'
 
 /** Adds MariaDB, PostgreSQL, Redis, Postfix and fail2ban to the /usr of one host. Call it before other mounts in /usr. */
 export async function addBackEnds(host: Host): Promise<void> {

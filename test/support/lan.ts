@@ -1,4 +1,5 @@
-import { type Host, makeHost } from './host.ts'
+import type { Host } from './hosts/host.ts'
+import { makeHost } from './hosts/namespaces.ts'
 
 /**
  * One Ethernet segment with the hosts of a cluster. Each scene makes its own, and several can exist at the same time.

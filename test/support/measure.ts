@@ -1,5 +1,5 @@
 import type { Run } from './binary.ts'
-import type { Host } from './host.ts'
+import type { Host } from './hosts/host.ts'
 
 export interface Measured extends Run {
   readonly seconds: number

@@ -1,5 +1,5 @@
 import { type Run, runBinary } from './binary.ts'
-import type { Host } from './host.ts'
+import type { Host } from './hosts/host.ts'
 
 /** Runs `lvs-checks permissions` on a host as root. */
 export function findMissing(host: Host, ...argv: readonly string[]): Promise<Run> {

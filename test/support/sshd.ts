@@ -1,8 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { type Host, until } from './host.ts'
+import type { Host } from './hosts/host.ts'
 import { copyEtc } from './permissions.ts'
 import type { NeedName } from './requirements.ts'
+import { until } from './until.ts'
 
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 

@@ -3,7 +3,7 @@ import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import { overload } from '../../lib/probe/overload.ts'
 import type { Run, RunOptions } from './binary.ts'
-import type { Host } from './host.ts'
+import type { Host } from './hosts/host.ts'
 
 /** The result of a check on a host of a test. */
 export interface Verdict {

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { type Host, until } from './host.ts'
+import type { Host } from './hosts/host.ts'
 import { isBound, type Lan, secondVips, vips } from './lan.ts'
+import { until } from './until.ts'
 
 /** A running keepalived with VRRP only. It ends with its host at the latest. */
 export interface Keepalived {

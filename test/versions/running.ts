@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { type Host, until } from '../support/host.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { until } from '../support/until.ts'
 
 const configFile = '/etc/keepalived/keepalived.conf'
 

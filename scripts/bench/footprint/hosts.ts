@@ -3,7 +3,8 @@ import { Turns } from '../../../lib/probe/turns.ts'
 import { type BootedHost, Network } from '../../../test/support/booted-host.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
-import { hideLoad, until } from '../../../test/support/host.ts'
+import { hideLoad } from '../../../test/support/hosts/host.ts'
+import { until } from '../../../test/support/until.ts'
 
 export interface Pair {
   readonly cluster: string

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { type Checked, parseStatus } from '../../../test/daemons/status.ts'
 import type { BootedHost } from '../../../test/support/booted-host.ts'
-import { until } from '../../../test/support/host.ts'
+import { until } from '../../../test/support/until.ts'
 import { nameOf, planFirstRuns } from './schedule.ts'
 
 const statusFile: string = '/var/lib/nagios4/status.dat'

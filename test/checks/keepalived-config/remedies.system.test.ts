@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { remedies as configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
-import { type Host, until } from '../../support/host.ts'
+import type { Host } from '../../support/hosts/host.ts'
 import { isBound, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
+import { until } from '../../support/until.ts'
 import { backup, logOf, master, startKeepalived, untilBound } from '../../support/vrrp.ts'
 
 const remedies = Object.entries(configRemedies)

@@ -1,7 +1,7 @@
 import type { BootFact } from '../../../lib/cluster/wire/boot.ts'
 import { runProgram } from '../../support/binary.ts'
 import { type BootedHost, Network } from '../../support/booted-host.ts'
-import { until } from '../../support/host.ts'
+import { until } from '../../support/until.ts'
 import { askAgent } from './booted.ts'
 import {
   filtered,

@@ -11,10 +11,10 @@ import { startIcinga } from '../../daemons/icinga.ts'
 import { startServe } from '../../daemons/serve.ts'
 import { makeIdentity } from '../../support/certificate.ts'
 import { checks } from '../../support/contract.ts'
-import { until } from '../../support/host.ts'
 import { need } from '../../support/need.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 
 /** Icinga signs only with RSA. */
 const authority = makeIdentity({ name: 'Icinga CA', from: -1, until: 30, isAuthority: true, isRsa: true })

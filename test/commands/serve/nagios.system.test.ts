@@ -9,11 +9,11 @@ import { builtChecks } from '../../daemons/nagios.ts'
 import { startServe } from '../../daemons/serve.ts'
 import { soak } from '../../soak/play.ts'
 import { runBinary } from '../../support/binary.ts'
-import { until } from '../../support/host.ts'
 import { startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 
 const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')
 const ask = async (nagios: BusyNagios, question: string) =>

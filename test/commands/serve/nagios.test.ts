@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { startServe } from '../../daemons/serve.ts'
 import { runBinary } from '../../support/binary.ts'
-import { until } from '../../support/host.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 
 describe('lvs-checks serve', () => {
   test('reports a folder that cannot be made', async () => {

@@ -4,8 +4,8 @@ import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { Runner } from '../../../lib/commands/serve/runner/runner.ts'
 import { keepBusy } from '../../support/busy.ts'
-import { until } from '../../support/host.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 import { registry } from './bad-checks.ts'
 
 function makeRunner(most = 2, thread: WorkerOptions = {}) {

@@ -5,10 +5,11 @@ import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import { startDaemon } from '../../daemons/daemon.ts'
 import { builtChecks } from '../../daemons/nagios.ts'
 import { makeScene, type Scene } from '../../daemons/scene.ts'
-import { type Host, until } from '../../support/host.ts'
+import type { Host } from '../../support/hosts/host.ts'
 import { vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 import { untilBound } from '../../support/vrrp.ts'
 
 const program = join(builtChecks, 'lvs-checks')

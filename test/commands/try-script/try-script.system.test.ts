@@ -1,8 +1,10 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Run, type RunOptions, runBinary } from '../../support/binary.ts'
-import { type Host, makeHost, until } from '../../support/host.ts'
+import type { Host } from '../../support/hosts/host.ts'
+import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
+import { until } from '../../support/until.ts'
 import { logOf } from '../../support/vrrp.ts'
 
 const folder = '/etc/keepalived'

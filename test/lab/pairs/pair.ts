@@ -6,9 +6,10 @@ import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
 import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
-import { hideLoad, until } from '../../support/host.ts'
+import { hideLoad } from '../../support/hosts/host.ts'
 import { type HostName, isBound, hosts as lan } from '../../support/lan.ts'
 import type { NeedName } from '../../support/requirements.ts'
+import { until } from '../../support/until.ts'
 import { openLook } from '../status/look-files.ts'
 import {
   addressOf,

@@ -3,7 +3,9 @@ import { spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import type { InstanceState } from '../../../lib/simulation/situation.ts'
-import { type Host, makeHost, until } from '../../support/host.ts'
+import type { Host } from '../../support/hosts/host.ts'
+import { makeHost } from '../../support/hosts/namespaces.ts'
+import { until } from '../../support/until.ts'
 import { addressOf, locateVip, type Place } from './render.ts'
 
 /** The kernel of a director has added or removed a VIP. Times are seconds since 1970. */

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { type Host, makeHost } from '../../support/host.ts'
+import type { Host } from '../../support/hosts/host.ts'
+import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 
 const module = join(import.meta.dirname, '../../../lib/runtime/real-probes.ts')

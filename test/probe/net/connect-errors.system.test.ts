@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { until } from '../../support/host.ts'
 import { hosts, type Lan, makeLan } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
+import { until } from '../../support/until.ts'
 import { ask } from '../../support/verdict.ts'
 
 need(

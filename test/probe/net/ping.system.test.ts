@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { ping } from '../../../lib/probe/net/ping.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
-import { until } from '../../support/host.ts'
 import { need } from '../../support/need.ts'
 import { countResources, leftForGood } from '../../support/process.ts'
+import { until } from '../../support/until.ts'
 import { loopback } from './ping-request.ts'
 
 need('ping', 'root')('the ping of this machine', () => {

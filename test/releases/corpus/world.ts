@@ -5,9 +5,11 @@ import { once } from 'node:events'
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { makeIdentity } from '../../support/certificate.ts'
-import { type Host, hideLoad, makeHost, until } from '../../support/host.ts'
+import { type Host, hideLoad } from '../../support/hosts/host.ts'
+import { makeHost } from '../../support/hosts/namespaces.ts'
 import { connect, isBound } from '../../support/lan.ts'
 import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { until } from '../../support/until.ts'
 import type { Entry, Played } from './corpus.ts'
 
 /**

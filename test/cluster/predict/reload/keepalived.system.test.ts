@@ -1,9 +1,11 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { findRefusal } from '../../../../lib/cluster/agent/describe/describe-self.ts'
-import { type Host, makeHost, until } from '../../../support/host.ts'
+import type { Host } from '../../../support/hosts/host.ts'
+import { makeHost } from '../../../support/hosts/namespaces.ts'
 import { isBound } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'
+import { until } from '../../../support/until.ts'
 import { logOf, startKeepalived, untilBound } from '../../../support/vrrp.ts'
 import { add, type Change, chain, configOf, predict, replace, vip } from './support.ts'
 

@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { serve } from '../../../daemons/scene.ts'
-import { until } from '../../../support/host.ts'
 import { hosts, makeLan } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'
 import { sceneNeeds } from '../../../support/scene.ts'
@@ -13,6 +12,7 @@ import {
   startSshd,
   trustHost,
 } from '../../../support/sshd.ts'
+import { until } from '../../../support/until.ts'
 import { logOf, startKeepalived, untilBound } from '../../../support/vrrp.ts'
 import { add, chain, configOf, replace, vip } from './support.ts'
 

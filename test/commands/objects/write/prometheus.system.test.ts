@@ -13,10 +13,10 @@ import { measured, planned, renderMetrics, unreadable, weak } from '../../../clu
 import { healthy, recorded } from '../../../cluster/support.ts'
 import { freePort, startDaemon } from '../../../daemons/daemon.ts'
 import { runBinary, runProgram } from '../../../support/binary.ts'
-import { until } from '../../../support/host.ts'
 import { need } from '../../../support/need.ts'
 import { siteOf } from '../../../support/plan.ts'
 import { makeFolder } from '../../../support/temporary.ts'
+import { until } from '../../../support/until.ts'
 
 const renderRules = (site: string): string =>
   renderPrometheusFiles(siteOf(site), { site: '/etc/lvs-checks/shop.yaml' })[0]?.text ?? ''

@@ -1,6 +1,6 @@
 /** Lets real clients judge the verdict that the user reads. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { until } from '../../../support/host.ts'
+import { until } from '../../../support/until.ts'
 import { makeRandom } from '../random.ts'
 import { type Design, makeDesign } from './design.ts'
 import { makePair, type Pair } from './pair.ts'

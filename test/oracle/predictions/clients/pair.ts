@@ -6,8 +6,10 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type Run, runProgram } from '../../../support/binary.ts'
-import { type Host, makeHost, until } from '../../../support/host.ts'
+import type { Host } from '../../../support/hosts/host.ts'
+import { makeHost } from '../../../support/hosts/namespaces.ts'
 import { makeFolder } from '../../../support/temporary.ts'
+import { until } from '../../../support/until.ts'
 import { urgently } from '../testbed.ts'
 import {
   addresses,
