@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { type Daemon, startDaemon } from '../daemons/daemon.ts'
-import { enterRoot } from '../support/bare-root.ts'
 import type { Namespace } from '../support/netns.ts'
+import { enterRoot } from '../support/root-template.ts'
 
 const run = promisify(execFile)
 

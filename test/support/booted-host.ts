@@ -5,9 +5,10 @@ import { uptime } from 'node:os'
 import { type Run, type RunOptions, runProgram } from './binary.ts'
 import { type Host, until } from './host.ts'
 import { makeHostPackage } from './host-package.ts'
-import { hostRoot } from './host-root.ts'
+import { hostRootOf } from './host-root.ts'
 import { makeNamespace, type Namespace } from './netns.ts'
 import type { NeedName } from './requirements.ts'
+import type { System } from './systems.ts'
 
 export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'hostRoot', 'deb', 'binaries']
 
@@ -15,6 +16,8 @@ export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'ho
 const patience: number = 300
 
 interface BootOptions {
+  /** A test on Debian 13 also needs `debian13`. */
+  readonly system?: System
   /** Our package is not installed. */
   readonly isStock?: boolean
   /** A folder whose files replace those of the host. */
@@ -39,8 +42,9 @@ export class Network<Name extends string> implements AsyncDisposable {
   }
 
   /** Returns when systemd has started all units. */
-  async boot(name: Name, { isStock = false, layer }: BootOptions = {}): Promise<BootedHost> {
-    const layers: string[] = isStock ? [hostRoot] : [(await makeHostPackage()).layer, hostRoot]
+  async boot(name: Name, { system, isStock = false, layer }: BootOptions = {}): Promise<BootedHost> {
+    const layers: string[] = [hostRootOf(system)]
+    if (!isStock) layers.unshift((await makeHostPackage(system)).layer)
     if (layer !== undefined) layers.unshift(layer)
     const address: string = this.addresses[name]
     const host = new BootedHost(name, address, this.segment, {

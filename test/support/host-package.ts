@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { hashSources } from '../../scripts/build/sources.ts'
-import { hostRoot, hostRootStamp } from './host-root.ts'
+import { hostRootOf, hostRootStampOf } from './host-root.ts'
+import { defaultSystem, type System } from './systems.ts'
 
 /** Our package for the booted hosts. */
 export interface HostPackage {
@@ -20,40 +21,56 @@ const cache: string = join(project, 'node_modules/.cache/host-package')
 /** The package contains these files besides the program. */
 const packaged: readonly string[] = ['{packaging,nagios-cfg,docs/man,scripts/package}/**', 'CHANGELOG.md']
 
-const install = `[ ! -d "$KEY" ] || exit 0
-rm -rf ./*
-mkdir new memory
-"$NODE" "$PROJECT/scripts/package.ts" --to new --format deb --arch ${process.arch} --fast
+/** All systems share the .deb. Each has its own layer. */
+const install = `if [ ! -d "$KEY" ]; then
+  rm -rf ./*
+  mkdir new
+  "$NODE" "$PROJECT/scripts/package.ts" --to new --format deb --arch ${process.arch} --fast
+  mv new "$KEY"
+fi
+cd "$KEY"
+[ ! -d "$LAYER" ] || exit 0
+rm -rf memory new
+mkdir memory
 mount -t tmpfs none memory
 mkdir memory/upper memory/work memory/root
 mount -t overlay -o "lowerdir=$ROOT,upperdir=memory/upper,workdir=memory/work" overlay memory/root
 mount --rbind /dev memory/root/dev
-mount --bind new memory/root/mnt
+mount --bind . memory/root/mnt
 chroot memory/root sh -c 'dpkg --install /mnt/*.deb'
-cp -a memory/upper new/layer
-mv new "$KEY"`
+cp -a memory/upper new
+mv new "$LAYER"`
 
-let made: Promise<HostPackage> | undefined
+const made = new Map<System, Promise<HostPackage>>()
 
 /** Builds and installs the package once for all test files, and again only if its content has changed. */
-export function makeHostPackage(): Promise<HostPackage> {
-  made ??= make()
-  return made
+export function makeHostPackage(system: System = defaultSystem): Promise<HostPackage> {
+  const hostPackage: Promise<HostPackage> = made.get(system) ?? make(system)
+  made.set(system, hostPackage)
+  return hostPackage
 }
 
-async function make(): Promise<HostPackage> {
+async function make(system: System): Promise<HostPackage> {
   const key: string = hashInputs()
+  const layer: string = `${system}-${statSync(hostRootStampOf(system)).mtimeMs}`
+  const settings = {
+    KEY: key,
+    LAYER: layer,
+    NODE: process.execPath,
+    PROJECT: project,
+    ROOT: hostRootOf(system),
+  }
   mkdirSync(cache, { recursive: true })
   await promisify(execFile)('flock', ['.', 'unshare', '--mount', 'sh', '-ec', install], {
     cwd: cache,
-    env: { ...process.env, KEY: key, NODE: process.execPath, PROJECT: project, ROOT: hostRoot },
+    env: { ...process.env, ...settings },
   })
   const [deb = ''] = globSync('*.deb', { cwd: join(cache, key) })
-  return { deb: join(cache, key, deb), layer: join(cache, key, 'layer') }
+  return { deb: join(cache, key, deb), layer: join(cache, key, layer) }
 }
 
 function hashInputs(): string {
-  const hash = createHash('sha256').update(`${hashSources(project)} ${statSync(hostRootStamp).mtimeMs}`)
+  const hash = createHash('sha256').update(hashSources(project))
   for (const name of globSync(packaged, { cwd: project }).sort()) {
     const path: string = join(project, name)
     if (statSync(path).isFile()) hash.update(name).update(readFileSync(path))

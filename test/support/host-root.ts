@@ -5,14 +5,15 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { buildFolder } from '../lab/machine/build.ts'
 import { ourRelations } from './bare-downloads.ts'
-import { copyTemplate, enterRoot, isTemplateComplete, makeTemplate, runApt } from './bare-root.ts'
+import { copyTemplate, enterRoot, isTemplateComplete, makeTemplate, runApt } from './root-template.ts'
+import { defaultSystem, type System } from './systems.ts'
 
-export const hostRoot: string = join(buildFolder, 'host-root')
+export const hostRootOf = (system: System = defaultSystem): string => join(buildFolder, system, 'host-root')
 /** Contains the `recipe` of the root that exists. */
-export const hostRootStamp: string = `${hostRoot}.recipe`
+export const hostRootStampOf = (system: System = defaultSystem): string => `${hostRootOf(system)}.recipe`
 
-/** As on a new Debian 12, the journal is the only log. */
-const installed: readonly string[] = [
+/** As on a new Debian, the journal is the only log. */
+const common: readonly string[] = [
   ...['systemd-sysv', 'dbus', 'libpam-systemd', 'openssh-server', 'sudo', 'cron', 'ifupdown', 'netbase'],
   ...[
     'iproute2',
@@ -30,6 +31,12 @@ const installed: readonly string[] = [
   ...ourRelations,
 ]
 
+const installedOn: Readonly<Record<System, readonly string[]>> = {
+  'debian-12': common,
+  // A stock host has these sysctls. They let each user ping, because ping has no capability there.
+  'debian-13': [...common, 'linux-sysctl-defaults'],
+}
+
 /** The hosts can install these packages of docs/guide.md without a network. nagios4 brings the program for mail. */
 const downloaded: readonly string[] = ['nagios4', 'icinga2', 'nagios-nrpe-plugin', 'nagios-nrpe-server']
 
@@ -46,31 +53,34 @@ printf '[Service]\\nNice=-20\\n' >/etc/systemd/system/keepalived.service.d/prior
 touch /etc/.updated /var/.updated
 apt-cache gencaches`
 
-const recipe: string = JSON.stringify({ installed, downloaded, finish })
+const recipeOf = (system: System): string =>
+  JSON.stringify({ installed: installedOn[system], downloaded, finish })
 
-export function hasHostRoot(): boolean {
-  return existsSync(hostRootStamp) && readFileSync(hostRootStamp, 'utf8') === recipe
+export function hasHostRoot(system: System): boolean {
+  const stamp: string = hostRootStampOf(system)
+  return existsSync(stamp) && readFileSync(stamp, 'utf8') === recipeOf(system)
 }
 
-export async function makeHostRoot(): Promise<void> {
-  const isBareNew: boolean = !isTemplateComplete()
-  if (isBareNew) await makeTemplate()
-  const partial: string = `${hostRoot}.new`
+export async function makeHostRoot(system: System): Promise<void> {
+  const root: string = hostRootOf(system)
+  const isBareNew: boolean = !isTemplateComplete(system)
+  if (isBareNew) await makeTemplate(system)
+  const partial: string = `${root}.new`
   rmSync(partial, { recursive: true, force: true })
-  await copyTemplate(partial)
+  await copyTemplate(system, partial)
   // Without this file, a package could start its daemon on this machine.
   writeFileSync(join(partial, 'usr/sbin/policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 })
   // Old lists name packages that Debian has replaced.
   if (!isBareNew) await runApt(partial, 'update')
-  await runApt(partial, 'satisfy', '--no-install-recommends', installed.join(', '))
+  await runApt(partial, 'satisfy', '--no-install-recommends', installedOn[system].join(', '))
   // One call for each, because apt chooses among alternatives for each call.
   for (const name of downloaded) await runApt(partial, 'install', '--download-only', name)
   shortenLists(partial)
   const [command = '', ...argv] = [...enterRoot(partial), 'sh', '-ec', finish]
   await promisify(execFile)(command, argv)
-  for (const each of [hostRootStamp, hostRoot]) rmSync(each, { recursive: true, force: true })
-  renameSync(partial, hostRoot)
-  writeFileSync(hostRootStamp, recipe)
+  for (const each of [hostRootStampOf(system), root]) rmSync(each, { recursive: true, force: true })
+  renameSync(partial, root)
+  writeFileSync(hostRootStampOf(system), recipeOf(system))
 }
 
 /** Each call of apt reads the lists of all packages of Debian, for seconds. It can only install those that are downloaded. */

@@ -6,10 +6,11 @@ import { findProgram } from '../../lib/probe/programs/command.ts'
 import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { downloadBackEnds, hasBackEnds, librariesOfBackEnds } from './back-end-files.ts'
-import { isTemplateComplete, makeTemplate } from './bare-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
 import { hasHostRoot, makeHostRoot } from './host-root.ts'
 import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
+import { isTemplateComplete, makeTemplate } from './root-template.ts'
+import { defaultSystem, type System } from './systems.ts'
 
 /** Something that the tests of the system and of the lab need, but that not every machine has. */
 export interface Requirement {
@@ -33,6 +34,9 @@ const builtBinary = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.u
 const debPackagers = ['dpkg-deb', 'strip']
 /** The programs that make and examine the other packages. */
 const packagers = ['rpmbuild', 'lintian', 'rpmlint', 'aarch64-linux-gnu-strip']
+
+/** Ubuntu lacks the keys of Debian. */
+const bootstrappers = ['mmdebstrap', 'debian-archive-keyring']
 
 /** The libraries of a program for arm64, from Debian's packages for cross-compiling. */
 const arm64Libraries = ['libc.so.6', 'libstdc++.so.6', 'libatomic.so.1']
@@ -121,8 +125,13 @@ export const requirements = {
     met: () => [...debPackagers, ...packagers].every(name => findProgram(name) !== undefined),
     packages: ['rpm', 'lintian', 'rpmlint', 'binutils', 'binutils-aarch64-linux-gnu'],
   },
-  bareRoot: { met: isTemplateComplete, packages: ['mmdebstrap'], download: makeTemplate },
-  hostRoot: { met: hasHostRoot, packages: ['mmdebstrap', 'openssh-client'], download: makeHostRoot },
+  bareRoot: {
+    met: () => isTemplateComplete(defaultSystem),
+    packages: bootstrappers,
+    download: () => makeTemplate(defaultSystem),
+  },
+  hostRoot: hostRoot(defaultSystem),
+  debian13: hostRoot('debian-13'),
   npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
     met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),
@@ -172,6 +181,14 @@ function isMet(name: NeedName): boolean {
 
 function program(name: string, ...packages: readonly string[]): Requirement {
   return { met: () => findProgram(name) !== undefined, packages }
+}
+
+function hostRoot(system: System): Requirement {
+  return {
+    met: () => hasHostRoot(system),
+    packages: [...bootstrappers, 'openssh-client'],
+    download: () => makeHostRoot(system),
+  }
 }
 
 /** Makes a namespace to find out, because root in a container often lacks the permission. */

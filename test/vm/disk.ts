@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { findProgram } from '../../lib/probe/programs/command.ts'
 import { buildFolder } from '../lab/machine/build.ts'
-import { enterRoot } from '../support/bare-root.ts'
+import { enterRoot } from '../support/root-template.ts'
 
 const packages = [
   ...['linux-image-amd64', 'systemd-sysv', 'systemd-container', 'dbus', 'udev', 'kmod', 'procps', 'netbase'],

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writ
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { buildFolder } from '../../lab/machine/build.ts'
-import { hostRoot, hostRootStamp } from '../../support/host-root.ts'
+import { hostRootOf, hostRootStampOf } from '../../support/host-root.ts'
 
 const layer: string = join(buildFolder, 'boot-managers')
 
@@ -28,12 +28,12 @@ cp -a memory/upper layer`
 
 /** A layer for a booted host with further programs that manage the network or the packet filter. The first call downloads them. */
 export async function makeManagers(): Promise<string> {
-  const [stamp, recipe] = [`${layer}.recipe`, `${statSync(hostRootStamp).mtimeMs}\n${install}`]
+  const [stamp, recipe] = [`${layer}.recipe`, `${statSync(hostRootStampOf()).mtimeMs}\n${install}`]
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === recipe) return layer
   const partial = `${layer}.new`
   for (const each of [stamp, layer, partial]) rmSync(each, { recursive: true, force: true })
   mkdirSync(partial)
-  const env = { ...process.env, ROOT: hostRoot, INSTALL: install, DEBIAN_FRONTEND: 'noninteractive' }
+  const env = { ...process.env, ROOT: hostRootOf(), INSTALL: install, DEBIAN_FRONTEND: 'noninteractive' }
   await promisify(execFile)('unshare', ['--mount', 'sh', '-ec', enter], { cwd: partial, env })
   renameSync(join(partial, 'layer'), layer)
   rmSync(partial, { recursive: true })

@@ -1,6 +1,6 @@
 /** Pairs whose proxies have the default files of a distribution, with app1 and app2 behind them. */
 import { readFileSync } from 'node:fs'
-import { hostRoot } from '../../support/host-root.ts'
+import { hostRootOf } from '../../support/host-root.ts'
 import { certificateFile, type Design, type Director, directors, shopName } from './configs.ts'
 import { type Pair, untilMatched } from './pair.ts'
 import { type BackEnd, backEnds, startWebServer } from './servers.ts'
@@ -54,7 +54,7 @@ defaults
 
 /** Without a limit, HAProxy reserves memory for as many connections as it may open files. */
 function readDebianDefaults(): string {
-  return readFileSync(`${hostRoot}${haproxyFile}`, 'utf8').replace('global\n', 'global\n\tmaxconn 500\n')
+  return readFileSync(`${hostRootOf()}${haproxyFile}`, 'utf8').replace('global\n', 'global\n\tmaxconn 500\n')
 }
 
 export function serverLine(name: BackEnd, port = 80, options = ''): string {
