@@ -2,11 +2,12 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { lanes } from './test/lab/pool.ts'
 import { noCache } from './test/support/binary.ts'
-import { stayOffline } from './test/support/offline.ts'
+import { tryOffline } from './test/support/offline.ts'
 import { TallyReporter } from './test/support/reporter.ts'
 import { LongestFirst } from './test/support/sequencer.ts'
 
-stayOffline()
+// Where this fails, refuse-network.ts only lets the files of `npm test` run.
+tryOffline()
 
 // The result must not depend on the settings of the user. The workers inherit these.
 process.umask(0o022)
@@ -53,7 +54,7 @@ export default defineConfig({
     pool: 'forks',
     allowOnly: false,
     env: noCache,
-    setupFiles: ['test/support/seed.ts'],
+    setupFiles: ['test/support/refuse-network.ts', 'test/support/seed.ts'],
     // More workers than a small machine has processors, because many tests only wait for timeouts, daemons and guests.
     maxWorkers: 3,
     reporters: ['default', new TallyReporter()],

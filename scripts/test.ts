@@ -1,6 +1,7 @@
 /** `npm test` and `npm run test:TIER` build the binary and run one tier. Further words go to Vitest. */
 
 import { spawnSync } from 'node:child_process'
+import { stayOffline, tryOffline } from '../test/support/offline.ts'
 import { describeMissing, requirementsOfTier } from '../test/support/requirements.ts'
 
 const [tier = '', ...words] = process.argv.slice(2)
@@ -10,6 +11,9 @@ if (missing !== undefined) {
   console.error(`This machine cannot run the ${tier} tests.\n${missing}`)
   process.exit(1)
 }
+// The build and the tests of `npm test` only use the loopback, so they also run where the machine allows no namespace.
+if (tier === 'plain') tryOffline()
+else stayOffline()
 run(process.execPath, 'scripts/build.ts', '--quiet')
 run('vitest', 'run', `--project=${tier}*`, ...words)
 

@@ -49,17 +49,30 @@ need('netns', 'reachable')('a test that is started on a host with a network', ()
     expect(run).toMatchObject({ exitCode: 0, stdout: '65534 lo\n' })
   })
 
-  test('does not run if the host allows no namespace', async () => {
-    const run = await start('mount --bind /bin/false "$(command -v unshare)"', ...node)
-    expect(run).toMatchObject({
-      exitCode: 1,
-      stdout: '',
-      stderr: expect.stringContaining('fix: Run them as root'),
-    })
+  const noNamespace = 'mount --bind /bin/false "$(command -v unshare)"'
+  const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run']
+  const ofSystemTier = 'test/support/offline.system.test.ts'
+
+  test('has only a loopback, even as root without CAP_SYS_ADMIN', async () => {
+    const run = await start('', 'setpriv', '--bounding-set=-sys_admin', ...node)
+    expect(run).toMatchObject({ exitCode: 0, stdout: '0 lo\n' })
+  })
+
+  test.each([
+    ['root', [], 'fix: Give root the capabilities'],
+    ['nobody', asNobody, 'fix: Run it as root.'],
+  ])('does not run as %s if the host allows no namespace', async (_, user, fix) => {
+    const run = await start(noNamespace, ...user, ...node)
+    expect(run).toMatchObject({ exitCode: 1, stdout: '', stderr: expect.stringContaining(fix) })
   })
 
   test('leaves the network, also if Vitest is called directly', async () => {
-    const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', 'test/support/offline.test.ts']
-    expect((await start('', ...vitest)).stdout).toContain('1 passed, 0 failed')
+    expect((await start('', ...vitest, ofSystemTier)).stdout).toContain('1 passed, 0 failed')
+  }, 150_000)
+
+  test('runs without a namespace only if it belongs to npm test', async () => {
+    const run = await start(noNamespace, ...vitest, ofSystemTier, 'test/lab/versions.test.ts')
+    expect(run.stderr).toMatch(/FAIL .*offline\.system\.test\.ts.*\n.*must run without a network/)
+    expect(run.stdout).toMatch(/^[1-9]\d* passed, 1 failed/m)
   }, 150_000)
 })
