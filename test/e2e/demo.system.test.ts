@@ -1,13 +1,14 @@
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { expectDemo } from './run-demo.ts'
 
-need('binaries', 'netns')('the demo of npm start', () => {
-  test('shows the same on a host that has only a loopback, and no program but a shell', () => {
+need('binaries', 'netns')('npm start', () => {
+  test('works on a host that has only a loopback without IPv6, and no program but a shell', async () => {
     using folder = makeFolder()
-    const script = `ip link set lo up && cp -L /bin/sh "$0" &&
+    const script = `ip link set lo up && sysctl -qw net.ipv6.conf.all.disable_ipv6=1 && cp -L /bin/sh "$0" &&
       mount --bind "$0" /usr/sbin && mount --bind "$0" /usr/bin && exec "$@"`
-    expectDemo(['unshare', '--mount', '--net', 'sh', '-c', script, folder.path])
-  })
+    const output = await expectDemo(['unshare', '--mount', '--net', 'sh', '-c', script, folder.path])
+    expect(output).toContain('ping is not installed')
+  }, 120_000)
 })
