@@ -26,10 +26,7 @@ const notPlain = [...system, ...lab, ...slow]
 const noResolver = ['test/support/no-resolver.ts']
 
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
-const measured = ['test/lab/matrix.lab.test.ts']
-
-/** The lab has hundreds of time limits, which one stall of the machine can break. The reporter shows each first failure. */
-const retry = 1
+const measured = ['test/lab/matrix.*.test.ts']
 
 /** The tests in these folders depend on the state of their process: its caches, timers, signals and children. */
 const stateful = /^test\/(?:probe|runtime|hostile|support|fuzz|commands\/serve)\//
@@ -104,15 +101,17 @@ export default defineConfig({
           sequence: { groupOrder: 1 },
         },
       },
-      { extends: true, test: { name: 'slow', include: slow } },
-      { extends: true, test: { name: 'lab', include: lab, exclude: measured, retry } },
       {
-        // Runs after all other tests, so that they do not disturb its measurements.
         extends: true,
+        test: { name: 'slow', include: slow, exclude: measured, server: { deps: { external: [product] } } },
+      },
+      { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
+      ...['lab', 'slow'].map(tier => ({
+        // Runs after all other tests, so that they do not disturb its measurements.
+        extends: true as const,
         test: {
-          name: 'lab-measured',
-          include: measured,
-          retry,
+          name: `${tier}-measured`,
+          include: [`test/lab/matrix.${tier}.test.ts`],
           maxWorkers: 1,
           fileParallelism: false,
           maxConcurrency: lanes,
@@ -120,7 +119,7 @@ export default defineConfig({
           hookTimeout: 180_000,
           sequence: { groupOrder: 2 },
         },
-      },
+      })),
     ],
   },
 })

@@ -27,6 +27,7 @@ async function runGate(): Promise<number> {
   })
   // A CI service may keep only the end of the log.
   for (const { name, failures } of results) if (failures) console.log(`== ${name}:\n${failures}\n`)
+  for (const { name, stalls = [] } of results) for (const line of stalls) console.log(`== ${name}: ${line}`)
   for (const { name, outcome, seconds } of results)
     console.log(`${name.padEnd(14)}${formatTime(seconds).padStart(5)}  ${outcome}`)
   const hasPassed = results.every(({ outcome }) => outcome === 'passed')

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { stripVTControlCharacters } from 'node:util'
+import { findStalls } from './stalls.ts'
 import type { Step } from './steps.ts'
 
 export interface Result {
@@ -9,6 +10,8 @@ export interface Result {
   readonly seconds: number
   /** The beginning of Vitest's report about failed tests. */
   readonly failures?: string
+  /** The lines about stalls of the machine. */
+  readonly stalls?: readonly string[]
 }
 
 export interface Surroundings {
@@ -56,18 +59,18 @@ async function runStep({ name, about, script }: Step, { print, signal }: Surroun
   const seconds = (performance.now() - began) / 1000
   const outcome = exitCode === 0 ? 'passed' : 'FAILED'
   print(`== ${name}: ${outcome} after ${formatTime(seconds)}\n\n`)
+  const text: string = stripVTControlCharacters(`${Buffer.concat(output)}`)
   return {
     name,
     outcome,
     seconds,
-    ...(exitCode !== 0 && { failures: findFailures(`${Buffer.concat(output)}`) }),
+    stalls: findStalls(text),
+    ...(exitCode !== 0 && { failures: findFailures(text) }),
   }
 }
 
 function findFailures(output: string): string {
-  const reports: string[] = stripVTControlCharacters(output)
-    .split(/^(?= FAIL )/m)
-    .slice(1, 4)
+  const reports: string[] = output.split(/^(?= FAIL )/m).slice(1, 4)
   return reports.map(each => each.split('\n', 15).join('\n').slice(0, 1_500)).join('\n')
 }
 

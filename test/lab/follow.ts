@@ -38,7 +38,8 @@ export interface Reader<Work> {
 }
 
 export const outcomes = {
-  fixed: 'The printed commands ran. Then a real client got its answers, and `status` was OK.',
+  fixed:
+    'The printed commands ran. Then a real client got its answers. `status` was OK, unless the note names a rule that it still reports.',
   'fixed by hand': 'The same, but the fix is in words, and the scene did what they say.',
   'next step': 'The first step only looks. Its command has no placeholder, and ran without an error.',
   'in words': 'The first step has no command, and the scene does not follow it.',

@@ -180,10 +180,10 @@ async function playAll(names: readonly string[]): Promise<number> {
   const unknown = names.find(name => !faultNames.includes(name) && !dayNames.includes(name))
   if (unknown !== undefined) throw new Error(`unknown fault ${unknown}, see npm run lab -- help`)
   const { version } = await playedKeepalived()
-  await using pool = makePool(say, 1)
+  await using pool = makePool()
   let worst = 0
   for (const name of names) {
-    const { problems } = await pool.use(await chooseScene(name, version))
+    const { problems } = await pool.use(name, await chooseScene(name, version))
     if (problems.length > 0) worst = 2
   }
   return worst
@@ -206,7 +206,7 @@ async function playMatrix(words: readonly string[]): Promise<number> {
   const began = Date.now()
   const { version, files } = await playedKeepalived()
   const { tasks, impossible } = await planMatrix(version)
-  await using pool = makePool(say)
+  await using pool = makePool({ repeatsAfterStall: true })
   const failed: string[] = []
   const tell: Parameters<typeof runAll>[3] = (task, outcome) => {
     const problems = outcome instanceof Error ? [outcome.message] : problemsOf(outcome)

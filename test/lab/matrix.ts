@@ -53,7 +53,7 @@ function faultTask(name: string, fault: Fault): Task {
     kind: 'fault',
     name,
     run: async (pool, options) => {
-      const played = await pool.use(cluster => play(cluster, fault, options))
+      const played = await pool.use(name, cluster => play(cluster, fault, options))
       return { kind: 'fault', name, played }
     },
   }
@@ -65,7 +65,7 @@ function dayTask(name: string): Task {
     name,
     run: async pool => {
       const day = await loadDay(name)
-      const lived = await pool.use(cluster => live(cluster, day))
+      const lived = await pool.use(name, cluster => live(cluster, day))
       return { kind: 'day', name, lived }
     },
   }

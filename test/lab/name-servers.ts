@@ -96,6 +96,11 @@ async function waitForTables({ guest }: Cluster, removed = 0): Promise<void> {
   )
 }
 
+export async function restoreNameServers(cluster: Cluster): Promise<void> {
+  await Promise.all(nameServers.map(name => restartNameServer(cluster, name)))
+  await waitForTables(cluster)
+}
+
 /** Other scenes cannot use this cluster afterwards. */
 export async function serveNames(cluster: Cluster): Promise<void> {
   await Promise.all(nameServers.map(name => restartNameServer(cluster, name)))

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { Turns } from '../../lib/probe/turns.ts'
+import { noteStall } from '../../scripts/gate/stalls.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { bootGuest } from './machine/guest.ts'
 import { takePulse } from './machine/pulse.ts'
@@ -16,22 +17,19 @@ export interface Done {
 /** Clusters for many faults. */
 export interface Pool extends AsyncDisposable {
   /**
-   * Works on a healthy cluster. If there are problems and the machine was too busy to run the guest, they prove nothing: then the
-   * work begins again on a new cluster.
+   * Works on a healthy cluster. If there are problems and the machine has stalled, they prove nothing: then the work
+   * begins again on a new cluster, once.
+   * @param name for the line that reports a second try
    * @param isKept the cluster is used again, unless there were problems
    */
-  use<T extends Done>(work: (cluster: Cluster) => Promise<T>, isKept?: boolean): Promise<T>
+  use<T extends Done>(name: string, work: (cluster: Cluster) => Promise<T>, isKept?: boolean): Promise<T>
 }
 
-/** If an empty command takes more seconds than this, the machine was too busy. */
-const tooSlow = 1
+/** If an empty command takes more seconds than this, the machine has stalled. */
+const stall = 1
 
-/**
- * No more than `lanes` clusters exist at the same time.
- * @param tell is told when the machine was too busy
- * @param tries how often the same work begins at most
- */
-export function makePool(tell: (why: string) => void = () => undefined, tries = 3): Pool {
+/** No more than `lanes` clusters exist at the same time. */
+export function makePool({ repeatsAfterStall = false } = {}): Pool {
   const idle: Cluster[] = []
   const turns = new Turns(lanes)
   // A boot keeps a processor busy.
@@ -49,17 +47,20 @@ export function makePool(tell: (why: string) => void = () => undefined, tries = 
     return { end, isFine, slowest }
   }
   return {
-    use: (work, isKept = true) =>
+    use: (name, work, isKept = true) =>
       turns.run(async () => {
-        for (let left = tries - 1; ; left--) {
-          const { end, isFine, slowest } = await attempt(work, isKept)
-          const isBusy = !isFine && slowest > tooSlow
-          if (isBusy)
-            tell(`the machine was too busy: an empty command took ${slowest.toFixed(1)} s in the guest`)
-          if (isBusy && left > 0) continue
-          if (end.status === 'rejected') throw end.reason
-          return end.value
+        let { end, isFine, slowest } = await attempt(work, isKept)
+        if (!isFine && slowest > stall) {
+          const [problem] = end.status === 'rejected' ? [String(end.reason)] : end.value.problems
+          const next = repeatsAfterStall ? 'has failed: it gets a second try' : 'has failed'
+          noteStall(
+            `an empty command took ${slowest.toFixed(1)} s in the guest, and ${name} ${next}`,
+            problem,
+          )
+          if (repeatsAfterStall) ({ end } = await attempt(work, isKept))
         }
+        if (end.status === 'rejected') throw end.reason
+        return end.value
       }),
     [Symbol.asyncDispose]: async () => {
       await Promise.all(idle.splice(0).map(({ guest }) => guest[Symbol.asyncDispose]()))

@@ -1,11 +1,17 @@
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { need } from '../support/need.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { siteName } from './certificates.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { kinds } from './kinds.ts'
 import { bootGuest } from './machine/guest.ts'
-import { askAboutNames, restartNameServer, serveNames, stopNameServer } from './name-servers.ts'
+import {
+  askAboutNames,
+  restartNameServer,
+  restoreNameServers,
+  serveNames,
+  stopNameServer,
+} from './name-servers.ts'
 import { addressOf, type HostName, vips } from './network.ts'
 
 // Other tests can slow down the guest.
@@ -54,17 +60,7 @@ need(
   'binaries',
   'nsd',
 )('the scenes of the lab', () => {
-  withCluster('each kind of virtual server', cluster => {
-    testKinds(cluster)
-    // This test comes last, because it replaces keepalived.conf. Here it lets both clusters end at about the same time.
-    test('lvs-checks status names a dead name server', async () => {
-      await serveNames(cluster)
-      await stopNameServer(cluster, 'r2')
-      expect(await askAboutNames(cluster, 2)).toMatch(
-        /^shop is CRITICAL: .*[Oo]n r2, nothing listens on ports 5300\/udp and 5300/,
-      )
-    }, 240_000)
-  })
+  withCluster('each kind of virtual server', testKinds)
   withCluster('lvs-checks status, with NSD behind IPVS', testNameServers)
 })
 
@@ -171,6 +167,7 @@ function testKinds(cluster: Cluster): void {
 
 function testNameServers(cluster: Cluster): void {
   beforeAll(() => serveNames(cluster), 120_000)
+  beforeEach(() => restoreNameServers(cluster), 120_000)
 
   test('healthy name servers and an echo raise no alarm', async () => {
     expect(await askAboutNames(cluster)).toMatch(/^shop is OK: .* 3 services run on 2 real servers/)
@@ -185,10 +182,16 @@ function testNameServers(cluster: Cluster): void {
   })
 
   test('a name server with the wrong zone is named', async () => {
-    await restartNameServer(cluster, 'r1')
     await restartNameServer(cluster, 'r2', { zone: 'example.org' })
     const output = await askAboutNames(cluster, 2)
     expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
     expect(output).toContain('r2 fails a direct request')
+  })
+
+  test('a dead name server is named', async () => {
+    await stopNameServer(cluster, 'r2')
+    expect(await askAboutNames(cluster, 2)).toMatch(
+      /^shop is CRITICAL: .*[Oo]n r2, nothing listens on ports 5300\/udp and 5300/,
+    )
   })
 }

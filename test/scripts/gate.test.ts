@@ -26,7 +26,7 @@ describe('a run', () => {
     let printed = ''
     const results = await runStages(
       [
-        [step('a', 'echo 1; sleep 0.1; echo 2 >&2'), step('b', 'false\necho 3')],
+        [step('a', 'echo 1; echo 2 >&2'), step('b', 'false\necho 3')],
         [step('c', 'echo 4', 'a', 'b')],
         [step('d', 'echo 5', 'a')],
       ],
@@ -35,6 +35,15 @@ describe('a run', () => {
     expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'FAILED', 'not run', 'passed'])
     expect(printed).toMatch(/^== a: x\n1\n2\n== a: passed after 0:\d\d$/m)
     expect(printed.match(/^\d$/gm)).toEqual(['1', '2', '5'])
+  })
+
+  test('a step that passes after a stall of the machine keeps the line about it', async () => {
+    const note = `import { noteStall } from './scripts/gate/stalls.ts'; noteStall('split-brain is late', 'details')`
+    const [result] = await runStages([[step('lab', `echo before; ${process.execPath} -e "${note}"`)]], {
+      print: () => undefined,
+      signal: new AbortController().signal,
+    })
+    expect(result).toMatchObject({ outcome: 'passed', stalls: ['stall: split-brain is late'] })
   })
 
   test('a signal ends the step with its children', async () => {

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { buildFolder } from '../lab/machine/build.ts'
@@ -19,7 +19,7 @@ export const backEndFolder: string = join(buildFolder, 'back-ends')
 const stamp: string = join(backEndFolder, 'complete')
 
 export function hasBackEnds(): boolean {
-  return existsSync(stamp)
+  return existsSync(stamp) && readFileSync(stamp, 'utf8') === packages.join(' ')
 }
 
 export async function downloadBackEnds(): Promise<void> {
@@ -28,5 +28,5 @@ export async function downloadBackEnds(): Promise<void> {
   const script = `apt-get -qq -o APT::Sandbox::User=root download ${packages.join(' ')}
     for each in *.deb; do dpkg-deb --extract "$each" .; rm "$each"; done`
   await promisify(execFile)('sh', ['-ec', script], { cwd: backEndFolder })
-  writeFileSync(stamp, '')
+  writeFileSync(stamp, packages.join(' '))
 }

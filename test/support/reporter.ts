@@ -24,10 +24,6 @@ export class TallyReporter implements Reporter {
       for (const test of tests.filter(each => each.result().state === 'skipped'))
         this.#fail(`a test was skipped: ${relative(process.cwd(), test.module.moduleId)} > ${test.fullName}`)
     }
-    for (const test of tests.filter(each => each.diagnostic()?.flaky))
-      process.stdout.write(
-        `passed only at the second try: ${test.fullName}\n${test.result().errors?.[0]?.message}\n`,
-      )
     if (passed + failed === 0) this.#fail('no test ran')
     process.stdout.write(`${passed} passed, ${failed} failed, ${skipped} skipped\n`)
   }

@@ -155,7 +155,7 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
   system: outsideLab.filter(name => !['npm', 'qemu', 'packagers'].includes(name)),
-  slow: outsideLab,
+  slow: [...outsideLab, 'lab'],
   lab: ['ip', 'lab'],
 }
 

@@ -2,6 +2,7 @@ import { statementsOf, worstFirst } from '../../lib/core/finding.ts'
 import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import { overload } from '../../lib/probe/overload.ts'
+import { noteStall } from '../../scripts/gate/stalls.ts'
 import type { Run, RunOptions } from './binary.ts'
 import type { Host } from './hosts/host.ts'
 
@@ -37,8 +38,10 @@ export async function ask(
   const words = [...argv, '--output', 'json', '-vvv']
   let run: Run = await host.check(check, words, options)
   // Other tests may starve a check, which then reports that. A monitoring system would retry, too.
-  for (let left = 2; left > 0 && run.stdout.includes(overload.text); left--)
+  if (run.stdout.includes(overload.text)) {
+    noteStall(`${check} has measured that it got no processor on ${host.name}, so it runs once more`)
     run = await host.check(check, words, options)
+  }
   const { exitCode, stdout, stderr } = run
   const printed = `${host.name}$ ${check} ${argv.join(' ')}\n${stdout}${stderr}(exit ${exitCode})`
   if (stderr !== '') throw new Error(`unexpected output on stderr: ${printed}`)

@@ -22,7 +22,7 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     : all.filter(({ name }) => names.length === 0 || names.includes(name))
   const as = words.includes('--binary') ? 'binary' : 'agent'
   const isWriting = words.includes('--write')
-  await using pool = makePool(say, 1)
+  await using pool = makePool()
   const fixes = new Map<string, Followed>()
   const play = async (scene: StatusScene) => {
     const {
@@ -33,7 +33,7 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
       followed,
       ...played
     } = await pool
-      .use(cluster => playScene(cluster, scene, as), as === 'agent')
+      .use(scene.name, cluster => playScene(cluster, scene, as), as === 'agent')
       .catch(error => ({
         last: undefined,
         runs: 0,

@@ -25,13 +25,13 @@ export async function measureUnlisted(
             chosen.flatMap(word => sets[word] ?? unlisted.filter(({ title }) => title.includes(word))),
           ),
         ]
-  await using pool = makePool(say, 1)
+  await using pool = makePool()
   const results: Result[] = []
   const lane = async () => {
     for (let fault = queue.shift(); fault !== undefined; fault = queue.shift()) {
       const current = fault
       const measured = await pool
-        .use(cluster => measure(cluster, current))
+        .use(current.title, cluster => measure(cluster, current))
         .catch((error): Measured => ({ score: 'not played', alarms: [], problems: [String(error)] }))
       results.push([current, measured])
       say(describe([current, measured]))

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
+import { noteStall } from '../../../scripts/gate/stalls.ts'
 import { type Cluster, makeCluster, type Setting } from './cluster.ts'
 import { edit } from './edits.ts'
 import { chooseCases, type RoundKind, roundKinds } from './events.ts'
@@ -28,18 +29,18 @@ export interface Order {
 export interface Score {
   readonly version: string
   readonly results: readonly Result[]
-  /** Rounds that a stall has spoiled. */
-  readonly repeated: number
+  /** Wrong predictions that a stall of the machine explains. They are not among the results, and nothing replaces them. */
+  readonly spoiled: number
 }
-
-/** If one round is wrong so often, the machine is not to blame. */
-const mostAttempts = 3
 
 export async function playTrials(order: Order): Promise<Score> {
   const version = readVersion(order.keepalived)
   using watch = watchStalls()
   const results: Result[] = []
-  let [built, repeated, promised] = [0, 0, 0]
+  let built = 0
+  let spoiled = 0
+  let promised = 0
+  const lacksCases = (): boolean => results.length + spoiled + promised < order.count
   const playStage = async (number: number): Promise<void> => {
     const random = makeRandom(order.seed + number * 1_000_003)
     const setting = {
@@ -51,34 +52,25 @@ export async function playTrials(order: Order): Promise<Score> {
     const stage = await fillStage(testbed, order.clusters, setting, version)
     // Each stage begins with another kind of event, but not with one that ends what it has never begun.
     const first = [0, 4, 7, 1, 5, 8, 2][number % 7] ?? 0
-    for (let round = 0; round < order.rounds && results.length + promised < order.count; round++) {
+    for (let round = 0; round < order.rounds && lacksCases(); round++) {
       const kind = roundKinds[(first + round) % roundKinds.length] as RoundKind
       promised += order.clusters
-      for (let attempt = 1; ; attempt++) {
-        const own = await playKind(stage, kind, setting, version, watch.stalls)
-        const wrong = own.filter(({ verdict }) => verdict === 'wrong')
-        if (
-          wrong.length === 0 ||
-          wrong.some(({ stall }) => stall === undefined) ||
-          attempt === mostAttempts
-        ) {
-          for (const { report } of wrong)
-            order.say(`wrong on stage ${number}, in round ${round}: ${report}\n`)
-          results.push(...own)
-          break
+      for (const result of await playKind(stage, kind, setting, version, watch.stalls)) {
+        const { verdict, stall, report } = result
+        if (verdict === 'wrong' && stall !== undefined) {
+          spoiled++
+          const text = `the machine stood still for ${stall.seconds.toFixed(3)} s, so one prediction of stage ${number} does not count`
+          noteStall(text, order.isVerbose ? report : report.split('\n', 2).join(': '))
+          continue
         }
-        repeated++
-        for (const { report } of wrong)
-          order.say(`not counted: ${order.isVerbose ? `${report}\n` : report.split('\n', 2).join(': ')}`)
-        order.say(
-          `the machine stood still for ${wrong[0]?.stall?.seconds.toFixed(3)} s: stage ${number} plays a round of this kind again (${kind})`,
-        )
+        if (verdict === 'wrong') order.say(`wrong on stage ${number}, in round ${round}: ${report}\n`)
+        results.push(result)
       }
       promised -= order.clusters
     }
   }
   const work = async (): Promise<void> => {
-    while (results.length + promised < order.count) await playStage(built++)
+    while (lacksCases()) await playStage(built++)
   }
   await Promise.all(Array.from({ length: order.stages }, work))
   return {
@@ -87,7 +79,7 @@ export async function playTrials(order: Order): Promise<Score> {
       0,
       Math.max(order.count, results.findLastIndex(({ verdict }) => verdict === 'wrong') + 1),
     ),
-    repeated,
+    spoiled,
   }
 }
 
@@ -192,7 +184,7 @@ async function filterAdverts({ directors: [deaf, sender] }: Testbed, random: Ran
   return [sender.place.name]
 }
 
-export function describeScore({ version, results, repeated }: Score): string {
+export function describeScore({ version, results, spoiled }: Score): string {
   const count = (verdict: Result['verdict'], among = results): number =>
     among.filter(each => each.verdict === verdict).length
   const tally = (among: readonly Result[]): string =>
@@ -204,7 +196,7 @@ export function describeScore({ version, results, repeated }: Score): string {
   return [
     ...[...Map.groupBy(results, ({ kind }) => kind)].map(([kind, own]) => `${kind.padEnd(9)} ${tally(own)}`),
     ...[...reasons].map(([reason, own]) => `cannot tell: ${reason} (${own.length})`),
-    `VIPs moved in ${results.filter(({ hasMoved }) => hasMoved).length} cases; rounds played again after a stall: ${repeated}`,
+    `VIPs moved in ${results.filter(({ hasMoved }) => hasMoved).length} cases; cases that a stall has spoiled: ${spoiled}`,
     `the worst time was ${Math.max(0, ...results.map(({ deviation }) => deviation)).toFixed(2)} advert intervals outside of its range`,
     `keepalived ${version}, ${results.length} predictions: ${tally(results)} (${((100 * count('cannot tell')) / results.length).toFixed(1)} %)`,
   ].join('\n')
