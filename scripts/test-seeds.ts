@@ -10,6 +10,7 @@ const files: string[] = globSync('test/**/*.test.ts').filter(isRandom)
 const statuses = [
   ['scripts/test.ts', 'plain', ...files],
   ['scripts/test.ts', 'system', ...files],
+  ['scripts/test.ts', 'slow', ...files],
   ['test/fuzz/fuzz.ts', '1', '--seed', seed],
 ].map(
   words =>

@@ -8,7 +8,22 @@ const reload: Event = { kind: 'reload' }
 export const noHaproxy: Condition[] = ['HAProxy is stopped on lvs1', 'HAProxy is stopped on lvs2']
 
 /** Each event with its mails. `+` marks a numbered service. model.test.ts compares these mails with the model. */
-export const script: readonly (readonly [Event, ...mails: string[]])[] = [
+type Script = readonly (readonly [Event, ...mails: string[]])[]
+
+/** The gate plays this: one mail of each kind. */
+export const shortScript: Script = [
+  [start('lvs1 has a downtime')],
+  [start('keepalived is stopped on lvs1')],
+  [start('port 80 fails'), 'PROBLEM Clients'],
+  [acknowledge('Clients'), 'ACKNOWLEDGEMENT Clients'],
+  [start('port 443 fails'), 'PROBLEM Clients+'],
+  [end('port 80 fails'), 'RECOVERY Clients+'],
+  [end('port 443 fails'), 'RECOVERY Clients'],
+  [end('lvs1 has a downtime'), 'PROBLEM Redundancy'],
+  [end('keepalived is stopped on lvs1'), 'RECOVERY Redundancy'],
+]
+
+export const script: Script = [
   [start('port 443 fails'), 'PROBLEM Clients'],
   [end('port 443 fails'), 'RECOVERY Clients'],
 

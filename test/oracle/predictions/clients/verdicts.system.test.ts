@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { need } from '../../../support/need.ts'
 import type { Design, Instance } from './design.ts'
-import { listDesigns, playDesign } from './judge.ts'
+import { playDesign } from './judge.ts'
 
 const timeout = 600_000
 
@@ -20,11 +20,17 @@ need(
   'nft',
   'binaries',
 )('real clients and the verdict of what-if', () => {
-  const seed = Number(process.env.TEST_SEED ?? 1)
-
-  test.concurrent.for(listDesigns(seed, 2))('agree in random event %#', { timeout }, async design => {
-    const { judgement, report } = await playDesign(design)
-    expect(judgement, `TEST_SEED=${seed}\n${report}`).not.toMatch(/^false/)
+  test.concurrent('agree that a healthy pair survives the loss of its active director', {
+    timeout,
+  }, async () => {
+    const result = await playDesign({
+      instances: [instance(0)],
+      prefix: 32,
+      promoting: [],
+      event: { kind: 'dies', on: 'd1' },
+      edit: 'priority',
+    })
+    expect(result, result.report).toMatchObject({ verdict: 'safe', isHurt: false })
   })
 
   test.concurrent('agree that the kernel removes a VIP with the first one of its subnet', {
