@@ -13,6 +13,9 @@ export interface Step {
 
 const asNobody = 'setpriv --reuid=nobody --regid=nogroup --clear-groups env HOME="$PWD.home"'
 
+/** As an ordinary user who may not make a namespace. It fails if a packet leaves the loopback. */
+const inContainer = `scripts/gate/count-packets ${asNobody}`
+
 /** Some kernels share the processors by session, and each step has its own. */
 const shareProcessors = (nice: number): string =>
   `{ echo ${nice} >/proc/self/autogroup; } 2>/dev/null || true`
@@ -24,7 +27,7 @@ npm install --silent --prefix "$PWD.home" npm@${version}
 PATH=$PWD.home/node_modules/.bin:$PATH
 chown -R nobody:nogroup . "$PWD.home"
 ${asNobody} npm ci
-scripts/offline ${asNobody} npm start`
+${inContainer} npm start`
 
 /** The stages run one after the other, and the steps of a stage side by side. */
 export const stages: readonly (readonly Step[])[] = [
@@ -51,8 +54,8 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'test',
-      about: 'npm test, as nobody',
-      script: `cd ../npm-9.2.0\n${asNobody} npm test`,
+      about: 'npm test, as nobody, without namespaces and without a packet beyond the loopback',
+      script: `cd ../npm-9.2.0\n${inContainer} npm test`,
       needs: ['start'],
     },
   ],
@@ -60,7 +63,7 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'lab',
-      about: 'faults in a cluster with IPVS',
+      about: 'twenty faults in a cluster with IPVS',
       script: 'npm run test:lab',
       needs: ['prepare', 'build'],
     },
@@ -80,7 +83,7 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'system',
-      about: 'hosts, daemons and packages',
+      about: 'hosts and daemons, and a short path through the night, the guide and the packages',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },
@@ -88,7 +91,7 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'slow',
-      about: 'the slow variants of packaging and of the build',
+      about: 'the other faults of the lab, the long night, the whole guide, all packages, and the long sweeps',
       script: 'npm run test:prepare -- slow\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,
