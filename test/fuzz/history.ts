@@ -1,6 +1,6 @@
 /** The targets for the names in the history, and for the time of `--at`. The files themselves are saved looks. */
 
-import { readdirSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatSpan, moment } from '../../lib/cluster/site/moment.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
@@ -11,7 +11,11 @@ import { root, type Target } from './target.ts'
 const names: Target = {
   name: 'names in the history',
   group: 'saved looks',
-  seeds: [readdirSync(join(root, 'test/fixtures/history/format-1')).join('\n')],
+  seeds: [
+    globSync('history.*', { cwd: join(root, 'test/fixtures/releases/0.11.0/stored/store/user-102') })
+      .sort()
+      .join('\n'),
+  ],
   async run(input) {
     const store = makeStore(new Map(input.split('\n').map(name => [name, '{}'])))
     const probes = { ...probesThatAnswer(failure('missing', 'it does not exist')), store }

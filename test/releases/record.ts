@@ -11,21 +11,25 @@ import { version } from '../../lib/runtime/version.ts'
 import { describeConfig } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
 import { recorded } from '../lab/status/recordings.ts'
+import { stayOffline } from '../support/offline.ts'
 import { writeAnswers } from './answers.ts'
 import { recordCorpus } from './corpus/record.ts'
 import { clusters, fixtures, siteOf } from './fixtures.ts'
+import { recordStored } from './stored/record.ts'
 
 const root = join(import.meta.dirname, '../..')
 const folder = join(fixtures, version)
 /** The generated files contain the path of the site file, which must not show the folder of this checkout. */
 const sites = '/tmp/lvs-checks-sites'
 
+stayOffline()
 if (existsSync(folder)) {
   console.error(`Version ${version} is recorded already. Raise the version in package.json.`)
   process.exit(2)
 }
-// First, because only this step needs root.
+// First, because only these steps need root.
 await recordCorpus(version, join(root, 'dist/lvs-checks'))
+await recordStored(version, join(root, 'dist/lvs-checks'))
 mkdirSync(sites)
 try {
   cpSync(dirname(siteOf('shop')), sites, { recursive: true })

@@ -9,11 +9,16 @@ import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { runBinary } from '../support/binary.ts'
 import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
 import { makeFolder } from '../support/temporary.ts'
-import { clusters, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
+import { clusters, compareVersions, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
 
 const allFormats = ['nagios', 'icinga2', 'nrpe', 'sudoers'] satisfies Format[]
+
+/** Prometheus and Grafana have files since 0.10.0. */
+function listFormats(release: string): Format[] {
+  return compareVersions(release, '0.10.0') < 0 ? allFormats : [...allFormats, 'prometheus', 'grafana']
+}
 
 /** A configuration whose folder conf.d has the files of a release, or none. */
 function prepare(format: Format, release?: string) {
@@ -28,7 +33,7 @@ function prepare(format: Format, release?: string) {
 }
 
 describe.each(releases)('the files of %s', release => {
-  test.each(allFormats)('%s: they can be replaced, and every name stays', async format => {
+  test.each(listFormats(release))('%s: they can be replaced, and every name stays', async format => {
     using old = prepare(format, release)
     const kept = new Set<string>()
     for (const cluster of clusters) {

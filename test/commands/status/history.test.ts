@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { type Recording, recordLook } from '../../../lib/cluster/history.ts'
@@ -291,16 +291,6 @@ describe('--history', () => {
     expect(stdout).not.toContain('\x1b')
     expect(await host.at('03:01')).toMatchObject({ exitCode: 3, stdout: expect.stringContaining('damaged') })
     expect((await host.at('03:02:10')).stdout).toContain('from the look of 03:03:10')
-  })
-
-  test('opens the files of format 1', async () => {
-    const path = join(import.meta.dirname, '../../fixtures/history/format-1')
-    const host = makeHost(
-      new Map(readdirSync(path).map(name => [name, readFileSync(join(path, name), 'utf8')])),
-    )
-    expect(await host.list()).toMatchObject([
-      { cluster: 'shop', incidents: [{ state: 'CRITICAL', rule: expect.any(String), outcome: 'ended' }] },
-    ])
   })
 })
 

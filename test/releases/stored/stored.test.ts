@@ -1,0 +1,227 @@
+import { chmodSync, cpSync, readdirSync, readFileSync, renameSync, utimesSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { recordLook } from '../../../lib/cluster/history.ts'
+import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
+import { findOutputs, findShared } from '../../../lib/cluster/look/shared.ts'
+import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
+import type { ClusterOptions } from '../../../lib/cluster/site/options.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
+import { runObjects } from '../../../lib/commands/objects/objects.ts'
+import { admitCommand } from '../../../lib/commands/ssh/command.ts'
+import { sshCommandOptions } from '../../../lib/commands/ssh/options.ts'
+import { runStatus } from '../../../lib/commands/status/command.ts'
+import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
+import { splitWords } from '../../../lib/core/shell-word.ts'
+import { findOwnId } from '../../../lib/probe/files/store.ts'
+import { findRises } from '../../../lib/probe/host/counter-memory.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+import { readCall } from '../../../lib/runtime/run.ts'
+import { version } from '../../../lib/runtime/version.ts'
+import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { registry, runCheck } from '../../../plugins/index.ts'
+import { parts } from '../../../plugins/parts.ts'
+import { Monitor } from '../../cluster/pager/monitor.ts'
+import { openLook } from '../../lab/status/look-files.ts'
+import { makeManualDeadline } from '../../support/deadline.ts'
+import { checks } from '../../support/plan.ts'
+import { probesThatAnswer } from '../../support/probes.ts'
+import { makeFolder } from '../../support/temporary.ts'
+import { compareVersions, readFiles, releases } from '../fixtures.ts'
+import { listNames } from '../object-names.ts'
+import { type KeptService, locateStored, releasesWith, type Stage, siteFile, stages } from './scene.ts'
+
+const signal = new AbortController().signal
+const read = (release: string, path: string) => readFileSync(locateStored(release, path), 'utf8')
+
+/** 0.10.0 saved no looks, but the next release has played the same stages. */
+function lookOf(release: string, stage: Stage): Look {
+  return openLook(read(release === '0.10.0' ? '0.11.0' : release, `looks/${stage}.json`))
+}
+
+/** An upgraded host: it has the site file and a copy of the store of a release, and reaches no other host. */
+function upgrade(release: string, store = 'store') {
+  const folder = makeFolder()
+  const own = join(folder.path, `user-${findOwnId()}`)
+  cpSync(locateStored(release, store), store === 'store' ? folder.path : own, { recursive: true })
+  const ofNagios = readdirSync(folder.path).find(name => name.startsWith('user-'))
+  if (ofNagios !== undefined) renameSync(join(folder.path, ofNagios), own)
+  // The modes of a checkout depend on its umask, and the store ignores what others may change.
+  for (const name of readdirSync(folder.path, { recursive: true }))
+    chmodSync(join(folder.path, `${name}`), 0o700)
+  vi.stubEnv('LVS_CHECKS_CACHE', folder.path)
+  const missing = failure('missing', 'it does not exist')
+  const files = new Map([[siteFile, read(release, 'shop.yaml')]])
+  const probes: Probes = {
+    ...probesThatAnswer(missing),
+    readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
+    store: world.store,
+    recall: world.recall,
+    remember: world.remember,
+  }
+  const program = { checks: parts, probes, colour: false, siteFolder: '/etc/lvs-checks' }
+  return { ...folder, own, files, probes, status: (...words: string[]) => runStatus(words, signal, program) }
+}
+
+function readOptions(...words: readonly string[]): ClusterOptions {
+  const call = readCall(check, ['--site', siteFile, ...words])
+  return 'exitCode' in call ? expect.fail(call.stdout) : (call.values as unknown as ClusterOptions)
+}
+
+afterEach(() => void vi.unstubAllEnvs().useRealTimers())
+
+test('each release has all that it could store', () => {
+  const since = (first: string) => releases.filter(each => compareVersions(each, first) >= 0)
+  for (const path of ['pager.json', 'store', 'nagios', 'icinga2', 'director/authorized_keys'])
+    expect(releasesWith(path), path).toEqual(since('0.10.0'))
+  for (const path of ['looks', 'director/store']) expect(releasesWith(path), path).toEqual(since('0.11.0'))
+})
+
+describe.each(releasesWith('pager.json'))('the memory of the pager of %s', release => {
+  const kept: Record<Stage, KeptService[]> = JSON.parse(read(release, 'pager.json'))
+  /** The mails of today's check in the next stages, if the upgrade comes during the first one. */
+  const play = (first: Stage, ...next: Stage[]) => {
+    const monitor = new Monitor('clients')
+    for (const [at, service] of monitor.services.entries()) Object.assign(service, kept[first][at])
+    return next.map(stage => monitor.settle(lookOf(release, stage)))
+  }
+
+  test('prevents a second mail, and lets a new outage send one', () =>
+    expect(play('one-outage', 'one-outage', 'two-outages')).toEqual([
+      [],
+      [expect.stringMatching(/^PROBLEM 2 CRITICAL: .*192\.0\.2\.10:8080/)],
+    ]))
+
+  test('lets an outage send a mail that begins during the upgrade', () =>
+    expect(play('one-outage', 'two-outages')).toEqual([[expect.stringMatching(/^PROBLEM 2 .*:8080/)]]))
+
+  test('keeps two outages quiet until they end', () =>
+    expect(play('two-outages', 'two-outages', 'repaired')).toEqual([
+      [],
+      [expect.stringMatching(/^RECOVERY 1/), expect.stringMatching(/^RECOVERY 2/)],
+    ]))
+})
+
+describe.each(releasesWith('store'))('a monitoring host of %s', release => {
+  test.each(['nagios', 'icinga2'] as const)(
+    'generates its files for %s and ssh again from the stored descriptions, and every name stays',
+    async format => {
+      using host = upgrade(release)
+      const program = { checks: [...checks.values()], runCheck, probes: host.probes, colour: false }
+      const { stdout } = await runObjects([format, '--offline', '--site', siteFile], signal, program)
+      const old = listNames(format, readFiles(locateStored(release, format)))
+      expect(old).toContainEqual(expect.stringMatching(/lvs2!Agent$/))
+      expect(listNames(format, [{ path: '', text: stdout }])).toEqual(
+        expect.arrayContaining(old.filter(name => !name.startsWith('file '))),
+      )
+    },
+  )
+
+  test('knows the command that has generated its files', async () => {
+    using host = upgrade(release)
+    const generated = /--generated (\S+)/.exec(read(release, 'nagios/lvs-shop.cfg'))?.[1] ?? ''
+    const options = readOptions('--generated', generated)
+    const look = lookOf(release, 'healthy')
+    expect(await checkGenerated(look, options, host.probes)).toEqual([])
+    const grown = { ...look, layout: { ...look.layout, vips: [...look.layout.vips, '192.0.2.11'] } }
+    expect(JSON.stringify(await checkGenerated(grown, options, host.probes))).toContain(
+      `lvs-checks objects nagios --site ${siteFile} -o /etc/lvs-checks/nagios`,
+    )
+  })
+
+  test("has a key whose forced command allows today's agent to run each generated call", async () => {
+    const forced = /command="(.*?)" /.exec(read(release, 'director/authorized_keys'))?.[1] ?? ''
+    const [, verb, ...words] = splitWords(forced)
+    const parsed = parseOptions(sshCommandOptions, words)
+    if (verb !== 'ssh-command' || !parsed.ok) expect.fail(forced)
+    const calls = [...read(release, 'nagios/lvs-shop.cfg').matchAll(/ --call (?:'(.*?)'|(\S+))/g)]
+    expect(calls.length).toBeGreaterThan(5)
+    for (const [, quoted, bare = ''] of calls)
+      await admitCommand(quoted ?? bare, parsed.values.allow, registry)
+  })
+})
+
+describe.each(releasesWith('looks'))('%s', release => {
+  test.each(Object.entries(stages))(
+    'its saved look of the stage %s gives the same answer',
+    async (stage, ports) => {
+      const program = { checks: parts, probes: world, colour: false, siteFolder: '' }
+      const words = ['--from', locateStored(release, `looks/${stage}.json`)]
+      const { stdout, exitCode } = await runStatus(words, signal, program)
+      expect(exitCode, stdout).toBe(ports.length === 0 ? 0 : 2)
+      for (const port of ports) expect(stdout).toMatch(new RegExp(`^shop is CRITICAL: .*:${port}\\b`))
+      expect((await runWhatIf([...words, '--stop', 'lvs1'], signal, program)).stdout).toContain('lvs2')
+    },
+  )
+
+  test('its history is listed, --at opens it, and a new look continues it', async () => {
+    using host = upgrade(release)
+    const time = lookOf(release, 'repaired').ended + 60_000
+    vi.setSystemTime(time)
+    const list = async () => JSON.parse((await host.status('--history', '--output', 'json')).stdout).histories
+    const [{ cluster, incidents }] = await list()
+    expect([cluster, incidents[0], incidents.at(-1)]).toMatchObject([
+      'shop',
+      { state: 'CRITICAL', rule: 'service-down' },
+      { outcome: 'ended' },
+    ])
+    const { stdout, exitCode } = await host.status('--at', incidents[0].start)
+    expect([exitCode, stdout]).toEqual([2, expect.stringContaining('port 80 of 192.0.2.10')])
+
+    const again = { ...lookOf(release, 'one-outage'), began: time - 1_000, ended: time }
+    await recordLook(again, readOptions(), host.probes)
+    expect(await list()).toMatchObject([{ incidents: { length: incidents.length + 1 } }])
+  })
+
+  test('its stored certificates are still known', async () => {
+    using host = upgrade(release)
+    const { lastCertificates } = await recallCertificates(
+      lookOf(release, 'healthy'),
+      readOptions(),
+      host.probes,
+    )
+    expect(lastCertificates?.map(({ host, chain }) => [host, chain?.subject])).toEqual(
+      [undefined, 'lvs1', 'lvs2'].map(name => [name, 'www.example.com']),
+    )
+  })
+
+  test('its shared look and results open, but only the same version takes them instead of asking', async () => {
+    using host = upgrade(release)
+    const readShared = (name = '') => readFileSync(join(host.own, name), 'utf8').split('\n')
+    const [, , look = ''] = readShared(readdirSync(host.own).find(name => name.startsWith('look-')))
+    expect(openLook(look.replace(/^\d+ /, '')).layout.name).toBe('shop')
+
+    const options = readOptions('--shared', '70')
+    const place = findOutputs(options, '192.0.2.2')
+    const [question = '', stamp = '', outputs = ''] = readShared(place.name)
+    expect(findOutput(outputs, ['check_keepalived_config'])?.[2]).toMatch(/^KEEPALIVED CONFIG OK/)
+    // One second after the release has stored them.
+    const [boot = '', uptime, time] = stamp.split(' ')
+    host.files
+      .set('/proc/sys/kernel/random/boot_id', boot)
+      .set('/proc/uptime', `${Number(uptime) / 1000 + 1}`)
+    const deadline = { ...makeManualDeadline(), today: () => Number(time) + 1_000 }
+    const find = async (asked: string) =>
+      (await findShared({ ...place, question: asked }, options.shared, host.probes, deadline))?.text
+    expect(await find(question)).toBe(outputs)
+    expect(await find(place.question)).toBe(release === version ? outputs : undefined)
+  })
+
+  test('its agent has stored counters that show a later rise', async () => {
+    using host = upgrade(release, 'director/store')
+    const file = readdirSync(host.own).find(name => name.startsWith('counters-')) ?? ''
+    const [[name, value]] = JSON.parse(readFileSync(join(host.own, file), 'utf8'))
+    const now = Date.now()
+    utimesSync(join(host.own, file), new Date(now - 60_000), new Date(now - 60_000))
+    host.files.set('/proc/uptime', '1000.00 1000.00\n')
+    const namespace = success({ inode: Number(file.slice('counters-'.length)) })
+    const probes = { ...host.probes, describeFile: async () => namespace } as unknown as Probes
+    const deadline = { ...makeManualDeadline(), today: () => now }
+    const rises = await findRises(async () => new Map([[name, value + 5]]), probes, deadline)
+    expect(rises.get(name)?.by).toBe(5)
+  })
+})
