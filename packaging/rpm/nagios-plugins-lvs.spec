@@ -31,10 +31,27 @@ a whole cluster.
 %install
 cp -al %{tree}/. %{buildroot}
 
+%pre
+# A running `lvs-checks serve` ends when its program is replaced. The units before 0.12.0 then remove the folder that Icinga 2 lists.
+# The new unit is loaded too late for that. This file vanishes with the next reboot.
+if [ -d /run/systemd/system ] && systemctl --quiet is-active 'lvs-checks@*.service'; then
+    mkdir -p /run/systemd/system/lvs-checks@.service.d
+    printf '[Service]\nRuntimeDirectoryPreserve=yes\n' >/run/systemd/system/lvs-checks@.service.d/keep-folder.conf
+    systemctl daemon-reload || true
+fi
+
+%post
+# Without this folder, Icinga 2.14 crashes with the CheckCommands of the versions before 0.12.0. tmpfiles.d makes it at each boot.
+umask 022
+mkdir -p /run/lvs-checks/icinga
+if [ -d /run/systemd/system ]; then
+    systemctl daemon-reload || true
+fi
+
 %postun
 # The checks keep their store there. An upgrade keeps it.
 if [ "$1" = 0 ]; then
-    rm -rf /var/cache/lvs-checks
+    rm -rf /var/cache/lvs-checks /run/lvs-checks
 fi
 
 %files -f %{file_list}

@@ -54,6 +54,7 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     [`${docs}/examples/nrpe.cfg`, { text: readText('nagios-cfg/nrpe/lvs.cfg') }],
     [`${docs}/examples/sudoers`, { text: readText('nagios-cfg/sudoers.d/nagios-plugins-lvs') }],
     [`${units}/${unit}`, { text: readText(`packaging/systemd/${unit}`) }],
+    [`/usr/lib/tmpfiles.d/${program}.conf`, { text: readText(`packaging/systemd/${program}.conf`) }],
     [licence, { text: renderCopyright() }],
   ])
   for (const name of checks) {

@@ -80,7 +80,8 @@ function writeControl(content: Content, tree: string, values: Readonly<Record<st
   writeFileSync(join(tree, 'DEBIAN/control'), control)
   writeFileSync(join(tree, 'DEBIAN/md5sums'), sums.join(''))
   writeFileSync(join(tree, 'DEBIAN/conffiles'), config.join(''))
-  const postrm: string = join(tree, 'DEBIAN/postrm')
-  writeFileSync(postrm, readText('packaging/deb/postrm'))
-  chmodSync(postrm, 0o755)
+  for (const name of ['preinst', 'postinst', 'postrm']) {
+    writeFileSync(join(tree, 'DEBIAN', name), readText(`packaging/deb/${name}`))
+    chmodSync(join(tree, 'DEBIAN', name), 0o755)
+  }
 }

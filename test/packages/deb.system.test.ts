@@ -77,6 +77,11 @@ need(
     expect(readFileSync(join(root.path, config), 'utf8')).toBe(`# Older.\n${change}`)
   })
 
+  test('an upgrade makes the folder that old CheckCommands of Icinga 2 list', async () => {
+    const { stdout } = await root.run('stat', '--format=%a', '/run/lvs-checks', '/run/lvs-checks/icinga')
+    expect(stdout).toBe('755\n755\n')
+  })
+
   test('nothing remains after a purge', async () => {
     await root.run('install', '-D', '/dev/null', '/var/cache/lvs-checks/lvs1.json')
     await root.run('apt-get', 'purge', '--autoremove', '--yes', 'nagios-plugins-lvs')

@@ -43,6 +43,13 @@ export async function copyLibraries(root: string, ...programs: readonly string[]
   await run('cp', ['--parents', '--dereference', ...libraries, root])
 }
 
+/** Copies these programs from this host, with their libraries. */
+export async function copyPrograms(root: string, ...programs: readonly string[]): Promise<void> {
+  mkdirSync(root, { recursive: true })
+  await run('cp', ['--parents', '--dereference', ...programs, root])
+  await copyLibraries(root, ...programs)
+}
+
 /** Gives a root the files and users of a Red Hat director, and the NRPE of this host. */
 export async function layOutDirector(root: string): Promise<void> {
   for (const [path, text] of Object.entries(files)) {
@@ -51,9 +58,7 @@ export async function layOutDirector(root: string): Promise<void> {
   }
   await run('install', ['-d', join(root, 'etc/nrpe.d')])
   await run('install', ['-d', '-o', '997', join(root, 'run/nrpe')])
-  const programs: readonly string[] = ['/usr/sbin/nrpe', '/bin/sh', '/usr/bin/id', '/usr/bin/env']
-  await run('cp', ['--parents', '--dereference', ...programs, root])
-  await copyLibraries(root, ...programs)
+  await copyPrograms(root, '/usr/sbin/nrpe', '/usr/bin/id', '/usr/bin/env')
 }
 
 export function startAgent(root: string, { name }: Namespace): Promise<Daemon> {

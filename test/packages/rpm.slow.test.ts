@@ -12,13 +12,15 @@ import { enterRoot } from '../support/root-template.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { apart } from './printed.ts'
-import { copyLibraries, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
+import { copyLibraries, copyPrograms, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
 import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
 
 const run = promisify(execFile)
 const plugins = '/usr/lib64/nagios/plugins'
 const config = '/etc/nagios/conf.d/lvs.cfg'
 const change = '# A line of the administrator.\n'
+/** The scripts of the package need these. */
+const tools: readonly string[] = ['/bin/sh', '/usr/bin/mkdir', '/usr/bin/rm']
 
 /** An older package. It contains only the configuration, with another text. */
 const older = `Name: nagios-plugins-lvs
@@ -50,6 +52,7 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
     ;[rpm = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'rpm', '--fast')
     const macros = ['--define', `_topdir ${folder.path}`, '--define', `_rpmdir ${folder.path}`]
     await run('rpmbuild', ['-bb', ...macros, folder.write('older.spec', older)])
+    await copyPrograms(root, ...tools)
     await manage('--install', join(folder.path, 'noarch/nagios-plugins-lvs-0.0.1-1.noarch.rpm'))
     appendFileSync(join(root, config), change)
     await manage('--upgrade', rpm)
@@ -73,12 +76,20 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
   ])('installs and uninstalls if nagios-common is installed %s it', async (when, sort) => {
     const other: string = join(folder.path, when)
     const manageOther = (...words: string[]) => run('rpm', ['--root', other, '--nodeps', ...words])
+    await copyPrograms(other, ...tools)
     for (const each of sort(join(folder.path, 'noarch/nagios-common-4-1.noarch.rpm')))
       await manageOther('--install', each)
     await manageOther('--erase', 'nagios-plugins-lvs')
     expect(foreignFolders.filter(path => (statSync(join(other, path)).mode & 0o777) !== 0o775)).toEqual([])
-    const { stdout } = await run('find', ['etc', 'usr', '-name', '*lvs*'], { cwd: other })
+    const { stdout } = await run('find', ['etc', 'run', 'usr', '-name', '*lvs*'], { cwd: other })
     expect(stdout).toBe('')
+  })
+
+  test('an upgrade makes the folder that old CheckCommands of Icinga 2 list, for each boot too', () => {
+    expect(statSync(join(root, 'run/lvs-checks/icinga')).mode & 0o777).toBe(0o755)
+    expect(readFileSync(join(root, 'usr/lib/tmpfiles.d/lvs-checks.conf'), 'utf8')).toContain(
+      '/run/lvs-checks/icinga',
+    )
   })
 
   test('owns only folders with its name', async () => {

@@ -17,15 +17,22 @@ template CheckCommand ${icingaString(name)} {
     var checkCommand = this
 
     // The name of this file is the password, and begins with the port.
-    var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}/*`)}
-    var findOffer = function() use(offers) {
-      try { return glob(offers, GlobFile).map(basename).join("") } except { return "" }
+    var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}`)}
+    var latest = { offer = "" }
+    var findOffer = function() use(offers, latest) {
+      // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the folder.
+      if (!path_exists(offers + "/.")) { return "" }
+      var offer = ""
+      try { offer = glob(offers + "/*", GlobFile).map(basename).join("") } except { return "" }
+      // The process still answers for a moment after it has removed the file.
+      if (offer) { latest.offer = offer }
+      return offer
     }
     vars.ifw_api_host = "127.0.0.1"
-    vars.ifw_api_port = function() use(findOffer) { findOffer().split("-")[0] }
+    vars.ifw_api_port = function() use(latest) { latest.offer.split("-")[0] }
     vars.ifw_api_expected_san = ${icingaString(certificateName)}
     vars.ifw_api_username = ${icingaString(icingaUser)}
-    vars.ifw_api_password = findOffer
+    vars.ifw_api_password = function() use(latest) { latest.offer }
 
     var choose = function(args) use(plugin, api, checkCommand, findOffer) {
       var at = args.len() - 2

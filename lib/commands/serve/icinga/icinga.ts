@@ -1,6 +1,6 @@
 import { constants, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -16,13 +16,11 @@ import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
 import { answerIcinga } from './api.ts'
 import { getIdentity, type Identity } from './identity.ts'
+import { makeOffer, refuseOtherUser, withdrawOffer } from './offer.ts'
 
 const day = 86_400_000
 
-/**
- * Works for Icinga 2. Before each check, the CheckCommands look for our offer: an empty file whose name is the password and
- * begins with the port. Without it they run the plugin. So the offer exists only while everything works.
- */
+/** Works for Icinga 2. Without our offer, the CheckCommands run the plugin. So the offer exists only while everything works. */
 export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Front {
   const counts = { all: 0 }
   const stopping = new AbortController()
@@ -30,29 +28,27 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
   const address = `127.0.0.1:${options.port}`
   const offers = join(options.folder, offerFolder)
   let problem: Failure | undefined = failure('missing', 'the server is starting')
-  rmSync(offers, { recursive: true, force: true })
-  mkdirSync(offers, { mode: 0o700 })
+  withdrawOffer(offers)
 
   /** Listens until a day before the certificate expires. */
   const work = async ({ key, cert, expires }: Identity) => {
     const isValid = () => Date.now() < expires - day
     if (!isValid()) throw new Error(`the certificate is only valid until ${new Date(expires).toISOString()}`)
     const password = `${options.port}-${randomUUID()}`
-    const offer = join(offers, password)
     const limits = { handshakeTimeout: 10_000, headersTimeout: 10_000, requestTimeout: 10_000 }
     // Icinga never resumes a session.
     const settings = { key, cert, secureOptions: constants.SSL_OP_NO_TICKET, ...limits }
     const server = createServer(settings, answerIcinga(password, runner, log, counts))
     server.maxConnections = 2 * runner.turns.most + 1_000
     await once(server.listen({ port: options.port, host: '127.0.0.1', backlog: 4_096 }), 'listening')
-    const cancel = runAfterDeath(['rm', '-f', offer])
+    const cancel = runAfterDeath(['rm', '-f', join(offers, password)])
     try {
-      writeFileSync(offer, '')
+      makeOffer(offers, password)
       problem = undefined
       log.event(`working for Icinga 2 at ${address}`)
       while (isValid() && !signal.aborted) await sleep(60_000, 0, { signal }).catch(() => undefined)
     } finally {
-      rmSync(offer, { force: true })
+      withdrawOffer(offers)
       cancel()
       // Some checks have just seen the offer.
       await sleep(500)
@@ -62,6 +58,8 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
   const isInstalled = () => existsSync(options.icinga) || existsSync(options.cert)
   const tryToWork = async (): Promise<Failure | undefined> => {
     try {
+      const refusal = refuseOtherUser(options.icinga)
+      if (refusal !== undefined) return refusal
       const identity = await getIdentity(options)
       return identity.ok ? void (await work(identity.value)) : identity
     } catch (error) {
