@@ -1,53 +1,89 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { connect } from 'node:net'
+import { json } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { readOrNothing } from '../daemons/daemon.ts'
 import { type Checked, parseStatus } from '../daemons/status.ts'
 import type { BootedHost } from '../support/booted-host.ts'
 import { until } from '../support/until.ts'
 
-/** Nagios or Icinga 2 on a booted host. Both write the same status file, and read the same commands. */
+/** The last result of a host or a service. */
+export interface Result
+  extends Pick<Checked, 'host' | 'service' | 'state' | 'hasBeenChecked' | 'lastCheck' | 'output' | 'more'> {
+  readonly downtimes: number
+}
+
+/** Nagios or Icinga 2 on a booted host. Both read the same commands. */
 export interface MonitoringSystem {
   readonly unit: string
-  readonly statusFile: string
   readonly commandFile: string
   /** From then on, only forced checks run, and the test sees each result at once. */
   readonly connect: string
+  /** Empty while the system starts or reloads. */
+  read(monitor: BootedHost): Promise<Result[]>
 }
 
 export const nagios: MonitoringSystem = {
   unit: 'nagios4',
-  statusFile: '/var/lib/nagios4/status.dat',
   commandFile: '/var/lib/nagios4/rw/nagios.cmd',
   connect: `printf '%s\\n' status_update_interval=2 execute_service_checks=0 execute_host_checks=0 \\
   use_retained_program_state=0 >>/etc/nagios4/nagios.cfg`,
+  read: async monitor => {
+    const { hosts, services } = parseStatus(readOrNothing(monitor.path('/var/lib/nagios4/status.dat')))
+    return [...hosts, ...services].map(each => ({
+      ...each,
+      downtimes: Number(each.all.scheduled_downtime_depth),
+    }))
+  },
 }
 
 export const icinga: MonitoringSystem = {
   unit: 'icinga2',
-  statusFile: '/var/cache/icinga2/status.dat',
   commandFile: '/run/icinga2/cmd/icinga2.cmd',
-  connect: `echo 'object StatusDataWriter "status" { update_interval = 1s }' >/etc/icinga2/features-enabled/test.conf
-icinga2 feature enable command
+  connect: `icinga2 feature enable command livestatus
 echo 'object IcingaApplication "app" { enable_service_checks = false, enable_host_checks = false }' >/etc/icinga2/conf.d/app.conf`,
+  read: async monitor => {
+    const columns =
+      'state has_been_checked last_check plugin_output long_plugin_output scheduled_downtime_depth'
+    const hosts = await askLivestatus(monitor, 'hosts', `${columns} name`)
+    const services = await askLivestatus(monitor, 'services', `${columns} host_name description`)
+    if (hosts === undefined || services === undefined) return []
+    return [...hosts, ...services].map(
+      ([state, checked, lastCheck, output, more, downtimes, host, service]) => ({
+        host: String(host),
+        service: String(service ?? ''),
+        state: Number(state),
+        hasBeenChecked: Boolean(checked),
+        lastCheck: Number(lastCheck),
+        output: String(output),
+        more: String(more).replaceAll('\\n', '\n'),
+        downtimes: Number(downtimes),
+      }),
+    )
+  },
+}
+
+/** Icinga 2.14 has no status file, and its API needs a CA, which the guide does not make. */
+export async function askLivestatus(
+  monitor: BootedHost,
+  table: string,
+  columns: string,
+): Promise<unknown[][] | undefined> {
+  const socket = connect(monitor.path('/run/icinga2/cmd/livestatus'))
+  socket.end(`GET ${table}\nColumns: ${columns}\nOutputFormat: json\n\n`)
+  return (json(socket) as Promise<unknown[][]>).catch(() => undefined)
 }
 
 /** The hosts and services of the cluster, by `host!service`. A host is a service without a name. */
-export function readServices(monitor: BootedHost, { statusFile }: MonitoringSystem): Map<string, Checked> {
-  const path: string = monitor.path(statusFile)
-  const { hosts, services } = parseStatus(existsSync(path) ? readFileSync(path, 'utf8') : '')
+export async function readServices(
+  monitor: BootedHost,
+  system: MonitoringSystem,
+): Promise<Map<string, Result>> {
   // The packages of Debian bring examples: services of the monitoring host, and ping4 of every host.
-  const ours = [...hosts, ...services].filter(
+  const ours = (await system.read(monitor)).filter(
     ({ host, service }) => /^(lvs|shop)/.test(host) && service !== 'ping4',
   )
-  return new Map(
-    ours.map(each => [`${each.host}!${each.service}`, { ...each, lastCheck: findLastCheck(each) }]),
-  )
-}
-
-/** Icinga 2.13 writes the time of the host into `last_check` of a service. The last time of each state is correct. */
-function findLastCheck({ all }: Checked): number {
-  const names: string[] = Object.keys(all).filter(name => name.startsWith('last_time_'))
-  return Math.max(0, ...names.map(name => Number(all[name])))
+  return new Map(ours.map(each => [`${each.host}!${each.service}`, each]))
 }
 
 /** More checks at once would only make each other slow. */
@@ -63,10 +99,10 @@ export async function expectStates(
   since: Date = new Date(0),
 ): Promise<void> {
   const forced = new Map<string, { readonly at: number; readonly lastCheck: number }>()
-  const stateOf = (each?: Checked): number =>
+  const stateOf = (each?: Result): number =>
     each?.hasBeenChecked === true && each.lastCheck >= Math.floor(since.getTime() / 1000) ? each.state : -1
   for (const end = Date.now() + 300_000; ; await sleep(250)) {
-    const all = readServices(monitor, system)
+    const all = await readServices(monitor, system)
     const wrong: string[] = Object.keys(expected).filter(name => stateOf(all.get(name)) !== expected[name])
     if (wrong.length === 0 || Date.now() > end) {
       const outputs: string = [...all].map(([name, { output }]) => `${name}: ${output}`).join('\n')
@@ -92,13 +128,13 @@ export async function checkOnce(
   monitor: BootedHost,
   system: MonitoringSystem,
   name: string,
-): Promise<Checked> {
-  const read = (): Checked | undefined => readServices(monitor, system).get(name)
-  const before: number = read()?.lastCheck ?? 0
-  // The status file counts in whole seconds.
+): Promise<Result> {
+  const read = async (): Promise<Result | undefined> => (await readServices(monitor, system)).get(name)
+  const before: number = (await until(`${name} to exist`, read, 120)).lastCheck
+  // The time of a result has whole seconds.
   await sleep(Math.max(0, 1000 * (before + 1) - Date.now()))
   await force(monitor, system, name)
-  const findNew = () => [read()].find(each => each !== undefined && each.lastCheck > before)
+  const findNew = async () => [await read()].find(each => each !== undefined && each.lastCheck > before)
   return until(`a new result of ${name}`, findNew, 120)
 }
 

@@ -1,6 +1,7 @@
 /** `npm run record-examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
 import { writeTexts } from '../lab/status/look-files.ts'
 import type { BootedHost } from '../support/booted-host.ts'
+import { defaultSystem } from '../support/systems.ts'
 import { until } from '../support/until.ts'
 import { makeStockCluster } from './stock-cluster.ts'
 
@@ -12,7 +13,7 @@ async function save(name: string, host: BootedHost): Promise<void> {
 }
 
 async function recordPair(): Promise<void> {
-  await using cluster = await makeStockCluster(false)
+  await using cluster = await makeStockCluster(defaultSystem, false)
   const { monitor } = cluster
   const run = (host: string, command: string) => monitor.shell(`ssh -n ${host} '${command}'`)
   const untilLogged = async (host: string, command: string, words: string): Promise<void> => {

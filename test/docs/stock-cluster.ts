@@ -3,6 +3,7 @@ import { basename } from 'node:path'
 import { type BootedHost, Network } from '../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../support/booted-ssh.ts'
 import { makeHostPackage } from '../support/host-package.ts'
+import type { System } from '../support/systems.ts'
 import { until } from '../support/until.ts'
 
 /**
@@ -12,19 +13,21 @@ import { until } from '../support/until.ts'
 export interface StockCluster extends AsyncDisposable {
   readonly monitor: BootedHost
   readonly directors: readonly BootedHost[]
-  /** Reboots all hosts at the same time, as after a power failure, but cleanly. Returns when the VIP answers. */
+  /** Returns when lvs1 holds the VIP, lvs2 stands by, and the HAProxy of each uses both back ends. */
+  untilServed(): Promise<void>
+  /** Reboots all hosts at the same time, as after a power failure, but cleanly. Returns when the site is served. */
   reboot(): Promise<void>
 }
 
 const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3' } as const
 
 /** @param isStock false installs our package on all hosts */
-export async function makeStockCluster(isStock: boolean = true): Promise<StockCluster> {
+export async function makeStockCluster(system: System, isStock: boolean = true): Promise<StockCluster> {
   await using stack = new AsyncDisposableStack()
   const network = stack.use(new Network(addresses))
-  const boot = (name: keyof typeof addresses) => network.boot(name, { isStock })
+  const boot = (name: keyof typeof addresses) => network.boot(name, { system, isStock })
   const [{ deb }, monitor, ...directors] = await Promise.all([
-    makeHostPackage(),
+    makeHostPackage(system),
     boot('monitor'),
     boot('lvs1'),
     boot('lvs2'),
@@ -39,14 +42,24 @@ export async function makeStockCluster(isStock: boolean = true): Promise<StockCl
     await host.shell(serve(host.name, 150 - 50 * index))
   }
   const untilServed = async () => {
-    const ask = () => monitor.shell('busybox wget -qO- http://192.0.2.10/').catch(() => undefined)
-    await until('the site to answer on its VIP', ask, 120)
+    const succeeds = (host: BootedHost, lines: string) => () => host.shell(lines).catch(() => undefined)
+    for (const host of directors) {
+      await until(`${host.name} to use both back ends`, succeeds(host, asksBothBackEnds), 120)
+      const holdsVip = `test $(ip -o address show to 192.0.2.10 | wc -l) = ${host.name === 'lvs1' ? 1 : 0}`
+      await until(`${host.name} to have its role`, succeeds(host, holdsVip), 120)
+    }
+    await until(
+      'the site to answer on its VIP',
+      succeeds(monitor, 'busybox wget -qO- http://192.0.2.10/'),
+      120,
+    )
   }
   await untilServed()
   const all = stack.move()
   return {
     monitor,
     directors,
+    untilServed,
     reboot: async () => {
       await Promise.all([monitor, ...directors].map(host => host.reboot()))
       await untilServed()
@@ -57,7 +70,7 @@ export async function makeStockCluster(isStock: boolean = true): Promise<StockCl
 
 const site = `server {
   listen 8080;
-  return 200 "well\\n";
+  return 200 "well at $server_addr\\n";
 }
 `
 
@@ -71,6 +84,10 @@ listen shop
   server web1 192.0.2.21:8080 check inter 1s
   server web2 192.0.2.22:8080 check inter 1s
 `
+
+/** HAProxy takes its back ends in turn. */
+const asksBothBackEnds =
+  'test $(for _ in 1 2 3 4; do busybox wget -qO- http://127.0.0.1/; done | sort -u | wc -l) = 2'
 
 const startBackEnds = `for address in 192.0.2.21 192.0.2.22; do
   ip address add $address/24 dev eth0

@@ -5,12 +5,9 @@ import { request } from 'node:https'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
-import { renderIcingaCommands } from '../../../lib/commands/objects/write/icinga2-commands.ts'
 import { freePort, readOrNothing } from '../../daemons/daemon.ts'
-import { startIcinga } from '../../daemons/icinga.ts'
 import { startServe } from '../../daemons/serve.ts'
 import { makeIdentity } from '../../support/certificate.ts'
-import { checks } from '../../support/contract.ts'
 import { need } from '../../support/need.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
@@ -43,15 +40,6 @@ async function startWithAuthority() {
   const port = await freePort()
   return { ...(await startServe({ icinga: data.path, words: ['--port', String(port)] })), port }
 }
-
-/** Debian 12 has Icinga 2.13, which lacks ifw-api. This one shows what the real one would be told. */
-const standIn = `template CheckCommand "ifw-api-check-command" { import "dummy-check-command" }
-object CheckCommand "ifw-api" {
-  import "ifw-api-check-command"
-  vars.dummy_state = 0
-  vars.dummy_text = "$ifw_api_command$ at $ifw_api_port$ with $ifw_api_password$"
-}
-`
 
 need(
   'icinga2',
@@ -123,17 +111,10 @@ need(
     expect(serve.password()).toBeUndefined()
   })
 
-  test('the CheckCommands use ifw-api only while it runs', async () => {
-    await using server = await startTcp(behaviours.banner)
+  test('withdraws its offer even if it is killed', async () => {
     await using serve = await startWithAuthority()
-    const host = `object Host "h" { check_command = "vip_service_tcp"; address = "127.0.0.1"; vars.vip_service_tcp_port = ${server.port} }`
-    const text = `const LvsServeFolder = "${serve.folder}"\n${standIn}${renderIcingaCommands(checks)}${host}\n`
-    await using icinga = await startIcinga({ files: { 'conf.d/all.conf': text } })
-    expect((await icinga.force('h')).output).toBe(
-      `check_vip_service at ${serve.port} with ${serve.password()}`,
-    )
+    expect(serve.password()).toBeDefined()
     await serve.end('SIGKILL')
     await until('the offer to vanish', () => (serve.password() === undefined ? true : undefined))
-    expect((await icinga.force('h')).output).toMatch(/^VIP SERVICE OK - /)
-  }, 60_000)
+  })
 })

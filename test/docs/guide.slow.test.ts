@@ -1,0 +1,297 @@
+import { describe, expect, test } from 'vitest'
+import { type BootedHost, bootNeeds } from '../support/booted-host.ts'
+import { need } from '../support/need.ts'
+import { systems } from '../support/systems.ts'
+import { until } from '../support/until.ts'
+import {
+  allGreen,
+  blocksIn,
+  expectAlarmAndRecovery,
+  expectExample,
+  expectGreenAfterReboot,
+  installPackage,
+  page,
+  readPage,
+  scheduleDowntime,
+  serveIcinga,
+  someGreen,
+  step,
+  stepSeconds,
+  untilDowntime,
+} from './guide.ts'
+import { checkOnce, expectStates, force, icinga, nagios, readServices } from './monitoring-system.ts'
+import { makeStockCluster, type StockCluster } from './stock-cluster.ts'
+
+const details = String.raw`extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#]+))?'`
+/** In the tables of Nagios, a state belongs to the last link before it: host, service, state. */
+const row = new RegExp(`${details}(?:(?!${details})[^])*?class='status\\w+'>([A-Z]+)<`, 'gi')
+
+/** Opens the address in the guide as a browser does, and follows the links of its menu. */
+async function expectGreenPage(
+  monitor: BootedHost,
+  expected: Readonly<Record<string, number>>,
+): Promise<void> {
+  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(page) ?? []
+  const start = `http://127.0.0.1${path}`
+  const open = (link: string) => monitor.shell(`busybox wget -qO- '${new URL(link, start)}'`)
+  const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
+  const menu = await open(frame)
+  for (const [title, green] of [
+    ['Hosts', 'UP'],
+    ['Services', 'OK'],
+  ]) {
+    const [, link = ''] = new RegExp(`href="([^"]+)"[^>]*>${title}<`).exec(menu) ?? []
+    const listShown = async (): Promise<string[]> => {
+      // On a busy machine, a late check may exceed its time limit, and replace an OK.
+      await expectStates(monitor, nagios, expected)
+      const html = await open(link.replaceAll('&amp;', '&'))
+      return [...html.matchAll(row)]
+        .filter(([, host]) => host !== 'localhost')
+        .map(([, host, service = '', , , state]) => `${host}!${service.replaceAll('+', ' ')} ${state}`)
+        .sort()
+    }
+    const names = Object.keys(expected).filter(name => name.endsWith('!') === (title === 'Hosts'))
+    await expect
+      .poll(listShown, { interval: 1_000, timeout: 180_000 })
+      .toEqual(names.map(name => `${name} ${green}`).sort())
+  }
+  // The monitoring host has no private address.
+  await expect(open(`http://192.0.2.1${path}`)).rejects.toThrow(/403 Forbidden/)
+}
+
+/** What `icinga2 node setup --master` writes, without its certificates. */
+const masterZones = `cat >/etc/icinga2/zones.conf <<'END'
+object Endpoint "master" { }
+object Zone "master" { endpoints = [ "master" ] }
+object Zone "global-templates" { global = true }
+END
+echo 'const NodeName = "master"' >>/etc/icinga2/constants.conf`
+
+/** Everything that ssh-setup changes on a director. */
+const describeHost = `cat /etc/passwd /etc/group; dpkg --get-selections
+find /etc/keepalived -printf '%p %u:%g %m\\n' | sort
+find /home /etc/sudoers.d /var/lib/lvs-checks* /var/lib/systemd/linger/* /var/tmp/lvs-checks* 2>/dev/null | sort`
+const describeDirectors = ({ directors }: StockCluster) =>
+  Promise.all(directors.map(host => host.shell(describeHost)))
+
+const failingInstaller = '/etc/apt/apt.conf.d/failing'
+
+const askServe = (monitor: BootedHost): Promise<string> =>
+  monitor.shell(blocksIn(readPage('serve'), 'See that').join(''))
+const isServing = /\[OK\] Nagios at \S+ has sent [1-9]\d* checks?$/m
+
+const addVip = `sed -i '/virtual_router_id/a virtual_ipaddress_excluded {\\n192.0.2.11/24\\n}' /etc/keepalived/conf.d/shop.conf`
+
+/** ssh-setup fails if it cannot install sudo, and names the host and the step. Returns how the directors were before. */
+async function failToSetUpSsh(cluster: StockCluster): Promise<string[]> {
+  const { monitor, directors } = cluster
+  await monitor.shell(step(3, 'icinga2'), stepSeconds)
+  await monitor.shell(icinga.connect)
+  await directors[1]?.shell(`SUDO_FORCE_REMOVE=yes dpkg --purge sudo
+      echo 'DPkg::Pre-Invoke { "false"; };' >${failingInstaller}`)
+  const beforeSetup: string[] = await describeDirectors(cluster)
+  await expect(monitor.shell(step(4, 'ssh-setup'), stepSeconds)).rejects.toThrow(
+    /messages above\.\nOn lvs2, this step failed: apt-get install -y sudo\n\(exit 3\)$/,
+  )
+  await directors[1]?.shell(`rm ${failingInstaller}`)
+  return beforeSetup
+}
+
+/** By ssh alone, the services are OK in Icinga 2. */
+async function connectBySsh(cluster: StockCluster): Promise<void> {
+  const { monitor, directors } = cluster
+  const [print = ''] = blocksIn(readPage('agents'), 'Give the monitoring').join('').split(' #')
+  await monitor.shell(`set -o pipefail; ${print} | sh`, stepSeconds)
+  await monitor.shell(`useradd -m reader\n${step(5, 'icinga2')}${step(5, 'A test')}`)
+  await monitor.shell(step(6, 'icinga2'), stepSeconds)
+  await expectStates(monitor, icinga, someGreen('Agent'))
+  for (const host of [monitor, ...directors])
+    expect(await host.shell('dpkg --get-selections')).not.toContain('nrpe')
+  for (const host of directors)
+    expect(await host.shell('journalctl -u ssh')).toContain(
+      'Accepted publickey for lvs-checks from 192.0.2.1',
+    )
+}
+
+/** After a reboot of all hosts, every service is OK in Icinga 2. */
+async function rebootWithIcinga(cluster: StockCluster): Promise<void> {
+  await expectGreenAfterReboot(cluster, icinga, allGreen('Agent'))
+  await expectExample(cluster.monitor, 'lvs-checks status')
+}
+
+/** Icinga 2 mails the test alarm, and takes the downtime. */
+async function alarmInIcinga(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await expectAlarmAndRecovery(monitor, icinga)
+  const pipe: string = await scheduleDowntime(monitor, icinga)
+  await monitor.shell(pipe + step('Work on', 'DEL_DOWNTIME'))
+  await untilDowntime(monitor, icinga, 0)
+}
+
+/** A login starts no systemd manager, and the journal has each call of sudo in one line. */
+async function expectQuietLogins(cluster: StockCluster): Promise<void> {
+  for (const host of cluster.directors) {
+    await host.shell('test -e /var/lib/systemd/linger/lvs-checks')
+    const journal: string = await host.shell('journalctl -b -t sudo -o cat')
+    expect(journal).toMatch(/^lvs-checks : .*COMMAND=.*nft/m)
+    expect(journal).not.toContain('sudo:session')
+  }
+}
+
+/** Icinga 2 accepts the files for satellites. */
+async function addSatellites(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await monitor.shell(masterZones)
+  const satellites: string = blocksIn(readPage('site-file'), 'Satellites').join('')
+  expect(await monitor.shell(satellites)).toMatch(/^verified .*icinga2 /m)
+}
+
+/** The undo keeps what another cluster needs, and then leaves each host as it was. */
+async function undoSsh(cluster: StockCluster, beforeSetup: readonly string[]): Promise<void> {
+  const { monitor, directors } = cluster
+  const undo: string =
+    blocksIn(readPage('agents'), 'Undo')
+      .join('')
+      .split('\n')
+      .find(each => each.includes('--run')) ?? ''
+  // Version 0.10.0 kept no records. The second cluster and lvs1 look as if it had set them up.
+  await directors[0]?.shell('rm -r /var/lib/lvs-checks-setup')
+  await monitor.shell(`systemctl disable -q --now icinga2
+      echo '{ cluster: blog, transport: ssh, directors: [{ name: lvs1 }] }' >/etc/lvs-checks/blog.yaml`)
+  expect(await monitor.shell(undo)).toContain(
+    'lvs1 stays as it is, because /etc/lvs-checks/blog.yaml needs it',
+  )
+  await monitor.shell(
+    'runuser -u nagios -- check_lvs_cluster --relay --site /etc/lvs-checks/blog.yaml --on lvs1',
+  )
+  await monitor.shell(`${undo.replace('shop', 'blog')}\ntest ! -e /var/lib/lvs-checks-ssh`)
+  expect(await describeDirectors(cluster)).toEqual(beforeSetup)
+}
+
+/** By NRPE, the services are OK in Nagios. */
+async function connectByNrpe(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await monitor.shell(step(3, 'nagios4'), stepSeconds)
+  await monitor.shell(nagios.connect)
+  await monitor.shell(step(4, '--nrpe'), stepSeconds)
+  await monitor.shell(`useradd -m reader\n${step(5, 'nagios4')}${step(5, 'A test')}`)
+  await monitor.shell(step(6, 'nagios4'), stepSeconds)
+  await expectStates(monitor, nagios, someGreen('NRPE'))
+}
+
+/** Nagios mails the test alarm, and the history shows it. */
+async function alarmInNagios(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await expectAlarmAndRecovery(monitor, nagios)
+  const history: string = await expectExample(monitor, 'lvs-checks status --history')
+  const [command = 'false'] = /lvs-checks status --at .*/.exec(history) ?? []
+  for (const text of [history, await monitor.shell(`${command} || true`)])
+    expect(text).toContain('keepalived on lvs2 was stopped')
+}
+
+/** The work on a director is safe, and causes no alarm. */
+async function workOnDirector(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await expectExample(monitor, 'lvs-checks what-if --stop lvs1')
+  const pipe: string = await scheduleDowntime(monitor, nagios)
+  await monitor.shell(step('Work on', 'stop'))
+  await expectExample(monitor, 'lvs-checks status --planned lvs1')
+  for (const service of ['Clients', 'Redundancy'])
+    expect(await checkOnce(monitor, nagios, `shop-cluster!${service}`)).toMatchObject({ state: 0 })
+  expect(await monitor.shell(step('Work on', 'start keepalived'))).toMatch(/^shop is OK: lvs1 /)
+  await monitor.shell(pipe + step('Work on', 'DEL_DOWNTIME'))
+  await untilDowntime(monitor, nagios, 0)
+}
+
+/** The unit of docs/serve.md reports that the site has stopped. */
+async function switchServeOn(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  await monitor.shell('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
+  await monitor.shell(blocksIn(readPage('serve'), 'Switch it on').join(''))
+  await monitor.shell('touch /run/switched-on')
+  await monitor.shell('systemctl stop nginx')
+  await expectStates(monitor, nagios, { 'shop-vip-192.0.2.10!TCP 80': 2, 'shop-cluster!Clients': 2 })
+  await monitor.shell('systemctl start nginx')
+  await cluster.untilServed()
+  await expectStates(monitor, nagios, { 'shop-vip-192.0.2.10!TCP 80': 0, 'shop-cluster!Clients': 0 })
+  expect(await askServe(monitor)).toMatch(isServing)
+  expect(await monitor.shell('find /var/cache/lvs-checks -type f -newer /run/switched-on')).not.toBe('')
+}
+
+/** A new VIP is safe to load, the service Configuration reports it, and its command adds it. */
+async function loadNewVip(cluster: StockCluster): Promise<void> {
+  const { monitor, directors } = cluster
+  const service = 'shop-cluster!Configuration'
+  for (const host of directors) await host.shell(addVip)
+  expect(await monitor.shell(step('Change keepalived', 'what-if'))).toContain('192.0.2.11')
+  await monitor.shell(step('Change keepalived', 'systemctl'))
+  for (const host of directors) await host.shell('systemctl disable -q --now ssh')
+  const isUp = () => monitor.shell('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
+  await until('the new VIP to answer', isUp, 120)
+  // Otherwise Configuration would read the last look of Clients for 70 s.
+  await force(monitor, nagios, 'shop-cluster!Clients')
+  await expectStates(monitor, nagios, { [service]: 1 })
+  const { output = '', more = '' } = (await readServices(monitor, nagios)).get(service) ?? {}
+  expect(output).toContain('192.0.2.11')
+  const [command = 'false'] = /lvs-checks objects .*/.exec(`${more}\n${output}`) ?? []
+  const [reload = 'false'] = /^systemctl reload .*/m.exec(step(6, 'nagios4')) ?? []
+  await monitor.shell(`${command}\n${reload}`)
+  // Nagios loses a forced check during its reload. The new service shows that the reload has ended.
+  await expectStates(monitor, nagios, { 'shop-vip-192.0.2.11!Ping': 0 })
+  await expectStates(monitor, nagios, { [service]: 0 })
+}
+
+/** The user of the agent sees that the unit of a closed port has failed, and the hint starts it. */
+async function breakProxy(cluster: StockCluster): Promise<void> {
+  const host = cluster.directors[1] ?? expect.fail()
+  const config = '/etc/haproxy/haproxy.cfg'
+  const check = 'runuser -u nagios -- lvs-checks check_lvs_realserver --local-service 192.0.2.10:80 -t 30'
+  await host.shell(`echo mistake >>${config}; systemctl restart haproxy || true`)
+  const hasFailed = () => host.shell('systemctl is-failed haproxy').catch(() => undefined)
+  await until('systemd to give up', hasFailed, 120)
+  const output = await host.shell(`${check} || true`)
+  expect(output).toMatch(/^[^\n]*WARNING - .*port 80 of 192\.0\.2\.10: haproxy\.service failed \d+ s ago/)
+  const [, command = 'false'] = /then start it: (.*)/.exec(output) ?? []
+  expect(await host.shell(`sed -i '$d' ${config}; ${command}; ${check}`)).toMatch(/^LVS REALSERVER OK/)
+}
+
+/** After a reboot of all hosts, every service is OK in Nagios, and serve runs its checks. */
+async function rebootWithNagios(cluster: StockCluster): Promise<void> {
+  const { monitor } = cluster
+  const expected = { ...allGreen('NRPE'), 'shop-vip-192.0.2.11!': 0, 'shop-vip-192.0.2.11!Ping': 0 }
+  // Otherwise the failovers of the tests above would count as flapping.
+  for (const host of cluster.directors) await host.shell('journalctl -q --rotate --vacuum-time=1us')
+  await expectGreenAfterReboot(cluster, nagios, expected)
+  expect(await askServe(monitor)).toMatch(isServing)
+  await expectGreenPage(monitor, expected)
+}
+
+need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with an include folder', () => {
+  describe.each(systems)('%s', { timeout: 10_000 * stepSeconds }, system => {
+    test('with Icinga 2 and ssh', async () => {
+      await using cluster = await makeStockCluster(system)
+      await installPackage(cluster)
+      const beforeSetup: string[] = await failToSetUpSsh(cluster)
+      await connectBySsh(cluster)
+      await rebootWithIcinga(cluster)
+      await alarmInIcinga(cluster)
+      await expectQuietLogins(cluster)
+      // Debian 12 has Icinga 2.13, which cannot use serve.
+      if (system !== 'debian-12') await serveIcinga(cluster.monitor, allGreen('Agent'))
+      await addSatellites(cluster)
+      await undoSsh(cluster, beforeSetup)
+    })
+
+    test('with Nagios and NRPE', async () => {
+      await using cluster = await makeStockCluster(system)
+      await installPackage(cluster)
+      await connectByNrpe(cluster)
+      await alarmInNagios(cluster)
+      await workOnDirector(cluster)
+      await switchServeOn(cluster)
+      await loadNewVip(cluster)
+      await breakProxy(cluster)
+      await rebootWithNagios(cluster)
+    })
+  })
+})
