@@ -7,7 +7,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { globSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type BareRoot, makeBareRoot } from '../test/support/bare-root.ts'
+import { type BareHost, makeBareHost } from '../test/support/bare-host.ts'
 import { describeMissing } from '../test/support/requirements.ts'
 
 /**
@@ -33,24 +33,24 @@ async function main(words: readonly string[], isBuilt: boolean): Promise<number>
     console.error(missing)
     return 1
   }
-  using root = await makeBareRoot()
+  await using root = await makeBareHost()
   await furnish(root, isBuilt)
   const withoutIpv6 = ['sh', '-ec', 'echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6; exec "$@"', 'sh']
   const command: string = isBuilt ? "vitest run '--project=plain*'" : 'node scripts/test.ts plain'
   const script = `cd /project && . scripts/path && ${command} "$@"`
-  const inRoot = [...root.inside, 'sh', '-c', script, 'sh', ...(words.length > 0 ? words : usingSystem)]
+  const inRoot = [...root.enter, 'sh', '-c', script, 'sh', ...(words.length > 0 ? words : usingSystem)]
   const env = { PATH: '/usr/sbin:/usr/bin' }
   return spawnSync('scripts/offline', [...withoutIpv6, ...inRoot], { stdio: 'inherit', env }).status ?? 1
 }
 
 /** Copies the sources and node_modules into the root. */
-async function furnish(root: BareRoot, isBuilt: boolean): Promise<void> {
+async function furnish(root: BareHost, isBuilt: boolean): Promise<void> {
   // Node.js itself needs this library.
   await root.install('libatomic1')
-  for (const path of globSync(join(root.path, 'usr/bin/perl*'))) rmSync(path)
-  writeFileSync(join(root.path, 'etc/hosts'), '127.0.0.1 localhost\n')
-  writeFileSync(join(root.path, 'etc/resolv.conf'), 'nameserver 192.0.2.53\noptions timeout:1 attempts:1\n')
-  const project = join(root.path, 'project')
+  for (const path of globSync(join(root.folder, 'usr/bin/perl*'))) rmSync(path)
+  writeFileSync(join(root.folder, 'etc/hosts'), '127.0.0.1 localhost\n')
+  writeFileSync(join(root.folder, 'etc/resolv.conf'), 'nameserver 192.0.2.53\noptions timeout:1 attempts:1\n')
+  const project = join(root.folder, 'project')
   mkdirSync(project)
   const names = readdirSync('.').filter(
     name => !['.git', '.lab', ...(isBuilt ? [] : ['dist'])].includes(name),

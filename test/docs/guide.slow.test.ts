@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type BootedHost, bootNeeds } from '../support/booted-host.ts'
+import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { systems } from '../support/systems.ts'
 import { until } from '../support/until.ts'

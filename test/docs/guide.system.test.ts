@@ -1,5 +1,5 @@
 import { test } from 'vitest'
-import { bootNeeds } from '../support/booted-host.ts'
+import { bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import {
   expectAlarmAndRecovery,
@@ -15,7 +15,9 @@ import { makeStockCluster } from './stock-cluster.ts'
 
 // guide.slow.test.ts plays the whole guide, on each system.
 need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with Debian 13', () => {
-  test('the setup with Icinga 2 and ssh ends with a mail from serve', { timeout: 3000 * stepSeconds }, async () => {
+  test('the setup with Icinga 2 and ssh ends with a mail from serve', {
+    timeout: 3000 * stepSeconds,
+  }, async () => {
     await using cluster = await makeStockCluster('debian-13')
     const { monitor } = cluster
     await installPackage(cluster)

@@ -1,7 +1,7 @@
 /** The commands of docs/guide.md, and the steps that each play of it has. */
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
-import type { BootedHost } from '../support/booted-host.ts'
+import type { BootedHost } from '../support/hosts/systemd.ts'
 import { until } from '../support/until.ts'
 import { checkOnce, expectStates, icinga, type MonitoringSystem, readServices } from './monitoring-system.ts'
 import type { StockCluster } from './stock-cluster.ts'

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { readOrNothing } from '../daemons/daemon.ts'
 import { type Checked, parseStatus } from '../daemons/status.ts'
-import type { BootedHost } from '../support/booted-host.ts'
+import type { BootedHost } from '../support/hosts/systemd.ts'
 import { until } from '../support/until.ts'
 
 /** The last result of a host or a service. */

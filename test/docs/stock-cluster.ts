@@ -1,8 +1,9 @@
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import { type BootedHost, Network } from '../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../support/booted-ssh.ts'
 import { makeHostPackage } from '../support/host-package.ts'
+import { Network } from '../support/hosts/network.ts'
+import { type BootedHost, systemd } from '../support/hosts/systemd.ts'
 import type { System } from '../support/systems.ts'
 import { until } from '../support/until.ts'
 
@@ -24,7 +25,7 @@ const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3' }
 /** @param isStock false installs our package on all hosts */
 export async function makeStockCluster(system: System, isStock: boolean = true): Promise<StockCluster> {
   await using stack = new AsyncDisposableStack()
-  const network = stack.use(new Network(addresses))
+  const network = stack.use(new Network(systemd, addresses))
   const boot = (name: keyof typeof addresses) => network.boot(name, { system, isStock })
   const [{ deb }, monitor, ...directors] = await Promise.all([
     makeHostPackage(system),

@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { makeHost, type NamespaceHost } from '../support/hosts/namespaces.ts'
 import * as configurations from '../support/keepalived-config.ts'
 import { need } from '../support/need.ts'
-import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { check, goodConfig } from './run-keepalived-config.ts'
 
@@ -44,19 +44,18 @@ need(
   'keepalived',
 )('keepalived itself', () => {
   const { goodConfig } = configurations
-  let namespace: Namespace
-  beforeAll(() => {
-    namespace = makeNamespace()
-    namespace.ip('link', 'set', 'lo', 'up')
+  let namespace: NamespaceHost
+  beforeAll(async () => {
+    namespace = await makeHost('lvs1', { isolate: 'network' })
     namespace.ip('link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0-peer')
     namespace.ip('address', 'add', '192.0.2.1/24', 'dev', 'eth0')
     for (const name of ['eth0', 'eth0-peer']) namespace.ip('link', 'set', name, 'up')
   })
-  afterAll(() => namespace[Symbol.dispose]())
+  afterAll(() => namespace[Symbol.asyncDispose]())
 
   test('ok: reports nothing about a good file', async () => {
     const path = folder.write('keepalived.conf', goodConfig)
-    const { state, all } = await check([path, '--keepalived-test'], { netns: namespace.name })
+    const { state, all } = await check([path, '--keepalived-test'], { inside: namespace.enter })
     expect(state).toBe('OK')
     expect(all).toMatch(/keepalived -t .*exit code 0/)
   })
@@ -82,21 +81,21 @@ need(
     ],
   ])('critical: exits because of an interface %s', async (_, text) => {
     const path = folder.write('keepalived.conf', text)
-    const { rules, sentence } = await check([path], { netns: namespace.name })
+    const { rules, sentence } = await check([path], { inside: namespace.enter })
     expect(rules).toEqual(['interface-missing'])
     expect(sentence).toContain('eth7')
-    const tested = await check([path, '--keepalived-test'], { netns: namespace.name })
+    const tested = await check([path, '--keepalived-test'], { inside: namespace.enter })
     expect(tested).toMatchObject({ state: 'CRITICAL', sentence })
     expect(tested.all).toMatch(/keepalived -t .*exit code 5/)
     // With --copy, missing interfaces do not matter. A VIP on an interface that does not exist yet is wrong on every host.
-    const copy = await check([path, '--keepalived-test', '--copy'], { netns: namespace.name })
+    const copy = await check([path, '--keepalived-test', '--copy'], { inside: namespace.enter })
     expect(copy.state).toBe(text.includes('use_vmac') ? 'WARNING' : 'OK')
   })
 
   test('critical: the file has the unicast addresses of the other director', async () => {
     const unicast = (source: string, peer: string) =>
       folder.write('keepalived.conf', inInstance(`unicast_src_ip ${source}\nunicast_peer {\n${peer}\n}`))
-    const options = { netns: namespace.name }
+    const options = { inside: namespace.enter }
     expect(await check([unicast('192.0.2.1', '192.0.2.2')], options)).toMatchObject({ state: 'OK' })
     const path = unicast('192.0.2.2', '192.0.2.1')
     const { state, rules } = await check([path], options)
@@ -120,13 +119,13 @@ need(
     ['script_user', asUser('lvs-nosuch', script('')), 'lvs-nosuch'],
   ])('critical: %s does not exist, so keepalived runs no script', async (_, text, name) => {
     const path = folder.write('keepalived.conf', text)
-    const { state, rules, sentence } = await check([path], { netns: namespace.name })
+    const { state, rules, sentence } = await check([path], { inside: namespace.enter })
     expect({ state, rules }).toEqual({ state: 'CRITICAL', rules: ['script-user-missing'] })
     expect(sentence).toContain(name)
     // keepalived -t reports nothing more.
-    const tested = await check([path, '--keepalived-test'], { netns: namespace.name })
+    const tested = await check([path, '--keepalived-test'], { inside: namespace.enter })
     expect(tested).toMatchObject({ state: 'CRITICAL', rules, sentence })
-    expect(await check([path, '--keepalived-test', '--copy'], { netns: namespace.name })).toMatchObject({
+    expect(await check([path, '--keepalived-test', '--copy'], { inside: namespace.enter })).toMatchObject({
       state: 'OK',
     })
   })
@@ -145,7 +144,7 @@ need(
     const path = folder.write('keepalived.conf', text)
     // As root, keepalived -t ends itself. As another user, it considers all scripts insecure.
     for (const as of [{}, { user: 'nobody' }] as const) {
-      const options = { netns: namespace.name, ...as }
+      const options = { inside: namespace.enter, ...as }
       expect(await check([path, '--keepalived-test'], options)).toMatchObject({ state: 'OK' })
     }
   })
@@ -158,7 +157,7 @@ need(
     ['no real server', goodConfig.replace(/ {4}real_server.*\n}\n$/s, '}\n')],
   ])('reports nothing about %s that our rules do not report', async (_, text) => {
     const path = folder.write('keepalived.conf', text)
-    const { rules } = await check([path, '--keepalived-test'], { netns: namespace.name })
+    const { rules } = await check([path, '--keepalived-test'], { inside: namespace.enter })
     expect(rules).not.toEqual([])
     expect(rules).not.toContain('keepalived-says')
   })

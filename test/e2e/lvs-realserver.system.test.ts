@@ -1,11 +1,13 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { exitCodes, type State } from '../../lib/core/state.ts'
 import { type Run, runBinary } from '../support/binary.ts'
+import { runSync, spawnOn } from '../support/hosts/host.ts'
+import { type NamespaceHost, namespaces } from '../support/hosts/namespaces.ts'
+import { Network } from '../support/hosts/network.ts'
 import { need } from '../support/need.ts'
-import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { parseOutput } from '../support/output.ts'
 import { makeFolder } from '../support/temporary.ts'
 
@@ -36,29 +38,19 @@ need(
   'setpriv',
   'arping',
 )('a real server', () => {
-  let real: Namespace
-  let neighbour: Namespace
-  beforeAll(() => {
-    real = makeNamespace()
-    neighbour = makeNamespace()
-    real.ip('link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', neighbour.name)
-    for (const [each, last] of [
-      [real, 11],
-      [neighbour, 1],
-    ] as const) {
-      for (const device of ['lo', 'eth0']) each.ip('link', 'set', device, 'up')
-      each.ip('address', 'add', `192.0.2.${last}/24`, 'dev', 'eth0')
-      each.ip('address', 'add', `2001:db8::${last}/64`, 'dev', 'eth0', 'nodad')
-    }
+  let real: NamespaceHost
+  let neighbour: NamespaceHost
+  const network = new Network(namespaces, {
+    real: { links: [{ addresses: ['192.0.2.11/24', '2001:db8::11/64'] }] },
+    neighbour: { links: [{ addresses: ['192.0.2.1/24', '2001:db8::1/64'] }] },
+  })
+  beforeAll(async () => {
+    ;({ real, neighbour } = await network.bootAll({ isolate: 'network' }))
     quiet()
   })
-  afterAll(() => {
-    real[Symbol.dispose]()
-    neighbour[Symbol.dispose]()
-  })
+  afterAll(() => network[Symbol.asyncDispose]())
 
-  const set = (...settings: readonly string[]) =>
-    execFileSync('ip', ['netns', 'exec', real.name, 'sysctl', '-qw', ...settings])
+  const set = (...settings: readonly string[]) => runSync(real, ['sysctl', '-qw', ...settings])
   const quiet = () => set('net.ipv4.conf.all.arp_ignore=1', 'net.ipv4.conf.all.arp_announce=2')
 
   /** Adds an address to an interface, until the end of a test. */
@@ -68,8 +60,8 @@ need(
   }
 
   async function listen(...words: readonly string[]): Promise<AsyncDisposable> {
-    const argv = ['netns', 'exec', real.name, process.execPath, '-e', listener, '--', ...words]
-    const child: ChildProcess = spawn('ip', argv, { stdio: ['ignore', 'pipe', 'inherit'] })
+    const argv = [process.execPath, '-e', listener, '--', ...words]
+    const child: ChildProcess = spawnOn(real, argv, { stdio: ['ignore', 'pipe', 'inherit'] })
     if (child.stdout !== null) await once(child.stdout, 'data')
     return {
       [Symbol.asyncDispose]: async () => {
@@ -81,14 +73,14 @@ need(
   }
 
   async function check(...argv: readonly string[]): Promise<Report> {
-    return read(await runBinary(name, argv, { netns: real.name, user: 'nobody' }))
+    return read(await runBinary(name, argv, { inside: real.enter, user: 'nobody' }))
   }
 
   /** The number of replies to an ARP request of the neighbour. */
   function answersTo(address: string): number {
-    const argv = ['netns', 'exec', neighbour.name, 'arping', '-c', '1', '-w', '1', '-I', 'eth0', address]
+    const argv = ['arping', '-c', '1', '-w', '1', '-I', 'eth0', address]
     try {
-      return (execFileSync('ip', argv, { encoding: 'utf8' }).match(/reply from/g) ?? []).length
+      return (runSync(neighbour, argv).match(/reply from/g) ?? []).length
     } catch {
       return 0
     }
@@ -137,8 +129,7 @@ need(
       test('ok: to another port, as for containers', async () => {
         using _vip = bind(`${vip}/32`)
         await using _listening = await listen('tcp,0.0.0.0,8080')
-        const nft = (...words: readonly string[]) =>
-          execFileSync('ip', ['netns', 'exec', real.name, 'nft', ...words])
+        const nft = (...words: readonly string[]) => runSync(real, ['nft', ...words])
         nft('add', 'table', 'ip', 'published')
         try {
           nft('add chain ip published out { type nat hook output priority -100; }')
@@ -258,7 +249,7 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
       real.ip('route', 'del', 'default')
     }
     const elsewhere = read(
-      await runBinary(name, ['--config', config], { netns: neighbour.name, user: 'nobody' }),
+      await runBinary(name, ['--config', config], { inside: neighbour.enter, user: 'nobody' }),
     )
     expectReport(elsewhere, 'UNKNOWN', ['no-entry'], config, '192.0.2.1')
   })
@@ -285,7 +276,7 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
 
   describe('from the monitoring host', () => {
     const ask = async (...argv: readonly string[]) =>
-      read(await runBinary(name, argv, { netns: neighbour.name }))
+      read(await runBinary(name, argv, { inside: neighbour.enter }))
 
     test('ok: it answers; critical: a port does not', async () => {
       await using _listening = await listen('tcp,0.0.0.0,80')

@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../lib/probe/programs/command.ts'
+import { spawnOn } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { until } from '../support/until.ts'
@@ -50,10 +51,10 @@ need(
   let wire: Wire
   let folder: ReturnType<typeof makeFolder>
   let nsd: ChildProcess
-  const from = (words: string) => check(words.split(' '), { netns: wire.here.name })
+  const from = (words: string) => check(words.split(' '), { inside: wire.here.enter })
 
   beforeAll(async () => {
-    wire = makeWire()
+    wire = await makeWire()
     folder = makeFolder()
     for (const each of [vip, vip6]) wire.there.ip('address', 'add', each, 'dev', 'lo')
     const listeners: string[] = [
@@ -72,8 +73,8 @@ need(
       `zone:\nname: example.com\nzonefile: ${folder.write('zone', zone)}\n`,
     ]
     const file: string = folder.write('nsd.conf', settings.join('\n'))
-    const words: string[] = ['netns', 'exec', wire.there.name, findProgram('nsd') ?? 'nsd', '-d', '-c', file]
-    nsd = spawn('ip', words, { stdio: 'ignore' })
+    const words: string[] = [findProgram('nsd') ?? 'nsd', '-d', '-c', file]
+    nsd = spawnOn(wire.there, words, { stdio: 'ignore' })
     nft(wire.there, 'input', 'tcp dport 55 reject with tcp reset')
     nft(wire.there, 'input', 'udp dport 56 limit rate 1/hour burst 1 packets drop')
     nft(wire.there, 'input', 'udp dport 57 reject with icmpx type admin-prohibited')
@@ -84,7 +85,7 @@ need(
   }, 90_000)
   afterAll(async () => {
     if (nsd.kill()) await once(nsd, 'exit')
-    wire[Symbol.dispose]()
+    await wire[Symbol.asyncDispose]()
     folder[Symbol.dispose]()
   })
 

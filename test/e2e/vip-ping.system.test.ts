@@ -3,21 +3,21 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../lib/probe/programs/command.ts'
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
+import { type Host, replaceFile } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
+import { type Output, parseOutput } from '../support/output.ts'
+import { makeFolder } from '../support/temporary.ts'
 import {
   blackhole,
   dropEvery,
   filtered,
   holdTwice,
-  makeNetwork,
-  type Network,
+  makeRoutedNetwork,
   nowhere,
-  setNames,
+  type RoutedNetwork,
   slowDown,
   vacant,
-} from '../support/network.ts'
-import { type Output, parseOutput } from '../support/output.ts'
-import { makeFolder } from '../support/temporary.ts'
+} from './routed-network.ts'
 
 const name = 'check_vip_ping'
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -29,14 +29,14 @@ need(
   'ip',
   'ping',
 )('pings over a real network', () => {
-  let network: Network
-  beforeAll(() => {
-    network = makeNetwork()
+  let network: RoutedNetwork
+  beforeAll(async () => {
+    network = await makeRoutedNetwork()
   })
-  afterAll(() => network[Symbol.dispose]())
+  afterAll(() => network[Symbol.asyncDispose]())
 
-  async function pingFrom(netns: string, ...argv: readonly string[]) {
-    return read(await runBinary(name, argv, { netns }))
+  async function pingFrom(host: Host, ...argv: readonly string[]) {
+    return read(await runBinary(name, argv, { inside: host.enter }))
   }
 
   test('ok: a VIP answers', async () => {
@@ -69,7 +69,7 @@ need(
   })
   test('ok: IPv6, and a name that has both', async () => {
     const hosts = `127.0.0.1 localhost\n${network.vip} vip.example.com\n${network.vip6} vip.example.com\n`
-    using _names = setNames(network.client, { hosts })
+    using _names = replaceFile(network.client, '/etc/hosts', hosts)
     expect(await pingFrom(network.client, network.vip6)).toMatchObject({ state: 'OK' })
     const six = await pingFrom(network.client, '-6', 'vip.example.com')
     expect(six.sentence).toContain('vip.example.com (2001:db8:2::10)')
@@ -129,7 +129,7 @@ need(
   })
 
   test('unknown: the name server does not answer, ping hangs and is killed', async () => {
-    using _names = setNames(network.client, { resolver: blackhole })
+    using _names = replaceFile(network.client, '/etc/resolv.conf', `nameserver ${blackhole}\n`)
     const output = await pingFrom(network.client, '-H', 'www.example.com', '-t', '3')
     expect(output).toMatchObject({ state: 'UNKNOWN', rule: 'ping-hung' })
     expect(output.sentence).toContain('3 s')
@@ -137,7 +137,7 @@ need(
   })
 
   test('unknown: there is no name server', async () => {
-    using _names = setNames(network.island, { resolver: '127.0.0.1' })
+    using _names = replaceFile(network.island, '/etc/resolv.conf', 'nameserver 127.0.0.1\n')
     const output = await pingFrom(network.island, '-H', 'www.example.com')
     expect(output).toMatchObject({ state: 'UNKNOWN', rule: 'name-not-resolved' })
     expect(output.sentence).toContain('Temporary failure in name resolution')
@@ -145,20 +145,20 @@ need(
 
   need('nft')('lost packets', () => {
     test('warning: every fourth packet is lost', async () => {
-      using _loss = dropEvery(4, network.first, network)
+      using _loss = dropEvery(4, network.first)
       const output = await pingFrom(network.client, '-H', network.vip, '-p', '8', '-w', '200,25%')
       expect(output).toMatchObject({ state: 'WARNING', rule: 'loss' })
       expect(output.values).toMatchObject({ pl: 25 })
     })
 
     test('ok: the same loss below the threshold', async () => {
-      using _loss = dropEvery(4, network.first, network)
+      using _loss = dropEvery(4, network.first)
       const output = await pingFrom(network.client, '-H', network.vip, '-p', '8', '-w', '200,26%')
       expect(output).toMatchObject({ state: 'OK', values: { pl: 25 } })
     })
 
     test('critical: loss and round trip time are both too high', async () => {
-      using _loss = dropEvery(2, network.first, network)
+      using _loss = dropEvery(2, network.first)
       const limits = ['-w', '0.001ms,20%', '-c', '0.002ms,50%']
       const output = await pingFrom(network.client, '-H', network.vip, '-p', '4', ...limits)
       expect(output).toMatchObject({ state: 'CRITICAL', rule: 'loss' })
@@ -168,7 +168,7 @@ need(
 
   need('tc')('late packets', () => {
     test('critical: slow answers are slow, not lost, though ping itself counts them as lost', async () => {
-      using _queue = slowDown(network.first, network)
+      using _queue = slowDown(network.first)
       const limits = ['-w', '20,20%', '-c', '100,80%']
       const output = await pingFrom(network.client, '-H', network.vip, ...limits)
       expect(output).toMatchObject({ state: 'CRITICAL', rule: 'slow', values: { pl: 0 } })
@@ -185,7 +185,7 @@ need(
 
   need('setpriv')('as nobody', () => {
     test('ok: the capability of the system ping is enough', async () => {
-      const run = await runBinary(name, ['-H', network.vip], { netns: network.client, user: 'nobody' })
+      const run = await runBinary(name, ['-H', network.vip], { inside: network.client.enter, user: 'nobody' })
       expect(read(run).state).toBe('OK')
     })
 
@@ -198,7 +198,7 @@ need(
 })
 
 /** Runs the check as nobody, and replaces ping by a copy, which has no file capabilities. */
-async function runWithoutCapability(network: Network): Promise<Run> {
+async function runWithoutCapability(network: RoutedNetwork): Promise<Run> {
   using folder = makeFolder()
   const ping = findProgram('ping') ?? ''
   copyFileSync(ping, `${folder.path}/ping`)
@@ -207,7 +207,7 @@ async function runWithoutCapability(network: Network): Promise<Run> {
   // A separate mount namespace: the rest of the machine keeps its ping.
   const script = 'mount --bind "$0" "$1" && shift && exec "$@"'
   const argv = ['sh', '-c', script, `${folder.path}/ping`, ping, ...nobody, ...words, '-H', network.vip]
-  return await runProgram(['unshare', '--mount', ...argv], { netns: network.client })
+  return await runProgram(['unshare', '--mount', ...argv], { inside: network.client.enter })
 }
 
 interface Reading extends Output {

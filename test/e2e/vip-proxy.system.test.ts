@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../lib/probe/programs/command.ts'
+import { spawnOn } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { until } from '../support/until.ts'
@@ -33,14 +34,14 @@ need(
   let wire: Wire
   let folder: ReturnType<typeof makeFolder>
   let nginx: ChildProcess
-  const ask = async (words: string) => (await check(words.split(' '), { netns: wire.here.name })).verdict
+  const ask = async (words: string) => (await check(words.split(' '), { inside: wire.here.enter })).verdict
 
   beforeAll(async () => {
-    wire = makeWire()
+    wire = await makeWire()
     folder = makeFolder()
     const options = ['-p', folder.path, '-e', '/dev/null', '-c', folder.write('nginx.conf', config)]
     const program = findProgram('nginx') ?? 'nginx'
-    nginx = spawn('ip', ['netns', 'exec', wire.there.name, program, ...options], { stdio: 'ignore' })
+    nginx = spawnOn(wire.there, [program, ...options], { stdio: 'ignore' })
     await until(
       'nginx listens',
       async () => (await ask('--tcp -H 192.0.2.10 -p 80')) === 'OK 0' || undefined,
@@ -49,7 +50,7 @@ need(
   })
   afterAll(async () => {
     if (nginx.kill()) await once(nginx, 'exit')
-    wire[Symbol.dispose]()
+    await wire[Symbol.asyncDispose]()
     folder[Symbol.dispose]()
   })
 

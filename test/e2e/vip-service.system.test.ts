@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { replaceFile } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
-import { loseFirst, makeWire, nft, setResolver, startWebIn, type Wire } from '../support/wire.ts'
+import { loseFirst, makeWire, nft, startWebIn, type Wire } from '../support/wire.ts'
 import { check } from './run-vip-service.ts'
 
 need(
@@ -13,7 +14,7 @@ need(
   let wire: Wire
   let web: AsyncDisposable
   beforeAll(async () => {
-    wire = makeWire()
+    wire = await makeWire()
     web = await startWebIn(wire.there, 80)
     nft(wire.there, 'input', 'tcp dport 81 reject with tcp reset')
     nft(wire.there, 'input', 'tcp dport 82 reject with icmpx type admin-prohibited')
@@ -30,9 +31,9 @@ need(
   })
   afterAll(async () => {
     await web[Symbol.asyncDispose]()
-    wire[Symbol.dispose]()
+    await wire[Symbol.asyncDispose]()
   })
-  const from = (...argv: readonly string[]) => check(argv, { netns: wire.here.name })
+  const from = (...argv: readonly string[]) => check(argv, { inside: wire.here.enter })
 
   test.each<[string, string[], string, string]>([
     ['a VIP', ['-H', '192.0.2.10', '-s', 'Welcome'], 'OK 0', '192.0.2.10:80'],
@@ -88,7 +89,11 @@ need(
     'unknown: the name server does not answer, and the check exits before the resolver gives up: %s',
     async (_, argv) => {
       // If the check waited for the resolver, its exit would take 30 s, and the test would kill it.
-      using _resolver = setResolver(wire.here, 'nameserver 198.51.100.3\noptions timeout:30 attempts:1\n')
+      using _resolver = replaceFile(
+        wire.here,
+        '/etc/resolv.conf',
+        'nameserver 198.51.100.3\noptions timeout:30 attempts:1\n',
+      )
       const output = await from(...argv, '-t', '0.5')
       expect(output.verdict).toBe('UNKNOWN 3 cannot-ask')
       expect(output.sentence).toMatch(/^vip\.example\.com:80.* 0\.5 s$/)
@@ -96,7 +101,7 @@ need(
   )
 
   test('unknown: a name server that refuses', async () => {
-    using _resolver = setResolver(wire.here, 'nameserver 192.0.2.10\n')
+    using _resolver = replaceFile(wire.here, '/etc/resolv.conf', 'nameserver 192.0.2.10\n')
     expect((await from('-H', 'vip.example.com')).verdict).toBe('UNKNOWN 3 cannot-ask')
   })
 })

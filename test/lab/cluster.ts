@@ -1,9 +1,9 @@
-import { Turns } from '../../lib/probe/turns.ts'
-import type { Run } from '../support/binary.ts'
+import { takeOutput } from '../support/hosts/host.ts'
+import type { GuestHost } from '../support/hosts/kernel.ts'
 import { certificate, trusted } from './certificates.ts'
 import { directorConfig, entries } from './config.ts'
 import type { Expected } from './guest/director.ts'
-import { type Guest, plugins } from './machine/guest.ts'
+import type { Guest } from './machine/guest.ts'
 import {
   configFile,
   type DirectorName,
@@ -15,45 +15,22 @@ import {
   roleOf,
   vips,
 } from './network.ts'
-import { topology } from './topology.ts'
+import { makeLabHosts } from './topology.ts'
 import { watches } from './watches.ts'
-
-/** A host of the cluster in a guest. */
-export interface LabHost {
-  readonly name: HostName
-  /** Runs a script of dash as root, and returns its output. Throws if it fails. */
-  shell(script: string, seconds?: number): Promise<string>
-  /** Runs a program as nobody in a clean environment, like NRPE. A name without a folder is one of the built checks. */
-  check(name: string, argv: readonly string[]): Promise<Run>
-  /** The same, but in the process of the agent of this host: faster for checks that run again and again. */
-  readonly agent: Pick<LabHost, 'name' | 'check'>
-  /** The same as root. */
-  readonly root: Pick<LabHost, 'name' | 'check'>
-}
 
 /** Two directors with keepalived and IPVS, real servers, an unknown host, and a monitoring host. */
 export interface Cluster {
   readonly guest: Guest
-  readonly hosts: Readonly<Record<HostName, LabHost>>
+  readonly hosts: Readonly<Record<HostName, GuestHost>>
   /** Watches that have been OK since the last fix. They need not run again before the next fault. */
   readonly quiet: Set<string>
   /** How many times slower than usual the guest is. All time limits are multiplied by it. */
   slowness: number
 }
 
-const nobody = 'setpriv --reuid=65534 --regid=65534 --clear-groups --inh-caps=-all'
-const clean = 'env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin'
-
 /** Makes the network, starts services and keepalived, and waits until the cluster works: about 12 seconds. */
 export async function startCluster(guest: Guest): Promise<Cluster> {
-  await shell(guest, 'lab', topology())
-  const turns = new Turns(atOnce)
-  const cluster = {
-    guest,
-    quiet: new Set(),
-    slowness: 1,
-    hosts: Object.fromEntries(hostNames.map(name => [name, labHost(guest, name, turns)])),
-  } as Cluster
+  const cluster: Cluster = { guest, quiet: new Set(), slowness: 1, hosts: await makeLabHosts(guest) }
   await shell(guest, 'm', `mkdir -p /run/lvs\n${write('/run/lvs/ca.pem', trusted)}`)
   const identity = certificate(90)
   const start: Readonly<Record<Role, (name: HostName) => string>> = {
@@ -152,39 +129,10 @@ const markTraffic = (['iptables', 'ip6tables'] as const)
   })
   .join('')
 
-function labHost(guest: Guest, name: HostName, turns: Turns): LabHost {
-  const checkAs =
-    (who: string): LabHost['check'] =>
-    (check, argv) => {
-      // Without guest/fork.c, each program that a check starts would cost more than the check.
-      const program = check.startsWith('/') ? [check] : ['LD_PRELOAD=/share/fork.so', `${plugins}/${check}`]
-      return turns.run(() =>
-        guest.run(name, `cd /\nexec ${who} ${clean} ${[...program, ...argv].map(quote).join(' ')}\n`),
-      )
-    }
-  return {
-    name,
-    shell: (script, seconds) => shell(guest, name, script, seconds),
-    check: checkAs(nobody),
-    agent: { name, check: (check, argv) => turns.run(() => guest.ask(name, [check, ...argv])) },
-    root: { name, check: checkAs('') },
-  }
-}
-
 /**
  * Runs a script of dash as root on a host, or on the guest itself, `lab`, and returns its output.
  * @throws an error with the whole output, if it fails
  */
 export async function shell(guest: Guest, host: string, script: string, seconds?: number): Promise<string> {
-  const done = await guest.run(host, script, seconds)
-  if (done.exitCode !== 0)
-    throw new Error(`${host}: ${script}\n${done.stdout}${done.stderr}(exit ${done.exitCode})`)
-  return done.stdout
+  return takeOutput(host, script, await guest.run(host, script, seconds))
 }
-
-function quote(word: string): string {
-  return `'${word.replaceAll("'", `'\\''`)}'`
-}
-
-/** Checks that run in a guest at the same time. It has one processor, and keepalived always needs some of it. */
-const atOnce = 4

@@ -1,8 +1,7 @@
-import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { findProgram } from '../../lib/probe/programs/command.ts'
-import { makeNamespace } from '../support/netns.ts'
+import { type Host, spawnOn } from '../support/hosts/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 /** A file of a configuration. Each character of the text is one byte. */
@@ -44,8 +43,8 @@ export interface Judged {
   readonly judgement: Judgement
 }
 
-/** Runs `keepalived -t` on a host with the interfaces of the test configurations. `using` removes the host. */
-export interface Oracle extends Disposable {
+/** Runs `keepalived -t` on a host with the interfaces of the test configurations. `await using` removes the host. */
+export interface Oracle extends AsyncDisposable {
   judge(each: ConfigCase): Promise<Judged>
 }
 
@@ -62,10 +61,9 @@ const interfaces = [
 const patienceMs = 2_000
 
 /** @param program any keepalived */
-export function startOracle(program = 'keepalived'): Oracle {
-  const namespace = makeNamespace()
+export async function startOracle(program = 'keepalived'): Promise<Oracle> {
+  const namespace = await makeHost('oracle', { isolate: 'network' })
   const root = makeFolder()
-  namespace.ip('link', 'set', 'lo', 'up')
   for (const [name, ...addresses] of interfaces) {
     namespace.ip('link', 'add', name, 'type', 'veth', 'peer', 'name', `${name}-peer`)
     for (const end of [name, `${name}-peer`]) namespace.ip('link', 'set', end, 'up')
@@ -78,11 +76,11 @@ export function startOracle(program = 'keepalived'): Oracle {
     judge: async each => {
       const folder = join(root.path, `case-${++count}`)
       place(folder, each)
-      return { folder, judgement: await run(program, namespace.name, folder, each.main) }
+      return { folder, judgement: await run(program, namespace, folder, each.main) }
     },
-    [Symbol.dispose]: () => {
+    [Symbol.asyncDispose]: async () => {
       root[Symbol.dispose]()
-      namespace[Symbol.dispose]()
+      await namespace[Symbol.asyncDispose]()
     },
   }
 }
@@ -97,16 +95,12 @@ export function place(folder: string, { files }: ConfigCase): void {
   }
 }
 
-async function run(program: string, netns: string, folder: string, main: string): Promise<Judgement> {
-  const words = ['netns', 'exec', netns, program, '-t', '-i', configId, '-f', main]
-  const child = spawn(findProgram('ip') ?? 'ip', words, {
-    cwd: folder,
-    env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' },
-    stdio: ['ignore', 'ignore', 'pipe'],
-  })
+async function run(program: string, host: Host, folder: string, main: string): Promise<Judgement> {
+  const words = ['env', '--chdir', folder, program, '-t', '-i', configId, '-f', main]
+  const child = spawnOn(host, words, { stdio: ['ignore', 'ignore', 'pipe'] })
   const { promise, resolve, reject } = Promise.withResolvers<Omit<Judgement, 'messages'>>()
   const output: Buffer[] = []
-  child.stderr.on('data', (part: Buffer) => output.push(part))
+  child.stderr?.on('data', (part: Buffer) => output.push(part))
   const timer = setTimeout(() => child.kill('SIGKILL'), patienceMs)
   child.once('error', reject)
   child.once('close', (exitCode, signal) => resolve({ exitCode, signal }))

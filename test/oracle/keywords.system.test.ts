@@ -48,7 +48,7 @@ need('netns', 'keepalived')('the keyword tables and keepalived 2.2.7', () => {
   let oracle: Oracle | undefined
 
   beforeAll(async () => {
-    oracle = startOracle()
+    oracle = await startOracle()
     const judge = async (text: string): Promise<Judgement> => {
       const files = new Map([['keepalived.conf', { text }]])
       const judged = await oracle?.judge({ name: text, files, main: 'keepalived.conf' })
@@ -67,7 +67,7 @@ need('netns', 'keepalived')('the keyword tables and keepalived 2.2.7', () => {
     }
     await Promise.all([work(), work(), work()])
   }, 240_000)
-  afterAll(() => oracle?.[Symbol.dispose]())
+  afterAll(() => oracle?.[Symbol.asyncDispose]())
 
   const reports = (judgement: Judgement | undefined, text: string) =>
     judgement?.messages.some(message => message.text.includes(text)) === true

@@ -36,7 +36,7 @@ need('netns', 'keepalived')('keepalived -t and our reader', () => {
   let oracle: Oracle | undefined
 
   beforeAll(async () => {
-    oracle = startRememberingOracle(each => live.has(each))
+    oracle = await startRememberingOracle(each => live.has(each))
     const left = [...validCases, ...probeCases, ...mutants, ...lines]
     const work = async () => {
       for (let each = left.pop(); each !== undefined; each = left.pop()) {
@@ -48,7 +48,7 @@ need('netns', 'keepalived')('keepalived -t and our reader', () => {
     await Promise.all([work(), work(), work()])
     // Without a recording, it runs keepalived two thousand times, at the same time as other tests.
   }, 240_000)
-  afterAll(() => oracle?.[Symbol.dispose]())
+  afterAll(() => oracle?.[Symbol.asyncDispose]())
 
   function startedOracle(): Oracle {
     if (oracle === undefined) throw new Error('the oracle was not started')

@@ -15,7 +15,7 @@ import { unpack } from './packed.ts'
 import { sinceCases, valueCases } from './values.ts'
 
 /** Configurations with the messages of one version of keepalived. It needs neither that program nor root. */
-export interface Recording extends Oracle {
+export interface Recording extends Pick<Oracle, 'judge'>, Disposable {
   readonly cases: readonly ConfigCase[]
 }
 
@@ -32,7 +32,7 @@ const installedVersion = '2.2.7'
 
 /** Asks a keepalived about all configurations of the oracle, and returns its answers. */
 export async function recordJudgements(program: string, version: string): Promise<readonly Recorded[]> {
-  using oracle = startOracle(program)
+  await using oracle = await startOracle(program)
   // The parser is the same for all versions, and each replayed case takes time. So only the newer ones get all cases.
   const hasAll: boolean = version === installedVersion || !isNewer('2.3.0', version)
   const many = hasAll ? [...mutate(validCases, 16), ...valueCases(3, version)] : []
@@ -89,9 +89,9 @@ export function replay(version: string): Recording {
  * The installed keepalived always gives the same answer to the same files. So this oracle starts it only for the cases that
  * its recording lacks, and for those that `isLive` selects.
  */
-export function startRememberingOracle(isLive: (each: ConfigCase) => boolean): Oracle {
-  const stack = new DisposableStack()
-  const live: Oracle = stack.use(startOracle())
+export async function startRememberingOracle(isLive: (each: ConfigCase) => boolean): Promise<Oracle> {
+  const stack = new AsyncDisposableStack()
+  const live: Oracle = stack.use(await startOracle())
   const recording: Recording = stack.use(replay(installedVersion))
   const known = new Map(recording.cases.map(each => [describeFiles(each), each]))
   return {
@@ -103,7 +103,7 @@ export function startRememberingOracle(isLive: (each: ConfigCase) => boolean): O
       const isUsable = judged !== undefined && judged.judgement.signal !== 'SIGKILL'
       return isUsable ? judged : recording.judge(recorded)
     },
-    [Symbol.dispose]: () => stack.dispose(),
+    [Symbol.asyncDispose]: () => stack.disposeAsync(),
   }
 }
 

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
-import { makeBareRoot } from '../support/bare-root.ts'
+import { makeBareHost } from '../support/bare-host.ts'
 import { need } from '../support/need.ts'
 import { makePackages } from '../support/packages.ts'
 import { expectWorks } from './calls.ts'
@@ -17,8 +17,8 @@ need(
   'bareRoot',
 )('on a bare Debian', () => {
   test('the archive installs, upgrades and vanishes with the printed commands', async () => {
-    using root = await makeBareRoot()
-    await makePackages(join(root.path, 'root'), ...options, 'tar')
+    await using root = await makeBareHost()
+    await makePackages(join(root.folder, 'root'), ...options, 'tar')
     await root.install('libatomic1', 'xz-utils')
     const before = await mustType(root, listOurs)
     const readme = await mustType(root, `cd\n${readInstallSteps('Other distributions').join('')}`)
@@ -28,7 +28,7 @@ need(
 
     await expectStatus(root)
     await expectPrintedCommandsWork(root)
-    const asNobody = [...root.inside, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
+    const asNobody = [...root.enter, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
     await expectWorks('/usr/lib/nagios/plugins/check_vip_service', 'check_vip_service', asNobody)
 
     await mustType(root, `rm -r /usr/local/lib/nagios-plugins-lvs\n${readInstallSteps('Remove the links')}`)
@@ -36,11 +36,11 @@ need(
   }, 600_000)
 
   test('after the installation of the .rpm, every printed command works', async () => {
-    using root = await makeBareRoot()
-    const [rpm = ''] = await makePackages(join(root.path, 'root'), ...options, 'rpm')
+    await using root = await makeBareHost()
+    const [rpm = ''] = await makePackages(join(root.folder, 'root'), ...options, 'rpm')
     await root.install('libatomic1')
     // The database of rpm does not know the libraries of Debian.
-    await promisify(execFile)('rpm', ['--root', root.path, '--nodeps', '--install', rpm])
+    await promisify(execFile)('rpm', ['--root', root.folder, '--nodeps', '--install', rpm])
     await expectStatus(root)
     await expectPrintedCommandsWork(root)
   }, 600_000)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
-import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
+import { type BareHost, makeBareHost } from '../support/bare-host.ts'
 import { makeHostPackage } from '../support/host-package.ts'
 import { need } from '../support/need.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
@@ -29,35 +29,35 @@ need(
   'hostRoot',
 )('the package for Debian', () => {
   let folder: TemporaryFolder
-  let root: BareRoot
+  let root: BareHost
   let deb = ''
   let before: string[] = []
 
   /** All files, except for those in which apt and dpkg remember what they did. */
   const listFiles = async () => {
-    const { stdout } = await root.run('find', '/', '-xdev')
+    const { stdout } = await root.run(['find', '/', '-xdev'])
     return stdout.split('\n').filter(path => !/^\/(?:tmp|var\/(?:cache|log|lib\/(?:apt|dpkg)))\//.test(path))
   }
 
   beforeAll(async () => {
     folder = makeFolder()
-    root = await makeBareRoot()
+    root = await makeBareHost()
     deb = (await makeHostPackage()).deb
     await run('sh', ['-ec', makeOlder, deb], { cwd: folder.path })
-    copyFileSync(deb, join(root.path, 'tmp/new.deb'))
-    copyFileSync(join(folder.path, 'older.deb'), join(root.path, 'tmp/older.deb'))
+    copyFileSync(deb, join(root.folder, 'tmp/new.deb'))
+    copyFileSync(join(folder.path, 'older.deb'), join(root.folder, 'tmp/older.deb'))
     before = await listFiles()
     await root.install('/tmp/older.deb')
-    appendFileSync(join(root.path, config), change)
+    appendFileSync(join(root.folder, config), change)
     await root.install('-o', 'Dpkg::Options::=--force-confdef', '/tmp/new.deb')
   }, 900_000)
-  afterAll(() => {
-    root[Symbol.dispose]()
+  afterAll(async () => {
+    await root[Symbol.asyncDispose]()
     folder[Symbol.dispose]()
   })
 
   test('depends on the glibc that the program needs', async () => {
-    const program = join(root.path, 'usr/lib/nagios/plugins/lvs-checks')
+    const program = join(root.folder, 'usr/lib/nagios/plugins/lvs-checks')
     const symbols = await run('readelf', ['--version-info', program])
     const versions = [...symbols.stdout.matchAll(/GLIBC_2\.(\d+)/g)].map(([, minor]) => Number(minor))
     const { stdout } = await run('dpkg-deb', ['--field', deb, 'Depends'])
@@ -65,7 +65,7 @@ need(
   })
 
   test.each(Object.keys(registry))('%s works on a bare Debian, without Node.js', async check => {
-    await expectWorks(`/usr/lib/nagios/plugins/${check}`, check, root.inside)
+    await expectWorks(`/usr/lib/nagios/plugins/${check}`, check, root.enter)
   })
 
   test('lvs-checks status and every printed command work', async () => {
@@ -74,18 +74,18 @@ need(
   }, 300_000)
 
   test('an upgrade keeps a changed configuration', () => {
-    expect(readFileSync(join(root.path, config), 'utf8')).toBe(`# Older.\n${change}`)
+    expect(readFileSync(join(root.folder, config), 'utf8')).toBe(`# Older.\n${change}`)
   })
 
   test('an upgrade makes the folder that old CheckCommands of Icinga 2 list', async () => {
-    const { stdout } = await root.run('stat', '--format=%a', '/run/lvs-checks', '/run/lvs-checks/icinga')
+    const { stdout } = await root.run(['stat', '--format=%a', '/run/lvs-checks', '/run/lvs-checks/icinga'])
     expect(stdout).toBe('755\n755\n')
   })
 
   test('nothing remains after a purge', async () => {
-    await root.run('install', '-D', '/dev/null', '/var/cache/lvs-checks/lvs1.json')
-    await root.run('apt-get', 'purge', '--autoremove', '--yes', 'nagios-plugins-lvs')
-    expect((await root.run('ls', '/var/cache')).stdout).not.toContain('lvs-checks')
+    await root.run(['install', '-D', '/dev/null', '/var/cache/lvs-checks/lvs1.json'])
+    await root.run(['apt-get', 'purge', '--autoremove', '--yes', 'nagios-plugins-lvs'])
+    expect((await root.run(['ls', '/var/cache'])).stdout).not.toContain('lvs-checks')
     expect((await listFiles()).filter(path => !before.includes(path))).toEqual([])
   })
 })

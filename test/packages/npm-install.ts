@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { root as project } from '../../scripts/build/bundle.ts'
-import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
+import { type BareHost, makeBareHost } from '../support/bare-host.ts'
 import { npmFolder, type npmVersions } from '../support/npm-downloads.ts'
 import { expectStatus, mustType, type } from './printed.ts'
 
@@ -28,20 +28,20 @@ git -c user.name=a -c user.email=a@example.com commit --quiet --message All
 git repack -a -d --quiet`
 
 /** A bare Debian with each version of npm, a full cache, and the project's repository in /src/origin. */
-export async function makeNpmRoot(): Promise<BareRoot> {
-  const root = await makeBareRoot()
-  for (const folder of ['npm/node', 'src/origin']) mkdirSync(join(root.path, folder), { recursive: true })
+export async function makeNpmRoot(): Promise<BareHost> {
+  const root = await makeBareHost()
+  for (const folder of ['npm/node', 'src/origin']) mkdirSync(join(root.folder, folder), { recursive: true })
   await Promise.all([
     root.install('--no-install-recommends', 'nodejs', 'git', 'libatomic1'),
-    run('cp', ['-a', '--reflink=auto', `${npmFolder}/.`, join(root.path, 'npm')]),
-    run('sh', ['-ec', copyCheckout, join(root.path, 'src/origin')], { cwd: project }),
+    run('cp', ['-a', '--reflink=auto', `${npmFolder}/.`, join(root.folder, 'npm')]),
+    run('sh', ['-ec', copyCheckout, join(root.folder, 'src/origin')], { cwd: project }),
   ])
-  copyFileSync(process.execPath, join(root.path, 'npm/node/node'))
-  copyFileSync(join(import.meta.dirname, 'quick-gzip.cjs'), join(root.path, 'npm/quick-gzip.cjs'))
+  copyFileSync(process.execPath, join(root.folder, 'npm/node/node'))
+  copyFileSync(join(import.meta.dirname, 'quick-gzip.cjs'), join(root.folder, 'npm/quick-gzip.cjs'))
   const url = readFileSync(join(npmFolder, 'registry'), 'utf8').trim()
   const settings = { registry: url, cache: '/npm/cache', offline: true, prefix: '/usr/local' }
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`)
-  writeFileSync(join(root.path, 'root/.npmrc'), lines.join(''))
+  writeFileSync(join(root.folder, 'root/.npmrc'), lines.join(''))
   return root
 }
 
@@ -49,11 +49,11 @@ export async function makeNpmRoot(): Promise<BareRoot> {
 export const pathOf = (version: Version): string =>
   `/npm/${version}/node_modules/.bin:${version === '11' ? '/npm/node:' : ''}/usr/local/bin:/usr/bin:/bin`
 
-export const typeWithNpm = (root: BareRoot, version: Version, lines: string): Promise<string> =>
+export const typeWithNpm = (root: BareHost, version: Version, lines: string): Promise<string> =>
   mustType(root, lines, pathOf(version), installSeconds)
 
 /** The PATH has only the installed programs, so they must work without Node.js. */
-export async function expectInstalled(root: BareRoot, prefix: string): Promise<void> {
+export async function expectInstalled(root: BareHost, prefix: string): Promise<void> {
   const bin = `${prefix}/bin`
   await expectStatus(root, bin)
   for (const name of Object.keys(registry))

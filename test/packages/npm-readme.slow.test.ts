@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { BareRoot } from '../support/bare-root.ts'
+import type { BareHost } from '../support/bare-host.ts'
 import { need } from '../support/need.ts'
 import { expectWorks } from './calls.ts'
 import { expectInstalled, installSeconds, makeNpmRoot, packQuickly, typeWithNpm } from './npm-install.ts'
@@ -13,7 +13,7 @@ need(
   'npm',
   'bareRoot',
 )("the README's installation, with the npm of a bare Debian", () => {
-  let root: BareRoot
+  let root: BareHost
   const npm = (lines: string) => typeWithNpm(root, '9.2.0', lines)
 
   beforeAll(async () => {
@@ -21,13 +21,13 @@ need(
     await npm(`${packQuickly}\ncd /src/origin\n${readInstallSteps('npm')[0]}`)
     await mustType(root, 'rm -r /src /npm/cache')
   })
-  afterAll(() => root[Symbol.dispose]())
+  afterAll(() => root[Symbol.asyncDispose]())
 
   test('the binary works without the checkout and Node.js', () => expectInstalled(root, '/usr/local'))
 
   test('after the steps for Nagios and NRPE, their user runs the checks, and every printed command works', async () => {
     await npm(readInstallSteps('Let Nagios and NRPE find the checks').join(''))
-    const asNobody = [...root.inside, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
+    const asNobody = [...root.enter, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
     await expectWorks('/usr/lib/nagios/plugins/check_vip_service', 'check_vip_service', asNobody)
     await expectPrintedCommandsWork(root)
   })

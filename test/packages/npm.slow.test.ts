@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { BareRoot } from '../support/bare-root.ts'
+import type { BareHost } from '../support/bare-host.ts'
 import { need } from '../support/need.ts'
 import { npmVersions } from '../support/npm-downloads.ts'
 import {
@@ -23,19 +23,19 @@ need(
   'npm',
   'bareRoot',
 )('npm install -g, on a bare Debian', () => {
-  let root: BareRoot
+  let root: BareHost
 
   beforeAll(async () => {
     root = await makeNpmRoot()
   })
-  afterAll(() => root[Symbol.dispose]())
+  afterAll(() => root[Symbol.asyncDispose]())
 
   test('fails with --ignore-scripts, and installs nothing', async () => {
     const command = 'npm install -g --ignore-scripts --prefix /opt/none git+file:///src/origin'
     const { exitCode, stderr } = await type(root, command, pathOf('11'), installSeconds)
     expect(stderr).toContain('not-built--run-npm-without--ignore-scripts')
     expect(exitCode).not.toBe(0)
-    expect(existsSync(join(root.path, 'opt/none/lib/node_modules/nagios-plugins-lvs'))).toBe(false)
+    expect(existsSync(join(root.folder, 'opt/none/lib/node_modules/nagios-plugins-lvs'))).toBe(false)
   })
 
   test('succeeds with the commands of docs/install.md', async () => {

@@ -3,8 +3,9 @@ import { join } from 'node:path'
 import { expect } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { root as project } from '../../scripts/build/bundle.ts'
-import type { BareRoot } from '../support/bare-root.ts'
+import type { BareHost } from '../support/bare-host.ts'
 import { type Run, runProgram } from '../support/binary.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 
 const checks: string[] = Object.keys(registry)
 const subcommands: string[] = [
@@ -40,13 +41,13 @@ const placeholders: Readonly<Record<string, string>> = {
   VIP: '192.0.2.10',
 }
 
-/** A check then cannot reach the addresses of the examples, and cannot take the keepalived of another test for a container. */
-export const apart: readonly string[] = ['unshare', '--net', '--pid', '--fork', '--kill-child']
-
-/** Types lines into a shell of root. */
-export function type(root: BareRoot, lines: string, path = usualPath, seconds = 300): Promise<Run> {
-  const options = { inside: [...apart, ...root.inside], env: { HOME: '/root' }, seconds }
-  return runProgram(['bash', '-e'], { ...options, stdin: `PATH=${path}\n${lines}` })
+/**
+ * Types lines into a shell of root, on a new host with the same files. A check there cannot reach the addresses of the examples,
+ * and cannot take the keepalived of another test for a container.
+ */
+export async function type(root: BareHost, lines: string, path = usualPath, seconds = 300): Promise<Run> {
+  await using host = await makeHost('localhost', { root: root.folder })
+  return await host.run(['bash', '-e'], { env: { HOME: '/root' }, seconds, stdin: `PATH=${path}\n${lines}` })
 }
 
 /** Like `type`, but every command must succeed. Returns the output. */
@@ -67,7 +68,7 @@ export function readInstallSteps(title: string): string[] {
 }
 
 /** `lvs-checks status` gives its answer for a host that is not part of a cluster. */
-export async function expectStatus(root: BareRoot, path = usualPath): Promise<void> {
+export async function expectStatus(root: BareHost, path = usualPath): Promise<void> {
   expect(await type(root, 'lvs-checks status', path)).toMatchObject({
     exitCode: 3,
     stdout: expect.stringMatching(/^\S+ is UNKNOWN: this host is neither a director nor a real server/),
@@ -76,7 +77,7 @@ export async function expectStatus(root: BareRoot, path = usualPath): Promise<vo
 }
 
 /** Tries our own commands, units and files that `--help`, man pages, remedies and hints name. */
-export async function expectPrintedCommandsWork(root: BareRoot): Promise<void> {
+export async function expectPrintedCommandsWork(root: BareHost): Promise<void> {
   const text = await gatherTexts(root)
   expect(text.match(/\bdocs\/\S+|\b[\w-]+\.md\b/g), 'pages of a checkout').toBeNull()
 
@@ -95,7 +96,7 @@ export async function expectPrintedCommandsWork(root: BareRoot): Promise<void> {
   const units = new Set(text.match(/lvs-checks@[a-z]\w+/g))
   expect(units).toContain('lvs-checks@nagios')
   for (const verb of ['enable', 'disable']) {
-    const { exitCode, stderr } = await runProgram(['systemctl', `--root=${root.path}`, verb, ...units])
+    const { exitCode, stderr } = await runProgram(['systemctl', `--root=${root.folder}`, verb, ...units])
     expect(exitCode, stderr).toBe(0)
   }
 }
@@ -107,7 +108,7 @@ function isRefused(output: string): boolean {
   return misuse.test(output) || /^exit (?!(?:[123]|124)$)\d+$/m.test(output)
 }
 
-async function gatherTexts(root: BareRoot): Promise<string> {
+async function gatherTexts(root: BareHost): Promise<string> {
   const helps = ['', ...subcommands, ...checks].map(name => `lvs-checks ${name} --help || true`)
   const manuals = ['lvs-checks', ...checks].map(
     name => `zcat -f "$(ls /usr/{,local/}share/man/man1/${name}.1* 2>/dev/null)"`,

@@ -3,8 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { type Daemon, startDaemon } from '../daemons/daemon.ts'
-import type { Namespace } from '../support/netns.ts'
-import { enterRoot } from '../support/root-template.ts'
+import type { Host } from '../support/hosts/host.ts'
 
 const run = promisify(execFile)
 
@@ -61,11 +60,10 @@ export async function layOutDirector(root: string): Promise<void> {
   await copyPrograms(root, '/usr/sbin/nrpe', '/usr/bin/id', '/usr/bin/env')
 }
 
-export function startAgent(root: string, { name }: Namespace): Promise<Daemon> {
-  const log: string = join(root, 'run/nrpe/log')
-  const inside: readonly string[] = ['ip', 'netns', 'exec', name, ...enterRoot(root)]
-  return startDaemon([...inside, 'nrpe', '-c', '/etc/nagios/nrpe.cfg', '-f'], {
-    folder: dirname(root),
+export function startAgent(host: Host): Promise<Daemon> {
+  const log: string = host.path('/run/nrpe/log')
+  return startDaemon([...host.enter, 'nrpe', '-c', '/etc/nagios/nrpe.cfg', '-f'], {
+    folder: dirname(host.path('')),
     ready: () => (existsSync(log) && readFileSync(log, 'utf8').includes('Listening for') ? true : undefined),
   })
 }

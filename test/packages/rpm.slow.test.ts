@@ -4,14 +4,13 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
-import { runBinary, runProgram } from '../support/binary.ts'
+import { noCache, runBinary } from '../support/binary.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { need } from '../support/need.ts'
-import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { makePackages } from '../support/packages.ts'
-import { enterRoot } from '../support/root-template.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
-import { apart } from './printed.ts'
 import { copyLibraries, copyPrograms, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
 import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
 
@@ -67,7 +66,8 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
   })
 
   test.each(Object.keys(registry))('%s works', async check => {
-    await expectWorks(`${plugins}/${check}`, check, enterRoot(root))
+    await using host = await makeHost('redhat', { root, isolate: 'mounts' })
+    await expectWorks(`${plugins}/${check}`, check, host.enter)
   })
 
   test.each([
@@ -101,9 +101,8 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
   })
 
   test('lvs-checks status runs', async () => {
-    const { stdout, stderr } = await runProgram(['lvs-checks', 'status'], {
-      inside: [...apart, ...enterRoot(root)],
-    })
+    await using host = await makeHost('redhat', { root })
+    const { stdout, stderr } = await host.run(['lvs-checks', 'status'])
     expect(stdout + stderr).toMatch(/^\S+ is UNKNOWN: this host is neither a director nor a real server/)
   })
 
@@ -114,28 +113,31 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
     'binaries',
   )('on a director', () => {
     let director = ''
-    let namespace: Namespace
-    const runThere = (...words: string[]) =>
-      runProgram(words, { inside: ['ip', 'netns', 'exec', namespace.name, ...enterRoot(director)] })
+    let host: Host
+    const runThere = (...words: string[]) => host.run(words)
+    /** Runs the built program with the files of this machine, in the network of the director. */
+    const runBeside = (words: string[]) =>
+      runBinary('lvs-checks', words, {
+        inside: ['nsenter', '--target', `${host.pid}`, '--net', '--'],
+        env: noCache,
+      })
     const writeSite = (more = ''): string =>
       folder.write('site.yaml', `directors: [{ name: lvs1, address: 127.0.0.1, config: lvs1.conf }]\n${more}`)
-    const askCluster = (site: string) =>
-      runBinary('lvs-checks', ['status', '--site', site, '-v'], { netns: namespace.name })
+    const askCluster = (site: string) => runBeside(['status', '--site', site, '-v'])
 
     beforeAll(async () => {
       director = join(folder.path, 'director')
       await run('cp', ['-al', root, director])
       await layOutDirector(director)
       folder.write('lvs1.conf', keepalivedConf)
-      namespace = makeNamespace()
-      namespace.ip('link', 'set', 'lo', 'up')
+      host = await makeHost('lvs1', { root: director, isolate: 'network' })
       const words = ['objects', 'nrpe', '--site', writeSite(), '-o', join(director, 'etc/nrpe.d')]
-      expect(await runBinary('lvs-checks', words, { netns: namespace.name })).toMatchObject({ exitCode: 0 })
+      expect(await runBeside(words)).toMatchObject({ exitCode: 0 })
     })
-    afterAll(() => namespace[Symbol.dispose]())
+    afterAll(() => host[Symbol.asyncDispose]())
 
     test('NRPE runs the files of a site that names no system, and the hints are for Red Hat', async () => {
-      await using _agent = await startAgent(director, namespace)
+      await using _agent = await startAgent(host)
       const { stdout } = await askCluster(writeSite())
       expect(stdout).toContain('keepalived is not running')
       expect(stdout).toContain('dnf install iproute')

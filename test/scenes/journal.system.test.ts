@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type BootedHost, bootNeeds, Network } from '../support/booted-host.ts'
+import { Network } from '../support/hosts/network.ts'
+import { type BootedHost, bootNeeds, systemd } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 
@@ -48,7 +49,7 @@ need(...bootNeeds)('a director whose only log is the journal', () => {
   const shell = (lines: string): Promise<string> => host.shell(helpers + lines)
 
   beforeAll(async () => {
-    host = await stack.use(new Network({ d1: '192.0.2.2' })).boot('d1')
+    host = await stack.use(new Network(systemd, { d1: '192.0.2.2' })).boot('d1')
     await shell(`echo '${config}' >/etc/keepalived/keepalived.conf
       mkdir /etc/systemd/journald.conf.d
       useradd --system --groups systemd-journal agent

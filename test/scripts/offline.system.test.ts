@@ -1,18 +1,18 @@
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { runProgram } from '../support/binary.ts'
+import { makeHost } from '../support/hosts/namespaces.ts'
 import { need } from '../support/need.ts'
-import { makeNamespace } from '../support/netns.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const offline = `${root}scripts/offline`
 
 need('netns')('scripts/offline', () => {
   test('a command has a loopback, but no other interface of the host', async () => {
-    using host = makeNamespace()
+    await using host = await makeHost('online', { isolate: 'network' })
     host.ip('link', 'add', 'eth0', 'up', 'type', 'veth', 'peer', 'name', 'peer')
     host.ip('link', 'set', 'peer', 'up')
-    const { stdout } = await runProgram([offline, 'ip', '-brief', 'link', 'show', 'up'], { netns: host.name })
+    const { stdout } = await host.run([offline, 'ip', '-brief', 'link', 'show', 'up'])
     expect(stdout).toMatch(/^lo .*\n$/)
   })
 

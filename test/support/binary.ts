@@ -4,12 +4,11 @@ import { findProgram } from '../../lib/probe/programs/command.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const usualSeconds = 25
+export const usualPath = '/usr/sbin:/usr/bin:/sbin:/bin'
 
 export interface RunOptions {
   /** A command that runs the program somewhere else, such as `nsenter` with its arguments. */
   readonly inside?: readonly string[]
-  /** Name of a network namespace to run in. */
-  readonly netns?: string
   /** Additional variables. Without them, the environment contains only PATH, as in NRPE. */
   readonly env?: Readonly<Record<string, string>>
   /** Run as nobody (65534), without root's capabilities and groups. */
@@ -18,7 +17,7 @@ export interface RunOptions {
   readonly stdin?: string
   readonly cwd?: string
   /** A program that runs longer is killed, so its test fails instead of hanging. Default: 25. */
-  readonly seconds?: number
+  readonly seconds?: number | undefined
 }
 
 /** A host of a test has its own cache. That of this machine must not carry anything from one test to another. */
@@ -44,16 +43,11 @@ export function runSource(name: string, argv: readonly string[], options: RunOpt
 
 /** Runs a program by its path or name, without a shell, in a clean environment and a new process group. */
 export function runProgram(words: readonly string[], options: RunOptions = {}): Promise<Run> {
-  const [program = '', ...argv] = [
-    ...(options.inside ?? []),
-    ...inNamespace(options),
-    ...asUser(options),
-    ...words,
-  ]
+  const [program = '', ...argv] = [...(options.inside ?? []), ...asUser(options), ...words]
   const child = spawn(findProgram(program) ?? program, argv, {
     cwd: options.cwd ?? '/',
     env: {
-      PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
+      PATH: usualPath,
       ...(options.inside === undefined && noCache),
       ...options.env,
     },
@@ -75,11 +69,7 @@ export function runProgram(words: readonly string[], options: RunOptions = {}): 
   return promise.finally(() => clearTimeout(timer))
 }
 
-function inNamespace(options: RunOptions): string[] {
-  return options.netns === undefined ? [] : ['ip', 'netns', 'exec', options.netns]
-}
-
-function asUser(options: RunOptions): string[] {
+export function asUser(options: RunOptions): string[] {
   return options.user === undefined
     ? []
     : ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=-all']

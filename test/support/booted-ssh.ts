@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import type { BootedHost } from './booted-host.ts'
+import type { BootedHost } from './hosts/systemd.ts'
 import { allowKey, makeRootKey, trustHost } from './sshd.ts'
 
 /** Lets root of the monitoring host log in to each host, by its name and by its address. */

@@ -1,5 +1,7 @@
 import type { Host } from './hosts/host.ts'
-import { makeHost } from './hosts/namespaces.ts'
+import { namespaces } from './hosts/namespaces.ts'
+import { makeHosts } from './hosts/network.ts'
+import type { HostPlan } from './hosts/wiring.ts'
 
 /**
  * One Ethernet segment with the hosts of a cluster. Each scene makes its own, and several can exist at the same time.
@@ -33,47 +35,17 @@ export const hosts: Readonly<Record<HostName, { mac: string; 4: string; 6: strin
 export const vips = { 4: '192.0.2.10', 6: '2001:db8::10' } as const
 export const secondVips = { 4: '192.0.2.11', 6: '2001:db8::11' } as const
 
-const names = Object.keys(hosts) as HostName[]
-
-export async function makeLan(): Promise<Lan> {
-  const [segment, d1, d2, r1, x, m] = await Promise.all([
-    makeHost('segment'),
-    makeHost('d1'),
-    makeHost('d2'),
-    makeHost('r1'),
-    makeHost('x'),
-    makeHost('m'),
-  ])
-  const lan = { d1, d2, r1, x, m }
-  const all = [segment, ...Object.values(lan)]
-  const end = async () => {
-    await Promise.all(all.map(host => host[Symbol.asyncDispose]()))
+export function makeLan(): Promise<Lan> {
+  const plug = (name: HostName): HostPlan => {
+    const { mac, 4: ipv4, 6: ipv6 } = hosts[name]
+    return { links: [{ mac, addresses: [`${ipv4}/24`, `${ipv6}/64`] }] }
   }
-  try {
-    await layCables(segment, lan)
-    await Promise.all(names.map(name => lan[name].shell(configure(name))))
-    return { ...lan, [Symbol.asyncDispose]: end }
-  } catch (error) {
-    await end()
-    throw error
+  const r1: HostPlan = {
+    ...plug('r1'),
+    sysctls: ['net.ipv4.conf.all.arp_ignore=1', 'net.ipv4.conf.all.arp_announce=2'],
+    ip: [`address add ${vips[4]}/32 dev lo`, `address add ${vips[6]}/128 dev lo nodad`],
   }
-}
-
-/** Connects each host to a bridge. It enters only the network namespace: `netns` needs pids of this machine. */
-async function layCables(segment: Host, lan: Readonly<Record<HostName, Host>>): Promise<void> {
-  const quiet = 'sysctl -qw net.ipv6.conf.all.disable_ipv6=1 net.ipv6.conf.default.disable_ipv6=1'
-  await segment.shell(
-    `${quiet}; ip link add br0 type bridge mcast_snooping 0 forward_delay 0; ip link set br0 up`,
-  )
-  const cables = names.flatMap(name => [
-    `link add name to-${name} type veth peer name eth0 address ${hosts[name].mac} netns ${lan[name].pid}`,
-    `link set dev to-${name} master br0 up`,
-  ])
-  const { exitCode, stderr } = await segment.run(['ip', '-batch', '-'], {
-    inside: ['nsenter', '--target', String(segment.pid), '--net', '--'],
-    stdin: cables.join('\n'),
-  })
-  if (exitCode !== 0) throw new Error(stderr)
+  return makeHosts(namespaces, { d1: plug('d1'), d2: plug('d2'), r1, x: plug('x'), m: plug('m') })
 }
 
 /** Lays a cable between two hosts. Both get a new interface with this name. */
@@ -84,20 +56,6 @@ export async function connect(one: Host, other: Host, name: string): Promise<voi
   })
   if (exitCode !== 0) throw new Error(stderr)
 }
-
-/** Without duplicate address detection, which would keep keepalived from sending over IPv6 for up to two seconds. */
-function configure(name: HostName): string {
-  const { 4: ipv4, 6: ipv6 } = hosts[name]
-  return `sysctl -qw net.ipv6.conf.eth0.accept_dad=0
-    ip address add ${ipv4}/24 dev eth0
-    ip address add ${ipv6}/64 dev eth0 nodad
-    ip link set eth0 up
-    ${name === 'r1' ? realServer : ''}`
-}
-
-const realServer = `sysctl -qw net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2
-    ip address add ${vips[4]}/32 dev lo
-    ip address add ${vips[6]}/128 dev lo nodad`
 
 /** True if an address is on an interface of a host. */
 export async function isBound(host: Host, address: string): Promise<boolean> {

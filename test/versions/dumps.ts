@@ -1,6 +1,6 @@
 import { shell, write } from '../lab/cluster.ts'
 import { bootGuest } from '../lab/machine/guest.ts'
-import { topology } from '../lab/topology.ts'
+import { makeLabHosts } from '../lab/topology.ts'
 import { validCases } from '../oracle/configurations.ts'
 import type { DumpFile, Dumps } from '../oracle/dumps.ts'
 import { configId } from '../oracle/keepalived.ts'
@@ -14,7 +14,7 @@ const processes: Readonly<Record<DumpFile, { readonly path: string; readonly blo
 /** Runs a keepalived with each configuration in `valid`, and returns its dumps. They need IPVS, so they need the lab. */
 export async function recordDumps(): Promise<Dumps> {
   await using guest = await bootGuest()
-  await shell(guest, 'lab', topology())
+  await makeLabHosts(guest)
   // The interfaces of the oracle.
   await shell(guest, 'd1', 'ip address add 192.0.2.1/24 dev eth0\nip address add 198.51.100.1/24 dev eth1\n')
   const dumps: Record<string, Partial<Record<DumpFile, string>>> = {}

@@ -2,7 +2,7 @@ import { certificate } from '../lab/certificates.ts'
 import { shell, startService, stopService, write } from '../lab/cluster.ts'
 import { bootGuest, type Guest } from '../lab/machine/guest.ts'
 import { addressOf, configFile, vips } from '../lab/network.ts'
-import { topology } from '../lab/topology.ts'
+import { makeLabHosts } from '../lab/topology.ts'
 import { normalize } from './normalize.ts'
 import { seconds } from './scene.ts'
 
@@ -46,7 +46,7 @@ export const healthChecks: Readonly<Record<string, (guest: Guest) => Promise<voi
 /** Plays them one after the other. `LAB_KEEPALIVED` selects the keepalived. */
 export async function* recordHealthChecks(): AsyncGenerator<readonly [name: string, log: string]> {
   await using guest = await bootGuest()
-  await shell(guest, 'lab', topology())
+  await makeLabHosts(guest)
   for (const [name, play] of Object.entries(healthChecks)) {
     for (const server of ['r1', 'r2']) {
       await shell(guest, server, `${write('/run/tls.pem', certificate(90))}${startService()}`)

@@ -1,9 +1,10 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { Turns } from '../../../lib/probe/turns.ts'
-import { type BootedHost, Network } from '../../../test/support/booted-host.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad } from '../../../test/support/hosts/host.ts'
+import { Network } from '../../../test/support/hosts/network.ts'
+import { type BootedHost, type BootedNetwork, systemd } from '../../../test/support/hosts/systemd.ts'
 import { until } from '../../../test/support/until.ts'
 
 export interface Pair {
@@ -42,13 +43,17 @@ export const pairsAtOnce: number = 5
 /** A network of its own, with a monitoring host, pairs of directors, and one host for their back ends. */
 export class Hosts implements AsyncDisposable {
   readonly pairs: readonly Pair[]
-  private readonly network: Network<string>
+  private readonly network: BootedNetwork<string>
   private ended: Promise<void> | undefined
 
   constructor(clusters: number) {
     this.pairs = Array.from({ length: clusters }, (_, number) => makePair(number))
     const directors = this.pairs.flatMap(pair => pair.directors).map(({ name, address }) => [name, address])
-    this.network = new Network({ monitor: '192.0.2.1', web: webAddress, ...Object.fromEntries(directors) })
+    this.network = new Network(systemd, {
+      monitor: '192.0.2.1',
+      web: webAddress,
+      ...Object.fromEntries(directors),
+    })
   }
 
   get monitor(): BootedHost {

@@ -1,6 +1,6 @@
 /** `npm run bench -- --footprint` measures what monitoring costs a cluster and the monitoring host. docs/reference/figures.md has the method. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { BootedHost } from '../../../test/support/booted-host.ts'
+import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { Hosts, settleAll } from './hosts.ts'
 import {
   askServe,

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { type Checked, parseStatus } from '../../../test/daemons/status.ts'
-import type { BootedHost } from '../../../test/support/booted-host.ts'
+import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { until } from '../../../test/support/until.ts'
 import { nameOf, planFirstRuns } from './schedule.ts'
 

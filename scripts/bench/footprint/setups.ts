@@ -1,7 +1,7 @@
 /** The ways to monitor the hosts. Each leaves its objects in /etc/nagios4/conf.d. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { Turns } from '../../../lib/probe/turns.ts'
-import type { BootedHost } from '../../../test/support/booted-host.ts'
+import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { allowKey } from '../../../test/support/sshd.ts'
 import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts.ts'
 

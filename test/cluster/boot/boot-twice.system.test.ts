@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
 import type { HeardBoot } from '../../../lib/cluster/wire/boot.ts'
 import { clean } from '../../../lib/core/text.ts'
-import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
+import { Network } from '../../support/hosts/network.ts'
+import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { until } from '../../support/until.ts'
 import { askAgent } from './booted.ts'
@@ -70,7 +71,7 @@ need(...bootNeeds)('a host with systemd, and an agent without root', () => {
   let answer: HeardBoot
 
   beforeAll(async () => {
-    host = await stack.use(new Network({ host: '192.0.2.2' })).boot('host')
+    host = await stack.use(new Network(systemd, { host: '192.0.2.2' })).boot('host')
     writeFileSync(host.path('/etc/init.d/lvs_real'), writeVipScript('192.0.2.10'), { mode: 0o755 })
     const setups: string[] = ways.map(({ setup }, at) => `vip=${vipOf(at)} name=way${at}\n${setup}`)
     await host.shell([helpers, ...setups, services].join('\n'))

@@ -1,5 +1,5 @@
 import { type HeardBoot, readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
-import type { BootedHost } from '../../support/booted-host.ts'
+import type { BootedHost } from '../../support/hosts/systemd.ts'
 
 export async function askAgent(
   host: BootedHost,

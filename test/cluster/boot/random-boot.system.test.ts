@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { bootNeeds } from '../../support/booted-host.ts'
+import { bootNeeds } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { isFalse, playBoot } from './trial.ts'
 

@@ -1,6 +1,6 @@
 import type { BootFact } from '../../../lib/cluster/wire/boot.ts'
-import { runProgram } from '../../support/binary.ts'
-import { type BootedHost, Network } from '../../support/booted-host.ts'
+import { Network } from '../../support/hosts/network.ts'
+import { type BootedHost, type BootedNetwork, systemd } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'
 import { askAgent } from './booted.ts'
 import {
@@ -46,7 +46,7 @@ export async function playBoot(seed: number, layer?: string): Promise<Result[]> 
     ...filtered.ports.map(port => setUpService(port, pick)),
     setUpFilter(layer !== undefined, isRoot, pick),
   ]
-  await using network = new Network({ host: '192.0.2.2' })
+  await using network = new Network(systemd, { host: '192.0.2.2' })
   const host: BootedHost = await network.boot('host', { layer })
   const start: string[] = [
     'rm /etc/systemd/system/{multi-user.target.wants/{keepalived,ssh}.service,timers.target.wants/*}',
@@ -117,7 +117,7 @@ async function listLive(host: BootedHost): Promise<string[]> {
 }
 
 /** A client sends a packet to each port. Rules behind all others count those that have passed, and those that were changed. */
-async function listOpenings(host: BootedHost, { segment }: Network<'host'>): Promise<string[]> {
+async function listOpenings(host: BootedHost, network: BootedNetwork<'host'>): Promise<string[]> {
   const rules: string[] = [
     ...filtered.ports.map(
       port => `input tcp dport ${port} counter comment \\"TCP ${port} to ${filtered.vip},${port}/tcp\\"`,
@@ -140,12 +140,12 @@ async function listOpenings(host: BootedHost, { segment }: Network<'host'>): Pro
     ...[...filtered.ports, redirected.from].map(port => `${filtered.vip}/${port}`),
     ...marked.marks.map(each => `${marked.vip}/${90 + each}`),
   ]
-  const client = `ip address add 192.0.2.1/24 dev br0; ip route add default via 192.0.2.2
-    ip neighbour add 192.0.2.2 lladdr 00:00:5e:00:53:02 dev br0
+  const client = `ip address add 192.0.2.1/24 dev lan; ip route add default via 192.0.2.2
+    ip neighbour add 192.0.2.2 lladdr 00:00:5e:00:53:02 dev lan
     echo 1 >/proc/sys/net/ipv4/tcp_syn_retries
     ${process.execPath} -e "const s = dgram.createSocket('udp4').bind(53); s.send('a', 40000, '203.0.113.251', () => s.close())"
     for each in ${targets.join(' ')}; do (: </dev/tcp/$each) & done; wait`
-  await runProgram(['nsenter', `--net=/run/netns/${segment.name}`, 'bash', '--norc', '-c', client], {
+  await (await network.getSwitch()).run(['bash', '--norc', '-c', client], {
     seconds: 120,
   })
   const counted: string = await host.shell('nft list table ip judge')

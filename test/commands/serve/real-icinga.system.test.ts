@@ -2,15 +2,16 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { askLivestatus } from '../../docs/monitoring-system.ts'
-import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
+import { Network } from '../../support/hosts/network.ts'
+import { type BootedHost, type BootedNetwork, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { until } from '../../support/until.ts'
 
 const patience: number = 300
 
 /** A master that has our package in its home. Icinga has no objects, and does not run. */
-async function bootMaster(network: Network<'master'>): Promise<BootedHost> {
+async function bootMaster(network: BootedNetwork<'master'>): Promise<BootedHost> {
   const [{ deb }, host] = await Promise.all([
     makeHostPackage('debian-13'),
     network.boot('master', { system: 'debian-13', isStock: true }),
@@ -109,7 +110,7 @@ need(...bootNeeds, 'debian13')('Icinga 2.14 on Debian 13', () => {
     'runs our commands without serve, with it, and while it comes and goes',
     slowly,
     async () => {
-      await using network = new Network({ master: '192.0.2.1' })
+      await using network = new Network(systemd, { master: '192.0.2.1' })
       const host: BootedHost = await bootMaster(network)
       // npm and the archive do not make the folder.
       await host.shell(`dpkg --install new.deb; rm -r /run/lvs-checks\n${generateCommands}`)
@@ -148,7 +149,7 @@ need(...bootNeeds, 'debian13')('Icinga 2.14 on Debian 13', () => {
     'runs the commands of older releases during and after an upgrade of the package',
     slowly,
     async () => {
-      await using network = new Network({ master: '192.0.2.1' })
+      await using network = new Network(systemd, { master: '192.0.2.1' })
       const host: BootedHost = await bootMaster(network)
       await host.shell(`${installOlder}\nsystemctl start lvs-checks@nagios`)
       copyReleasedCommands(host)

@@ -4,9 +4,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
-import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
 import { hideLoad } from '../../support/hosts/host.ts'
+import { Network } from '../../support/hosts/network.ts'
+import { type BootedHost, type BootedNetwork, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { type HostName, isBound, hosts as lan } from '../../support/lan.ts'
 import type { NeedName } from '../../support/requirements.ts'
 import { until } from '../../support/until.ts'
@@ -45,12 +46,12 @@ type Hosts = Readonly<Record<Director | 'r1' | 'm', BootedHost>>
 /** Two directors with keepalived and a proxy. r1 has the back ends, and m is client and monitoring host. */
 export class Pair implements AsyncDisposable {
   /** A scene can boot the further host x in it. */
-  readonly network: Network<HostName>
+  readonly network: BootedNetwork<HostName>
   readonly hosts: Hosts
   readonly design: Design
   readonly vip: string
 
-  private constructor(network: Network<HostName>, hosts: Hosts, design: Design) {
+  private constructor(network: BootedNetwork<HostName>, hosts: Hosts, design: Design) {
     this.network = network
     this.hosts = hosts
     this.design = design
@@ -59,7 +60,13 @@ export class Pair implements AsyncDisposable {
 
   /** Returns when d1 serves the clients. `prepare` runs before keepalived and the proxies start. */
   static async start(design: Design, prepare?: (pair: Pair) => Promise<unknown>): Promise<Pair> {
-    const network = new Network({ d1: lan.d1[4], d2: lan.d2[4], r1: lan.r1[4], m: lan.m[4], x: lan.x[4] })
+    const network = new Network(systemd, {
+      d1: lan.d1[4],
+      d2: lan.d2[4],
+      r1: lan.r1[4],
+      m: lan.m[4],
+      x: lan.x[4],
+    })
     try {
       const [d1, d2, r1, m] = await Promise.all([
         network.boot('d1'),

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { backEndFolder } from '../../support/back-end-files.ts'
-import type { BootedHost } from '../../support/booted-host.ts'
+import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { type Director, shopText } from './configs.ts'
 import type { Pair } from './pair.ts'
 

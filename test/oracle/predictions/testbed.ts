@@ -4,7 +4,8 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'n
 import { createInterface } from 'node:readline'
 import type { InstanceState } from '../../../lib/simulation/situation.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeHost } from '../../support/hosts/namespaces.ts'
+import { namespaces } from '../../support/hosts/namespaces.ts'
+import { Network } from '../../support/hosts/network.ts'
 import { until } from '../../support/until.ts'
 import { addressOf, locateVip, type Place } from './render.ts'
 
@@ -48,16 +49,21 @@ const allowsRealTime = spawnSync('chrt', ['--fifo', '1', 'true']).status === 0
 
 export async function makeTestbed(places: readonly Place[], keepalived: string): Promise<Testbed> {
   await using stack = new AsyncDisposableStack()
-  const segment = stack.use(await makeHost('switch'))
+  const plan = places.map(place => {
+    const links = networks.map(at => ({
+      segment: `br${at}`,
+      device: place.interfaces[at],
+      mac: macOf(at, place),
+    }))
+    return [place.name, { links }] as const
+  })
+  const network = stack.use(new Network(namespaces, Object.fromEntries(plan)))
+  const segment = await network.getSwitch()
   const bindings: Binding[] = []
   const directors: RealDirector[] = []
-  await act(segment, [
-    'sysctl -qw net.ipv6.conf.all.disable_ipv6=1 net.ipv6.conf.default.disable_ipv6=1',
-    ...networks.map(at => `ip link add br${at} up type bridge mcast_snooping 0 forward_delay 0`),
-  ])
   for (const place of places) {
-    const host = stack.use(await makeHost(place.name))
-    await plug(segment, host, place, places)
+    const host = await network.boot(place.name)
+    await setUp(host, place, places)
     copyFileSync(keepalived, host.path('/var/log/keepalived'))
     watchAddresses(host, bindings)
     directors.push(makeDirector(place, host, segment))
@@ -72,15 +78,7 @@ function macOf(network: number, { number }: Place): string {
   return `00:00:5e:00:53:${network}${number}`
 }
 
-async function plug(segment: Host, host: Host, place: Place, places: readonly Place[]): Promise<void> {
-  const cables = networks.flatMap(at => [
-    `link add name ${place.name}-${at} type veth peer name ${place.interfaces[at]} address ${macOf(at, place)} netns ${host.pid}`,
-    `link set dev ${place.name}-${at} master br${at} up`,
-  ])
-  // `netns` needs pids of this machine.
-  const inside = ['nsenter', '--target', String(segment.pid), '--net', '--']
-  const { exitCode, stderr } = await segment.run(['ip', '-batch', '-'], { inside, stdin: cables.join('\n') })
-  if (exitCode !== 0) throw new Error(stderr)
+async function setUp(host: Host, place: Place, places: readonly Place[]): Promise<void> {
   const configure = networks.flatMap(at => {
     const device = `dev ${place.interfaces[at]}`
     // A lost ARP request would delay unicast adverts by a second.
@@ -172,7 +170,7 @@ function makeDirector(place: Place, host: Host, segment: Host): RealDirector {
         `ip -oneline link show type macvlan | awk -F '[ @]' '{ print "link del", $2 }' | ip -batch -`,
       ]),
     setLink: (network, isUp) =>
-      act(segment, [`ip link set ${place.name}-${network} ${isUp ? 'up' : 'down'}`]),
+      act(segment, [`ip link set br${network}-${place.name} ${isUp ? 'up' : 'down'}`]),
     readStates: () => readStates(host, readPids),
   }
 }

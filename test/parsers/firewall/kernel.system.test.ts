@@ -1,12 +1,14 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { follow } from '../../../lib/parsers/firewall/follow.ts'
 import type { Packet } from '../../../lib/parsers/firewall/packet.ts'
 import { readFirewall } from '../../../lib/probe/host/firewall.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
+import { type Host, runSync } from '../../support/hosts/host.ts'
+import { namespaces } from '../../support/hosts/namespaces.ts'
+import { Network } from '../../support/hosts/network.ts'
 import { need } from '../../support/need.ts'
-import { makeNamespace, type Namespace } from '../../support/netns.ts'
 
 const input = 'chain input { type filter hook input priority 0; policy drop;'
 
@@ -99,28 +101,21 @@ need(
   'netns',
   'nft',
 )('the kernel lets a packet pass if the check says so', () => {
-  let [server, client]: [Namespace | undefined, Namespace | undefined] = [undefined, undefined]
-  const inServer = (argv: readonly string[], stdin = '') =>
-    execFileSync('ip', ['netns', 'exec', server?.name ?? '', ...argv], { input: stdin })
-  beforeAll(() => {
-    server = makeNamespace()
-    client = makeNamespace()
-    server.ip('link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', client.name)
-    server.ip('address', 'add', '192.0.2.10/24', 'dev', 'eth0')
-    client.ip('address', 'add', '192.0.2.100/24', 'dev', 'eth0')
-    for (const each of [server, client]) for (const name of ['lo', 'eth0']) each.ip('link', 'set', name, 'up')
+  const network = new Network(namespaces, { server: '192.0.2.10', client: '192.0.2.100' })
+  let server: Host
+  let client: Host
+  const inServer = (argv: readonly string[], stdin = '') => runSync(server, argv, stdin)
+  beforeAll(async () => {
+    ;({ server, client } = await network.bootAll({ isolate: 'network' }))
   })
-  afterAll(() => {
-    server?.[Symbol.dispose]()
-    client?.[Symbol.dispose]()
-  })
+  afterAll(() => network[Symbol.asyncDispose]())
 
   /** Nothing listens: whoever passes is refused at once, with a reset. */
   const passes = (port: number, seconds: number) => {
     const connect = `exec 3<>/dev/tcp/192.0.2.10/${port}`
     const { stderr } = spawnSync(
-      'ip',
-      ['netns', 'exec', client?.name ?? '', 'timeout', `${seconds}`, 'bash', '--norc', '-c', connect],
+      'nsenter',
+      [...client.enter.slice(1), 'timeout', `${seconds}`, 'bash', '--norc', '-c', connect],
       { encoding: 'utf8' },
     )
     return stderr.includes('refused')
@@ -128,7 +123,7 @@ need(
   const probes = {
     ...world,
     command: (program: string, argv: readonly string[], deadline: Parameters<typeof world.command>[2]) =>
-      world.command('ip', ['netns', 'exec', server?.name ?? '', program, ...argv], deadline),
+      world.command('nsenter', [...server.enter.slice(1), program, ...argv], deadline),
   }
 
   test.each(Object.entries(rulesets))('%s', async (_, text) => {

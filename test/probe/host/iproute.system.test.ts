@@ -4,8 +4,8 @@ import { success } from '../../../lib/probe/outcome.ts'
 import { runCommand } from '../../../lib/probe/programs/command.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
+import { makeHost, type NamespaceHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
-import { makeNamespace, type Namespace } from '../../support/netns.ts'
 import { onDebian } from '../../support/probes.ts'
 
 need('ip')('this host, as any user', () => {
@@ -21,20 +21,19 @@ need('ip')('this host, as any user', () => {
 })
 
 need('netns')('routes in a network namespace', () => {
-  let namespace: Namespace
-  beforeAll(() => {
-    namespace = makeNamespace()
-    namespace.ip('link', 'set', 'lo', 'up')
+  let namespace: NamespaceHost
+  beforeAll(async () => {
+    namespace = await makeHost('routes', { isolate: 'network' })
     namespace.ip('route', 'add', 'blackhole', '203.0.113.0/25')
     namespace.ip('route', 'add', 'prohibit', '203.0.113.128/25')
   })
-  afterAll(() => namespace[Symbol.dispose]())
+  afterAll(() => namespace[Symbol.asyncDispose]())
 
   /** Runs the system's ip in the namespace. */
   const probes = () => ({
     thisHost: onDebian,
     command: (_: string, argv: readonly string[], deadline: Parameters<typeof runCommand>[2]) =>
-      runCommand('ip', ['-n', namespace.name, ...argv], deadline),
+      runCommand('nsenter', [...namespace.enter.slice(1), 'ip', ...argv], deadline),
   })
 
   test.each([['198.51.100.1'], ['203.0.113.1'], ['203.0.113.200'], ['2001:db8::1']])(

@@ -7,7 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type Run, runProgram } from '../../../support/binary.ts'
 import type { Host } from '../../../support/hosts/host.ts'
-import { makeHost } from '../../../support/hosts/namespaces.ts'
+import { namespaces } from '../../../support/hosts/namespaces.ts'
+import { makeHosts } from '../../../support/hosts/network.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 import { urgently } from '../testbed.ts'
@@ -50,24 +51,15 @@ const killServer = 'kill $(cat /run/web0/pid) || :'
 export async function makePair(design: Design): Promise<Pair> {
   await using stack = new AsyncDisposableStack()
   const folder = stack.use(makeFolder())
-  const m = stack.use(await makeHost('m'))
-  const hosts = { d1: stack.use(await makeHost('d1')), d2: stack.use(await makeHost('d2')) }
-  // `netns` and the stand-in for ssh need pids of this machine.
+  const plan = {
+    m: { links: [{ addresses: ['192.0.2.100/24', '198.51.100.100/24'] }] },
+    d1: { links: [{}] },
+    d2: { links: [{}] },
+  }
+  const { m, d1, d2 } = stack.use(await makeHosts(namespaces, plan))
+  const hosts = { d1, d2 }
+  // The stand-in for ssh needs pids of this machine.
   const inNetwork = ['nsenter', '--target', String(m.pid), '--net', '--']
-  const cables = [
-    'link add br0 up type bridge mcast_snooping 0 forward_delay 0',
-    ...['192.0.2.100/24', '198.51.100.100/24'].map(each => `address add ${each} dev br0`),
-    ...directors.flatMap(name => [
-      `link add name ${name} type veth peer name eth0 netns ${hosts[name].pid}`,
-      `link set dev ${name} master br0 up`,
-    ]),
-  ]
-  const cabled = await runProgram(['ip', '-batch', '-'], {
-    inside: inNetwork,
-    stdin: cables.join('\n'),
-    seconds: 120,
-  })
-  if (cabled.exitCode !== 0) throw new Error(cabled.stderr)
   for (const name of directors) writeFileSync(hosts[name].path(file), renderConfig(design, name))
   await Promise.all(directors.map(name => act(hosts[name], prepare(design, name))))
   const answers = startClient(m, listTargets(design), stack)

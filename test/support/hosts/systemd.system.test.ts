@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest'
-import { bootNeeds, Network } from './booted-host.ts'
-import { allowLogins } from './booted-ssh.ts'
-import { need } from './need.ts'
+import { allowLogins } from '../booted-ssh.ts'
+import { need } from '../need.ts'
+import { expectContract } from './contract.ts'
+import { Network } from './network.ts'
+import { bootNeeds, systemd } from './systemd.ts'
 
 need(...bootNeeds)('booted hosts', () => {
+  test('keep the contract of all drivers', { timeout: 600_000 }, () => expectContract(systemd))
+
   test('count logins and CPU time, and keep only their files in a reboot', { timeout: 600_000 }, async () => {
-    await using network = new Network({ server: '192.0.2.2', client: '192.0.2.3' })
+    await using network = new Network(systemd, { server: '192.0.2.2', client: '192.0.2.3' })
     const [server, client] = await Promise.all([
       network.boot('server'),
       network.boot('client', { isStock: true }),

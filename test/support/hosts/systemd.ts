@@ -1,14 +1,19 @@
+/** The driver for Debian hosts that systemd-nspawn boots. */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { uptime } from 'node:os'
-import { type Run, type RunOptions, runProgram } from './binary.ts'
-import { type Host, until } from './host.ts'
-import { makeHostPackage } from './host-package.ts'
-import { hostRootOf } from './host-root.ts'
-import { makeNamespace, type Namespace } from './netns.ts'
-import type { NeedName } from './requirements.ts'
-import type { System } from './systems.ts'
+import { type Run, type RunOptions, runProgram, usualPath } from '../binary.ts'
+import { makeHostPackage } from '../host-package.ts'
+import { hostRootOf } from '../host-root.ts'
+import type { NeedName } from '../requirements.ts'
+import type { System } from '../systems.ts'
+import { until } from '../until.ts'
+import { type Host, takeOutput } from './host.ts'
+import { makeSwitch } from './namespaces.ts'
+import type { Driver, Network } from './network.ts'
+import { isIpv6, layCables, type Wiring } from './wiring.ts'
 
 export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'hostRoot', 'deb', 'binaries']
 
@@ -24,65 +29,59 @@ interface BootOptions {
   readonly layer?: string | undefined
 }
 
-/**
- * One Ethernet segment, without a way to other networks. `await using` ends all its hosts.
- * @example
- * await using network = new Network({ lvs1: '192.0.2.2' })
- * const host = await network.boot('lvs1')
- */
-export class Network<Name extends string> implements AsyncDisposable {
-  private readonly addresses: Readonly<Record<Name, string>>
-  readonly segment: Namespace = makeNamespace()
-  private readonly hosts: BootedHost[] = []
+export type BootedNetwork<Name extends string> = Network<Name, BootedHost, BootOptions>
 
-  /** All addresses are in the same /24. Each host finds them in its /etc/hosts. */
-  constructor(addresses: Readonly<Record<Name, string>>) {
-    this.addresses = addresses
-    this.segment.ip('link', 'add', 'br0', 'up', 'type', 'bridge', 'mcast_snooping', '0', 'forward_delay', '0')
-  }
-
-  /** Returns when systemd has started all units. */
-  async boot(name: Name, { system, isStock = false, layer }: BootOptions = {}): Promise<BootedHost> {
+/** A start returns when systemd has started all units. Each host finds all others in its /etc/hosts. */
+export const systemd: Driver<BootedHost, BootOptions> = {
+  makeSwitch,
+  async start(wiring, hub, all, { system, isStock = false, layer } = {}) {
     const layers: string[] = [hostRootOf(system)]
     if (!isStock) layers.unshift((await makeHostPackage(system)).layer)
     if (layer !== undefined) layers.unshift(layer)
-    const address: string = this.addresses[name]
-    const host = new BootedHost(name, address, this.segment, {
+    const host = new BootedHost(wiring, hub, {
       LAYERS: layers.join(':'),
-      MAC: `00:00:5e:00:53:${Number(address.split('.')[3]).toString(16).padStart(2, '0')}`,
-      HOSTS: Object.entries(this.addresses)
-        .map(([each, its]) => `${its} ${each}`)
-        .join('\n'),
+      HOSTS: all.map(each => `${findAddress(each)} ${each.name}`).join('\n'),
+      INTERFACES: describeInterfaces(wiring),
+      SYSCTLS: wiring.sysctls.join('\n'),
     })
-    this.hosts.push(host)
-    await host.untilBooted()
+    await host.untilBooted().catch(async (error: unknown) => {
+      await host[Symbol.asyncDispose]()
+      throw error
+    })
     return host
-  }
+  },
+}
 
-  find(name: Name): BootedHost {
-    const host = this.hosts.find(each => each.name === name)
-    if (host === undefined) throw new Error(`${name} has not been booted`)
-    return host
-  }
+function findAddress({ links }: Wiring): string {
+  return links.flatMap(({ addresses }) => addresses)[0]?.split('/')[0] ?? '127.0.1.1'
+}
 
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.hosts.map(host => host[Symbol.asyncDispose]()))
-    this.segment[Symbol.dispose]()
-  }
+/** The plan becomes a file of ifupdown, so that each boot restores it. */
+function describeInterfaces({ links, ip }: Wiring): string {
+  const stanzas: string[] = links.flatMap(({ device, addresses }) =>
+    addresses.flatMap((address, at) => [
+      ...(at === 0 ? [`auto ${device}`] : []),
+      `iface ${device} ${isIpv6(address) ? 'inet6' : 'inet'} static`,
+      `  address ${address}`,
+      ...(isIpv6(address) ? ['  dad-attempts 0'] : []),
+    ]),
+  )
+  return [...stanzas, ...ip.map(command => `  up ip ${command}`)].join('\n')
 }
 
 /**
  * The machine of a host. Its disk is a layer in memory above the shared files. Each boot gets a new network namespace and a new
  * uptime, so only files survive a reboot. systemd-nspawn needs a cgroup in each hierarchy, and ends with 133 for a reboot.
  */
-const machine = String.raw`mount -t tmpfs -o mode=755 none /run
+const machine = (wiring: Wiring): string => String.raw`mount -t tmpfs -o mode=755 none /run
 cd /run
 mkdir upper work root
 mount -t overlay -o "lowerdir=$LAYERS,upperdir=upper,workdir=work" overlay root
 echo $NAME >root/etc/hostname
 tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
 printf '127.0.0.1 localhost\n%s\n' "$HOSTS" >root/etc/hosts
-printf 'auto eth0\niface eth0 inet static\n  address %s/24\n' $ADDRESS >root/etc/network/interfaces.d/eth0
+printf '%s\n' "$INTERFACES" >root/etc/network/interfaces.d/eth0
+[ -z "$SYSCTLS" ] || printf '%s\n' "$SYSCTLS" >root/etc/sysctl.d/plan.conf
 ssh-keygen -q -t ed25519 -N '' -C $NAME -f root/etc/ssh/ssh_host_ed25519_key
 start() {
   for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/systemd /sys/fs/cgroup/unified; do
@@ -97,18 +96,16 @@ start() {
 }
 for count in $(seq 1000); do
   ip netns add boot-$count
-  ip link add to-$NAME up master br0 type veth peer name eth0 address $MAC netns boot-$count
+  ${layCables(wiring, 'boot-$count')}
   (start boot-$count) && exit || [ $? = 133 ]
-  ip link delete to-$NAME
+  ${wiring.links.map(({ port }) => `ip link delete ${port}`).join('\n')}
   ip netns delete boot-$count
 done`
 
-/**
- * A Debian server with systemd, in a container. host-root.ts lists its packages.
- * It ends at the latest with this process, so even a killed test leaves no process behind.
- */
+/** A Debian server with systemd, in a container. host-root.ts lists its packages. */
 export class BootedHost implements Host {
   readonly name: string
+  /** The first address of its plan. */
   readonly address: string
   /** The process id of its systemd, as seen by this machine. A reboot changes it. */
   pid: number = 0
@@ -117,21 +114,20 @@ export class BootedHost implements Host {
   private readonly printed: Buffer[] = []
 
   /** Use `Network.boot`. */
-  constructor(name: string, address: string, segment: Namespace, settings: Readonly<Record<string, string>>) {
-    this.name = name
-    this.address = address
-    this.group = `${segment.name}-${name}`
+  constructor(wiring: Wiring, hub: Host, settings: Readonly<Record<string, string>>) {
+    this.name = wiring.name
+    this.address = findAddress(wiring)
+    this.group = `lvs-${randomBytes(4).toString('hex')}-${this.name}`
     const words: string[] = [
-      ...['--pdeathsig', 'KILL', 'nsenter', `--net=/run/netns/${segment.name}`],
-      ...['unshare', '--mount-proc', '--pid', '--fork', '--kill-child', 'sh', '-ec', machine],
+      ...['--pdeathsig', 'KILL', 'nsenter', '--target', `${hub.pid}`, '--net'],
+      ...['unshare', '--mount-proc', '--pid', '--fork', '--kill-child', 'sh', '-ec', machine(wiring)],
     ]
     const env = {
       ...settings,
-      NAME: name,
-      ADDRESS: address,
+      NAME: this.name,
       GROUP: this.group,
       SUSPENDED: Math.abs(uptime() - Number(process.hrtime.bigint()) / 1e9).toFixed(),
-      PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
+      PATH: usualPath,
       SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network',
     }
     this.machine = spawn('setpriv', words, { stdio: ['ignore', 'pipe', 'pipe'], cwd: '/', env })
@@ -151,15 +147,10 @@ export class BootedHost implements Host {
     return runProgram(words, { inside: this.enter, seconds: patience, ...options })
   }
 
-  /**
-   * Types these lines into a shell of root, and returns what it prints.
-   * @throws an error with the output if a command fails, or if the lines take longer than `seconds`
-   */
+  /** Types these lines into a bash of root. */
   async shell(lines: string, seconds: number = patience): Promise<string> {
     const options: RunOptions = { env: { HOME: '/root' }, stdin: `cd\n${lines}`, seconds }
-    const { exitCode, stdout, stderr } = await this.run(['bash', '-e'], options)
-    if (exitCode !== 0) throw new Error(`${this.name}: ${lines}\n${stdout}${stderr}(exit ${exitCode})`)
-    return stdout
+    return takeOutput(this.name, lines, await this.run(['bash', '-e'], options))
   }
 
   /** Runs a check of our package as nobody. */
