@@ -1,4 +1,4 @@
-import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ignoreExpiring } from '../../cluster/model/certificates.ts'
 import { joinMoment } from '../../cluster/site/moment.ts'
@@ -143,7 +143,7 @@ async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook;
   const text = writeSavedLook(taken)
   const read = readSavedLook(text)
   if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
-  return { looks: read.value, failure: replaceFile(path, text) }
+  return { looks: read.value, failure: replaceFile(path, text, 'private') }
 }
 
 function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: Program): string {
@@ -167,16 +167,19 @@ function startPages({ every, timeout }: StatusOptions): (answer: Answer, since?:
 }
 
 /** Replaces the file at once, so that nobody reads half of it. Returns the problem, as a sentence. */
-function replaceFile(path: string, text: string): string | undefined {
+function replaceFile(path: string, text: string, access?: 'private'): string | undefined {
   const temporary = `${path}.${process.pid}.new`
   try {
     const old = statSync(path, { throwIfNoEntry: false })
     if (old?.isFile() === false) return `cannot write ${quote(path)}: it is not a regular file`
-    writeFileSync(temporary, text, {
-      flag: 'wx',
-      flush: true,
-      mode: old === undefined ? 0o666 : old.mode & 0o777,
-    })
+    const mode: number = access ? 0o600 : (old?.mode ?? 0o666) & 0o777
+    const descriptor: number = openSync(temporary, 'wx', mode)
+    try {
+      if (access) giveToCaller(descriptor)
+      writeFileSync(descriptor, text, { flush: true })
+    } finally {
+      closeSync(descriptor)
+    }
     renameSync(temporary, path)
     return undefined
   } catch (error) {
@@ -187,6 +190,16 @@ function replaceFile(path: string, text: string): string | undefined {
     }
     if (codeOf(error) === 'ENOENT') return `cannot write ${quote(path)}: its folder does not exist`
     return explainSystemError(`cannot write ${quote(path)}`, error).text
+  }
+}
+
+/** After `sudo lvs-checks status --save`, the administrator must be able to pass the file on. */
+function giveToCaller(descriptor: number): void {
+  const caller: number = Number(process.env.SUDO_UID)
+  try {
+    if (process.getuid?.() === 0 && caller > 0) fchownSync(descriptor, caller, -1)
+  } catch {
+    // Some file systems have no owners. root keeps the file then.
   }
 }
 

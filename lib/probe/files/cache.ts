@@ -1,9 +1,10 @@
-/** Texts that are true for every user, such as descriptions. They are in the store, but others may read them. */
+/** Texts that are true for every user, such as descriptions. They are in the store, but the group of the monitoring system may read them. */
 import { lutimesSync } from 'node:fs'
 import { type Outcome, success } from '../outcome.ts'
 import {
   attempt,
   enter,
+  type Found,
   findCommonFolder,
   findFiles,
   findOwnId,
@@ -12,8 +13,8 @@ import {
   readText,
   reportMissing,
 } from './store.ts'
-import { listMonitoringIds } from './store-users.ts'
-import { writeStored } from './store-write.ts'
+import { findReadingGroup, listMonitoringIds } from './store-users.ts'
+import { closeOlderFiles, writeStored } from './store-write.ts'
 
 /** A text of an earlier run. */
 export interface Remembered {
@@ -29,13 +30,18 @@ const sizeLimit = 1_000_000
 /** Keeps a text for later runs. Returns its path. root writes to the common folder, where all users look. */
 export function remember(name: string, text: string): Outcome<string> {
   const places: Place[] = [...(findOwnId() === 0 ? [commonPlace(0)] : []), ...listPlaces()]
-  return renew(name, text, places) ?? writeStored(name, text, { mode: 0o644, isDurable: true }, places)
+  const group: number | undefined = findReadingGroup()
+  const [found] = findFiles(places.slice(0, 1), name)
+  const { mode = 0, gid } = found?.about ?? {}
+  const hasReaders: boolean =
+    group === undefined ? (mode & 0o777) === 0o600 : (mode & 0o777) === 0o640 && gid === group
+  if (!hasReaders) closeOlderFiles([commonPlace(findOwnId()), ...listPlaces()], group)
+  const renewed = found && hasReaders ? renew(name, text, found) : undefined
+  return renewed ?? writeStored(name, text, { group, isDurable: true }, places)
 }
 
 /** An unchanged text only gets a new time. So most runs do not wait for the disk, and a power loss finds nothing to destroy. */
-function renew(name: string, text: string, places: readonly Place[]): Outcome<string> | undefined {
-  const [found] = findFiles(places.slice(0, 1), name)
-  if (found === undefined || (found.about.mode & 0o777) !== 0o644) return undefined
+function renew(name: string, text: string, found: Found): Outcome<string> | undefined {
   const stored: Outcome<string> = readText(found.place, name, sizeLimit)
   if (!stored.ok || stored.value !== text) return undefined
   return attempt(() => {
@@ -44,7 +50,7 @@ function renew(name: string, text: string, places: readonly Place[]): Outcome<st
   })
 }
 
-/** The newest text with this name. An administrator at night also learns what the monitoring system knew a minute ago. */
+/** The newest text with this name. root and the members of its group also learn what the monitoring system knew a minute ago. */
 export function recall(name: string): Outcome<Remembered> {
   const own: number = findOwnId()
   const monitoring: number[] = listMonitoringIds()

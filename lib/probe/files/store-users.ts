@@ -21,6 +21,20 @@ export function listMonitoringIds(): number[] {
   return [...new Set([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0])].filter(id => id > 0)
 }
 
+/**
+ * The group that may read what this user remembers: that of the monitoring system. Its packages may have made the user
+ * nagios too, so that one comes last. undefined for an ordinary user, whose group may contain everybody.
+ */
+export function findReadingGroup(): number | undefined {
+  const users: string = attempt(() => readFileSync('/etc/passwd', 'utf8')) ?? ''
+  const [own, ids] = [findOwnId(), listMonitoringIds()]
+  const owner: number | undefined = attempt(() => statSync(findCommonFolder()).uid)
+  const id: number | undefined =
+    ids.find(each => each === (own || owner)) ?? (own === 0 ? ids.at(-1) : undefined)
+  const [, group] = new RegExp(`^[^:\\n]+:[^:\\n]*:${id}:(\\d+):`, 'm').exec(users) ?? []
+  return group === undefined ? undefined : Number(group)
+}
+
 /** The folders of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
 function listForeignPlaces(owner: number): Place[] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])

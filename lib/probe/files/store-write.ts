@@ -34,7 +34,8 @@ import {
 import { listMonitoringIds } from './store-users.ts'
 
 export interface Manner {
-  readonly mode: number
+  /** It may read the file too. */
+  readonly group?: number | undefined
   /** The file must survive a power loss. That is slow on a busy disk. */
   readonly isDurable?: boolean
 }
@@ -44,7 +45,7 @@ interface Refusal {
   readonly error: unknown
 }
 
-/** Others may read a description whose name they know, but they cannot list the folder. */
+/** The group of a description may read it. Nobody else can list the folder. */
 const folderMode = 0o711
 /** Milliseconds after which no run still writes a draft. */
 const draftLife = 600_000
@@ -53,7 +54,7 @@ const draftLife = 600_000
 export function writeStored(
   name: string,
   text: string,
-  manner: Manner = { mode: 0o600 },
+  manner: Manner = {},
   places: readonly Place[] = listPlaces(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
@@ -115,13 +116,13 @@ function makeFolder({ folder, owner }: Place): void {
   }
 }
 
-function replaceFile(folder: string, name: string, text: string, { mode, isDurable }: Manner): void {
+function replaceFile(folder: string, name: string, text: string, { group, isDurable }: Manner): void {
   attempt(() => removeDrafts(folder))
   const draft = `${folder}/.draft-${Math.random().toString(36).slice(2)}`
   const descriptor: number = openSync(draft, 'wx', 0o600)
   try {
     try {
-      fchmodSync(descriptor, mode)
+      setReaders(descriptor, group)
       writeFileSync(descriptor, text)
       if (isDurable) fsyncSync(descriptor)
     } finally {
@@ -132,6 +133,38 @@ function replaceFile(folder: string, name: string, text: string, { mode, isDurab
     attempt(() => unlinkSync(draft))
     throw error
   }
+}
+
+function setReaders(descriptor: number, group: number | undefined): void {
+  fchmodSync(descriptor, 0o600)
+  if (group === undefined) return
+  attempt(() => {
+    fchownSync(descriptor, -1, group)
+    fchmodSync(descriptor, 0o640)
+  })
+}
+
+/** Versions before 0.12.0 have let every user read some files. */
+export function closeOlderFiles(places: readonly Place[], group: number | undefined): void {
+  const close = (file: string): void => {
+    const descriptor: number = openSync(
+      file,
+      constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK,
+    )
+    try {
+      const about = fstatSync(descriptor)
+      if (about.isFile() && about.uid === findOwnId() && about.nlink === 1 && (about.mode & 0o026) === 0o004)
+        setReaders(descriptor, group)
+    } finally {
+      closeSync(descriptor)
+    }
+  }
+  for (const place of places)
+    attempt(() =>
+      enter(place, path => {
+        for (const name of readdirSync(path)) attempt(() => close(`${path}/${name}`))
+      }),
+    )
 }
 
 /** A killed run or a power loss leaves them. */

@@ -31,18 +31,33 @@ async function makeBareHost(): Promise<Host> {
 need('netns', 'nrpe')('the store', () => {
   test.each(['0o077', '0'])('keeps the users apart, with the umask %s', async umask => {
     await using host = await makeBareHost()
-    const id = (await host.shell('id -u nagios')).trim()
+    const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n').map(Number)
     const write = (user: string) =>
       `(process.umask(${umask}), [await store.write('look', '${user}'), await remember('${user}', 'known')].map(each => each.value))`
     expect(await call(host, 'root', write('root'))).toEqual([`${common}/user-0/look`, `${common}/root`])
     expect(
-      await call(host, 'nagios', `[await read('look'), await text('root'), ${write('nagios')}]`),
+      await call(host, 'nagios', `[await read('look'), await text('root'), ${write('nagios')}]`, group),
     ).toEqual([null, 'known', [`${common}/user-${id}/look`, `${common}/user-${id}/nagios`]])
     expect(await host.shell(`find ${common} -perm /022; find ${common} -name look -perm /077`)).toBe('')
-    const all = `[await read('look'), (await recall('nagios')).value.isForeign,
+    const all = `[await read('look'), (await recall('nagios')).value?.isForeign ?? null,
       (await Promise.all((await storesOfMonitoring()).map(each => each.read('look', 100)))).flatMap(each => each.value ?? [])]`
     expect(await call(host, 'root', all)).toEqual(['root', true, ['nagios']])
-    expect(await call(host, 'nobody', all)).toEqual([null, true, []])
+    expect(await call(host, 'nobody', all)).toEqual([null, null, []])
+    expect(await call(host, 'nobody', all, group)).toEqual([null, true, []])
+  })
+
+  test('closes the files that 0.11.0 has left open, but not for the monitoring system', async () => {
+    await using host = await makeBareHost()
+    const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n').map(Number)
+    await host.shell(`mkdir ${common}; cd ${common}; install -d -m 711 -o nagios user-${id}; printf old > /run/kept
+      for each in a stale user-${id}/b user-${id}/stale; do printf old > $each; done; chown nagios user-${id}/*; ln -s /run/kept link`)
+    const all = "await Promise.all(['a', 'b', 'stale'].map(text))"
+    expect(await call(host, 'nobody', all)).toEqual(['old', 'old', 'old'])
+    await call(host, 'root', "await remember('a', 'old')")
+    await call(host, 'nagios', "await remember('b', 'old')", group)
+    expect(await call(host, 'nobody', all)).toEqual([null, null, null])
+    expect(await call(host, 'nagios', all, group)).toEqual(['old', 'old', 'old'])
+    expect(await host.shell(`find ${common} /run/kept -type f -perm /007`)).toBe('/run/kept\n')
   })
 
   test('reads the folder of 0.10.0, but nothing that a member of its group has put there', async () => {
