@@ -32,7 +32,7 @@ export function fold(wordings: NonEmpty<string>, room: number): Folded {
   const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
   const line: string = sentences.find(({ length }) => length <= room) ?? cut(sentences.at(-1) ?? '', room)
   const start: string = line.replace(/\.{3}$/, '')
-  const end: string = first.slice(start.length).replace(/^ ?[,:;]? /, '')
+  const end: string = first.slice(start.length).replace(/^ ?[,:;\u2026]? /, '')
   const lacking: string = first.startsWith(start) && !/^'?\//.test(end) ? `... ${end}` : `In full: ${first}`
   return { line, rest: [lacking, ...rest] }
 }
@@ -57,7 +57,7 @@ function cut(sentence: string, room: number): string {
   const start: string = plain.slice(0, room - 2)
   const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
   const end: number = [comma, blank].find(each => each > room * 0.75) ?? room - 3
-  const words: string = start.slice(0, end).replace(/[,:;]$/, '')
+  const words: string = start.slice(0, end).replace(/[,:;]$| \u2026$/, '')
   return choices.find(isUsable) ?? `${words.toWellFormed()}...`
 }
 

@@ -11,13 +11,18 @@ import { Refusal } from '../../lib/cluster/site/refusal.ts'
 import { emptySite } from '../../lib/cluster/site/site.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { memoryLabel } from '../../lib/cluster/wire/memory.ts'
+import { admitOlder } from '../../lib/cluster/wire/older-text.ts'
 import { decodeSavedText } from '../../lib/core/saved-text.ts'
+import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../lib/parsers/foreign/door.ts'
+import { admitOfKeepalived } from '../../lib/parsers/foreign/keepalived.ts'
 import { findMismatch, formats } from '../../lib/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../lib/parsers/host/journald-config.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
+import { nameError } from '../../lib/parsers/proxy/errors.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { errors, keepalivedLines } from '../secrets/plant.ts'
 import { dnsAnswer } from './dns.ts'
 import { exchange } from './exchange.ts'
 import { extraOpts } from './extra-opts.ts'
@@ -78,6 +83,7 @@ export async function listParsers(): Promise<Target[]> {
     site,
     savedFile,
     kernelTexts,
+    foreignText,
     journaldConfig,
     httpAnswer,
     dnsAnswer,
@@ -112,6 +118,16 @@ const kernelTexts: Target = {
   group: 'host',
   seeds: Object.values(host),
   run: input => Object.values(formats).map(format => findMismatch(input, format)),
+}
+
+const foreignText: Target = {
+  name: 'text of other programs',
+  group: 'proxy',
+  seeds: [...errors, ...keepalivedLines, ...readFixtures('proxy/*/{test,log}.txt')],
+  run: text => [
+    [nameError, admitMessage, admitCommand, admitUrl, admitStatus, admitOfKeepalived].map(door => door(text)),
+    admitOlder({ text }),
+  ],
 }
 
 const journaldConfig: Target = {

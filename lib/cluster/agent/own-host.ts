@@ -94,7 +94,9 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         programs:
           programs.length === 0
             ? undefined
-            : programs.map(({ full: _f, change: _c, isScripted: _s, ...each }) => each),
+            : programs.map(({ full: _f, change: _c, isScripted: _s, error, ...each }) =>
+                options.agent ? { ...each, error } : each,
+              ),
         history,
       },
     ],

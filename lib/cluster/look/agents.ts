@@ -16,7 +16,7 @@ import { findOwnPort } from '../site/ssh-login.ts'
 import type { Report, View } from '../wire/answer.ts'
 import { splitAnswers } from '../wire/envelope.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
-import { readAnswer } from '../wire/read-answer.ts'
+import { hasRawOutputs, readAnswer } from '../wire/read-answer.ts'
 import type { MoreAnswers } from '../wire/write-answer.ts'
 import { estimateQueue } from './ssh.ts'
 import type { Survey } from './survey.ts'
@@ -105,7 +105,9 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   }
   const read = (output: string) => {
     const answer = readAnswer(output)
-    return answer && { ...answer, more: splitAnswers(output) }
+    if (answer === undefined) return undefined
+    const more = splitAnswers(output)
+    return { ...answer, more: hasRawOutputs(output, answer) ? { ...more, outputs: undefined } : more }
   }
   const running = callAgent(agent, request, read, asking)
   const run =

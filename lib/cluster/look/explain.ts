@@ -5,6 +5,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { sshService } from '../../core/ssh-call.ts'
 import { type Family, writeFor } from '../../core/systems.ts'
 import { quote, shorten } from '../../core/text.ts'
+import { admitMessage } from '../../parsers/foreign/door.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { joinCall } from '../site/agent-commands.ts'
@@ -109,7 +110,8 @@ function explainOutput(output: string): Failure {
       'its answer is invalid or cut off',
       fix('Use the same version of this package on all hosts'),
     )
-  const text = `it answers ${quote(output, 160)}`
+  const isOfAgent: boolean = /^(?:LVS|VIP|IPVS|KEEPALIVED)[A-Z -]* UNKNOWN - [^\n]*$/.test(output)
+  const text = `it answers ${isOfAgent ? quote(output, 160) : admitMessage(output)}`
   return /unknown option/.test(output) ? { ...explain(text, install), cause: 'older-agent' } : explain(text)
 }
 
@@ -149,7 +151,10 @@ function explainConnection(message: string, attempt: Attempt): Failure {
   if (/timed out/.test(message)) return explain(describeSilence(attempt))
   if (/resolve hostname/.test(message)) return unresolved
   if (!/Connection (?:closed|reset)|closed by remote host/.test(message) && message.trim() !== '')
-    return explain(`ssh reports ${quote(lastLine(message), 160)}`)
+    return explain(
+      `ssh reports ${admitMessage(lastLine(message))}`,
+      elsewhere(look('Read its whole message on the monitoring host', writeLogin('ssh', attempt))),
+    )
   const [text, advice] = isDropped(message)
     ? ['it closes the connection before the login', `Look for ${dropReasons} in the log of its ssh server`]
     : ['it closes the connection', 'Read the log of its ssh server']
@@ -199,9 +204,7 @@ function repeatSetup({ siteFile = 'FILE' }: Attempt, text = 'Run as root on the 
   return elsewhere(fix(text, `lvs-checks ssh-setup --site ${quoteWord(siteFile)} --run`))
 }
 
-/** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
-function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Attempt): Hint {
-  const { address, site, siteFile, isSetUp } = attempt
+function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: Attempt): string {
   const { key, 'known-hosts': knownHosts } = site.ssh
   const [user, port] = [findSshUser(site), findSshPort(site)]
   const words: string[] = [
@@ -212,7 +215,14 @@ function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Atte
     user === undefined ? address : `${user}@${address}`,
     ...(program === 'ssh' ? ['true'] : []),
   ]
-  const byHand: Action = elsewhere(fix(text, joinCall(words)))
+  return joinCall(words)
+}
+
+/** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
+function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Attempt): Hint {
+  const { site, siteFile, isSetUp } = attempt
+  const { key, 'known-hosts': knownHosts } = site.ssh
+  const byHand: Action = elsewhere(fix(text, writeLogin(program, attempt)))
   if (key !== undefined || (program === 'ssh' && knownHosts !== undefined)) return [byHand]
   if (isSetUp) return [repeatSetup(attempt)]
   return siteFile === undefined ? [byHand] : [repeatSetup(attempt), orElse(byHand)]

@@ -20,6 +20,7 @@ import { listStates } from '../site/site-options.ts'
 import type { Look } from '../wire/look.ts'
 import type { Asking, Found } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
+import { dropNeedlessErrors } from './needless-errors.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { runPlan } from './run-plan.ts'
@@ -52,7 +53,11 @@ export interface Surveyed {
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   const { deadline } = context
   const began: number = deadline.today()
-  const finish = (gathered: Gathered): Look => ({ ...gathered, began, ended: deadline.today() })
+  const finish = (gathered: Gathered): Look => ({
+    ...dropNeedlessErrors(gathered),
+    began,
+    ended: deadline.today(),
+  })
   try {
     const { site, options, named } = await readCluster(given, context.probes, deadline)
     const urgency: Urgency = given.configuration ? 'at once' : 'with the checks'

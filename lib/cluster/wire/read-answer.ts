@@ -4,6 +4,7 @@ import { sentReport, sentView } from './answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
 import type { TypeOf } from './fields.ts'
 import { lookSchema } from './look.ts'
+import { admitOlder, isOlder } from './older-text.ts'
 
 export const answerSchema = lookSchema.pick({ problem: true, began: true, ended: true }).extend({
   reports: z.array(sentReport).max(2_000),
@@ -14,7 +15,17 @@ export type Answer = TypeOf<typeof answerSchema>
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
 export function readAnswer(output: string): Answer | undefined {
   const sent = readEnvelope(output)
-  return sent?.ok ? answerSchema.safeParse(sent.value).data : undefined
+  if (!sent?.ok) return undefined
+  const { data } = answerSchema.safeParse(sent.value)
+  return isOlder(Object(sent.value).version) ? admitOlder(data) : data
+}
+
+/** The outputs of its checks may still quote another program, so they must not be stored. */
+export function hasRawOutputs(output: string, { reports }: Answer): boolean {
+  if (!reports.some(({ problems }) => problems.some(({ values }) => values?.error !== undefined)))
+    return false
+  const sent = readEnvelope(output)
+  return isOlder(sent?.ok && Object(sent.value).version)
 }
 
 /** Why readAnswer() has refused an output, if a limit is the reason. */

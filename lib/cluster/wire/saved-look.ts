@@ -10,6 +10,7 @@ import { type Failure, failure, type Outcome, success } from '../../probe/outcom
 import { version } from '../../runtime/version.ts'
 import * as field from './fields.ts'
 import { type Look, lookSchema, type Source } from './look.ts'
+import { admitOlder, isOlder } from './older-text.ts'
 
 /** A later version may add keys. Any other change needs a new number. */
 const format = 1
@@ -119,7 +120,8 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   if (sent.format !== format) return refuse('it has an invalid value at format')
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)
-  if (data !== undefined && path === undefined) return limitWork(data)
+  if (data !== undefined && path === undefined)
+    return limitWork(isOlder(sent.version) ? admitOlder(data) : data)
   const excess: string | undefined = describeExcess(error)
   if (excess !== undefined) return refuse(excess, [fix('Save one cluster at a time, with --site')])
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')

@@ -25,7 +25,7 @@ export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | 
 
 export function classifyMysql(code: number, words: string, ownAddress: string): Standing {
   const isOurHost: boolean = Object.values(hostErrors).includes(code) && namesAddress(words, ownAddress)
-  if (isOurHost || loginErrors.includes(code)) return describeError('refuses us', words)
+  if (isOurHost || loginErrors.includes(code)) return describeError('refuses us', words, `${code}`)
   const isGeneral: boolean = generalErrors.includes(code) || code === hostErrors.blocked
-  return describeError(isGeneral ? 'rejects clients' : 'unclear', words)
+  return describeError(isGeneral ? 'rejects clients' : 'unclear', words, `${code}`)
 }

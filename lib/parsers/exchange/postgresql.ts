@@ -69,8 +69,8 @@ function readError(body: string): Standing {
 export function classifyPostgresql(code: string, words: string): Standing {
   const isOurs: boolean =
     /^(?:28|3D|42501)/.test(code) || /for role|no such (?:user|database)|authentication failed/.test(words)
-  if (isOurs) return describeError('refuses us', words)
+  if (isOurs) return describeError('refuses us', words, code)
   const isGeneral: boolean =
     /^(?:5[3578]|XX)/.test(code) || /no more connections|cannot connect|wait_timeout/.test(words)
-  return describeError(isGeneral ? 'rejects clients' : 'unclear', words)
+  return describeError(isGeneral ? 'rejects clients' : 'unclear', words, code)
 }

@@ -1,3 +1,5 @@
+import { admit, withheld } from '../foreign/door.ts'
+
 export const protocols = ['postgresql', 'mysql', 'redis', 'smtp'] as const
 export type Protocol = (typeof protocols)[number]
 
@@ -12,7 +14,7 @@ export const productNames: Readonly<Record<Protocol, string>> = {
 export interface Standing {
   /** `refuses us`: the error only concerns our login or host. `unclear`: it may concern all clients. `foreign`: another protocol. */
   readonly kind: 'serves' | 'rejects clients' | 'refuses us' | 'unclear' | 'foreign'
-  /** The error, in the words of the server. */
+  /** The known parts of the error of the server. */
   readonly words?: string
   /** Absent if the server does not show it. */
   readonly isReadOnly?: boolean
@@ -23,8 +25,10 @@ export type Reader<T = Standing> = (heard: Buffer) => T | undefined
 
 export const serves: Standing = { kind: 'serves' }
 
-export function describeError(kind: Standing['kind'], words: string): Standing {
-  return { kind, words: words.trim().slice(0, 300) }
+/** @param code names an error whose words are unknown, for example because they are translated */
+export function describeError(kind: Standing['kind'], words: string, code = ''): Standing {
+  const shown: string = admit(words)
+  return { kind, words: shown === withheld && /^[\dA-Z]{4,5}$/.test(code) ? `error ${code}` : shown }
 }
 
 export function describeForeign(heard: Buffer): Standing {

@@ -73,7 +73,7 @@ export const configTroubles: readonly TroubleKind[] = [
     state: 'warning',
     ...untilReload,
     patterns: [
-      new RegExp(`^${messagePlace}(?!${harmless.join('|')})(.{1,200})`),
+      new RegExp(`^${messagePlace}(?!${harmless.join('|')})(?<said>.{1,200})`),
       /^()()(New config failed validation.{0,200})/,
       /^()()(Cannot change .{1,60} at a reload.{0,100})/,
       /^()()(Non-existent interface specified in configuration)/,
@@ -91,13 +91,13 @@ export const configTroubles: readonly TroubleKind[] = [
     state: 'warning',
     ...untilReload,
     patterns: [
-      /^WARNING - script ['`]([^'`]{1,200})['`] is not executable/,
-      /^Script (\S{1,200}) cannot be accessed/,
-      /^Cannot find script (\S{1,200}) in path - disabling/,
-      /^Permissions failure for script (\S{1,200}) in path - disabling/,
-      /^Unable to access script [`']([^`']{1,200})[`']/,
-      /^Unsafe permissions found for script '([^']{1,200})'/,
-      /^check_script_secure could not find script '([^']{1,200})'/,
+      /^WARNING - script ['`](?<command>.{1,1000})['`] is not executable/,
+      /^Script (?<command>\S{1,200}) cannot be accessed/,
+      /^Cannot find script (?<command>\S{1,200}) in path - disabling/,
+      /^Permissions failure for script (?<command>\S{1,200}) in path - disabling/,
+      /^Unable to access script [`'](?<command>.{1,1000})[`']/,
+      /^Unsafe permissions found for script '(?<command>.{1,1000})'/,
+      /^check_script_secure could not find script '(?<command>.{1,1000})'/,
     ],
     text: script =>
       `keepalived does not run the script ${script}: it is missing, not executable or ${script?.includes('/') ? 'has unsafe permissions' : 'needs a full path'}`,
@@ -126,7 +126,7 @@ export const configTroubles: readonly TroubleKind[] = [
     id: 'script-unused',
     state: 'warning',
     ...untilReload,
-    patterns: [/^Disabling (?:track|misc) script (\S{1,200}) (?:since|due)/],
+    patterns: [/^Disabling (?:track|misc) script (?<command>\S{1,200}) (?:since|due)/],
     text: script => `keepalived does not run the script ${script}: it is missing or has unsafe permissions`,
     hint: [check],
     // The message of script-disabled names the file.
@@ -148,7 +148,7 @@ export const configTroubles: readonly TroubleKind[] = [
     state: 'critical',
     lasts: longInterval,
     endedBy: newConfiguration,
-    patterns: [/^Error exec-ing command '([^']{1,200})', error \d+: (.{1,80})/],
+    patterns: [/^Error exec-ing command '(?<command>.{1,1000})', error \d+: (.{1,80})/],
     text: (script, why) =>
       `the script ${script} cannot start (${why}), but keepalived treats its check as successful`,
     hint: script =>

@@ -8,6 +8,8 @@ export interface Match {
   readonly kind: TroubleKind
   readonly groups: Groups
   readonly sender: string | undefined
+  /** The line without what it quotes, if it quotes something. */
+  readonly admitted?: string
 }
 
 /** Lines of one kind about one subject. Times in milliseconds since the epoch. */

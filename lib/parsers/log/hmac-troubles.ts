@@ -32,7 +32,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
     id: 'signing-key-refused',
     state: 'warning',
     ...untilReload,
-    patterns: [/^\((?:.{1,200}: )?Line (\d+)\) \(([^()\s]{1,200})\) auth_hmac (.{1,200})/],
+    patterns: [/^\((?:.{1,200}: )?Line (\d+)\) \(([^()\s]{1,200})\) auth_hmac (?<said>.{1,200})/],
     text: (line, name, what) => `keepalived reports an error in auth_hmac of ${name}, line ${line}: ${what}`,
     hint: [check],
     subject: (_, name = '') => name,

@@ -1,3 +1,4 @@
+import { admitCommand } from '../foreign/door.ts'
 import type { LogLine } from './event.ts'
 import { ofInstance } from './instance-line.ts'
 import { reloadOf } from './reloads.ts'
@@ -34,7 +35,7 @@ const refusing: readonly (readonly [Refusal, RegExp])[] = [
   ['not executable', /^Permissions failure for script (\S{1,200}) in path/],
   ['unsafe', /^Unsafe permissions found for script '([^']{1,200})' - disabling/],
   ['no user', /Unable to set uid\/gid for script '?([^'\s]{1,200})/],
-  ['no user', /^Invalid user\/group for \w{1,20} script (\S{1,200}) - ignoring/],
+  ['no user', /^Invalid user\/group for \w{1,20} script (\S{1,200})/],
   ['cannot start', /^Error exec-ing command '([^']{1,200})'/],
 ]
 /** Most lines contain none of these words. This saves time. */
@@ -74,8 +75,10 @@ export function followTracking(lines: readonly LogLine[], started: number): Trac
     note(processes, process, name => ({ name, fails: isGained === undefined }))
     const [, changed, from, to] = priority.exec(text) ?? []
     note(priorities, changed, instance => ({ instance, from: Number(from), to: Number(to) }))
-    for (const [refusal, pattern] of refusing)
-      note(refused, pattern.exec(text)?.[1], program => ({ program, refusal, time }))
+    for (const [refusal, pattern] of refusing) {
+      const [, command] = pattern.exec(text) ?? []
+      note(refused, command && admitCommand(command), program => ({ program, refusal, time }))
+    }
   }
   return {
     scripts: [...scripts.values()],

@@ -25,7 +25,10 @@ export interface TroubleKind {
   readonly source?: LogLine['source']
   /** Only lines of this process of keepalived. A line without a known process counts as VRRP. */
   readonly child?: LogChild
-  /** A line must match one of them. Anchored or limited in length, so that each runs in linear time. */
+  /**
+   * A line must match one of them. Anchored or limited in length, so that each runs in linear time. A group that may quote
+   * keepalived.conf needs the name `said`, or `command` for a script. Only its known parts are then shown.
+   */
   readonly patterns: readonly RegExp[]
   readonly text: Describe<Phrase>
   readonly hint?: readonly LogAction[] | Describe<readonly LogAction[]>

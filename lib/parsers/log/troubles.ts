@@ -2,7 +2,8 @@ import { daemon, look } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { clean, shorten } from '../../core/text.ts'
-import { maskMessage } from '../keepalived/file/messages.ts'
+import { admitCommand } from '../foreign/door.ts'
+import { admitOfKeepalived } from '../foreign/keepalived.ts'
 import { configTroubles } from './config-troubles.ts'
 import type { LogLine, Trouble } from './event.ts'
 import { followCourse, type Present } from './fault-duration.ts'
@@ -13,7 +14,9 @@ import { kernelTroubles } from './kernel-troubles.ts'
 import { findMaster, refresh } from './masters.ts'
 import { processTroubles } from './process-troubles.ts'
 import { rejectionTroubles } from './rejection-troubles.ts'
+import { readSign } from './signs.ts'
 import { aboutInstance } from './subjects.ts'
+import { followTransitions } from './transitions.ts'
 import type { Configured, TroubleKind } from './trouble-kind.ts'
 import { vrrpTroubles } from './vrrp-troubles.ts'
 
@@ -21,7 +24,7 @@ import { vrrpTroubles } from './vrrp-troubles.ts'
 const other: TroubleKind = {
   id: 'other-error',
   state: 'warning',
-  patterns: [/^(.{1,200})/],
+  patterns: [/^(?<said>.{1,200})/],
   text: what => `keepalived reports an error: ${what}`,
   hint: [look('Read the log', daemon.log('-n 100 --no-pager'))],
   subject: (what = '') => what.replace(/\d+/g, ''),
@@ -153,17 +156,32 @@ export function isKnownLine(line: LogLine): boolean {
   return harmless.test(line.text) || findKind(line) !== undefined
 }
 
+/** A line of keepalived as it may be stored. It shows the same role, tracker or trouble again. */
+export function admitLine(line: LogLine): string {
+  const match: Match | undefined = findKind(line)
+  if (match !== undefined) return match.admitted ?? line.text
+  const { text } = line
+  const isFixed =
+    readSign(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
+  return isFixed ? text : admitOfKeepalived(text)
+}
+
 function findKind(line: LogLine): Match | undefined {
   if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
-  const text = line.source === 'keepalived' ? maskMessage(line.text) : line.text
   const isError =
     line.source === 'keepalived' && line.priority !== undefined && line.priority <= errorPriority
   for (const kind of isError ? [...kindsOf[line.source], other] : kindsOf[line.source]) {
     if (kind.child !== undefined && kind.child !== (line.child ?? 'vrrp')) continue
     for (const pattern of kind.patterns) {
-      const found = pattern.exec(text)
+      const found = pattern.exec(line.text)
       if (found === null) continue
-      return { kind, groups: found.slice(1).map(tidy), sender: found.groups?.sender }
+      const { said, command, sender } = found.groups ?? {}
+      const raw: string | undefined = said ?? command
+      if (raw === undefined) return { kind, groups: found.slice(1).map(tidy), sender }
+      const shown: string = said === undefined ? admitCommand(raw) : admitOfKeepalived(raw)
+      const groups = found.slice(1).map(each => tidy(each === raw ? shown : each))
+      const whole: string = said === undefined ? line.text : found[0]
+      return { kind, groups, sender, admitted: whole.replace(raw, () => shown) }
     }
   }
   return undefined

@@ -1,12 +1,10 @@
-import { clean, shorten } from '../../core/text.ts'
-import { maskMessage } from '../keepalived/file/messages.ts'
-import { hidden } from '../keepalived/file/secrets.ts'
+import { admitOfKeepalived } from '../foreign/keepalived.ts'
 import type { LogLine } from './event.ts'
 import { isKnownLine } from './troubles.ts'
 
 /** A message of keepalived that the check does not know, and that comes again and again. Plain JSON. */
 export interface RepeatedLine {
-  /** Its last wording, without anything that may be a secret. */
+  /** The known parts of its last wording. */
   readonly text: string
   readonly count: number
   /** Its last time, in milliseconds since the epoch. */
@@ -43,7 +41,7 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
     if (last?.time === undefined || same.length < leastLines || routine.test(last.text)) return []
     const seconds = new Set(same.map(({ time = 0 }) => Math.trunc(time / 1000)))
     if (seconds.size < leastSeconds || isKnownLine(last) || isPartOfReloads(seconds, lines)) return []
-    return { text: hideValues(last.text), count: same.length, time: last.time }
+    return { text: admitOfKeepalived(last.text), count: same.length, time: last.time }
   })
   return repeated.toSorted((one, other) => other.count - one.count).slice(0, mostShown)
 }
@@ -56,18 +54,4 @@ function isPartOfReloads(seconds: ReadonlySet<number>, lines: readonly LogLine[]
     for (let after = -1; after <= 2; after++) own.delete(Math.trunc(time / 1000) + after)
   }
   return own.size < leastSeconds
-}
-
-/** Nobody knows where an unknown message has its secrets. So only plain words, short numbers and addresses remain. */
-function hideValues(message: string): string {
-  const text = clean(maskMessage(message.slice(0, 300)))
-    .replace(/(?<!\w)(['"`]).*(?:\1|$)/, hidden)
-    .replace(/(\b\w*(?:pass|pwd|secret|token|key|credential|community|bearer|auth)\w*\W+).+/i, `$1${hidden}`)
-    .replace(/((?:^|\s)\/\S+ )-.*/, `$1${hidden}`)
-  const isPlain =
-    /^[([]?(?:[A-Z]?[a-z-]{1,20}|[A-Z_]{1,20}\d{0,3}|[a-z_]{1,12}\d{0,2}|-?\d{1,5}|\d{1,3}(?:\.\d{1,3}){3}|[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}|\W+)[)\]]?[.,:;!]?$/
-  return shorten(
-    text.replace(/\S+/g, word => (word === hidden || isPlain.test(word) ? word : hidden)),
-    160,
-  )
 }

@@ -1,38 +1,14 @@
 /** The errors of programs, in the few words that may leave their host. */
-import { shorten } from '../../core/text.ts'
+import { admit, withheld } from '../foreign/door.ts'
 
-const longest: number = 140
-
-/** Removes what may be a secret: logins and queries of URLs, the values of such keys, and long tokens. */
-export function hideSecrets(line: string): string {
-  const hidden: string = line
+/** What the check recognises in an error. In the log of nginx, a client chooses the words after its address. */
+export function nameError(line: string): string {
+  const message: string = line
     .slice(0, 1_000)
-    .replace(/(?<=\/\/)[^\s/]*@/g, '…@')
-    .replace(/(?<=\w)\?[^\s"']+/g, '?…')
-    .replace(/\b(bearer|basic) +\S+/gi, '$1 …')
-    .replace(
-      /(pass|pwd|secret|token|key|credential|auth|cookie|session)([\w-]{0,20}["']? ?[=:] ?)(?:"[^"]*"|'[^']*'|\S+)/gi,
-      '$1$2…',
-    )
-    .replace(
-      /\b(password|secret|token|identified by|stats auth) (?:"[^"]*"|'[^']*'|\S*[\d_:!$%]\S*)/gi,
-      '$1 …',
-    )
-    .replace(/[\w+=-]{24,}/g, word => (/\d/.test(word) ? '…' : word))
-  return shorten(hidden.trim(), longest)
-}
-
-/** Without the level, the time and the process of HAProxy and nginx, and without the request of a client. */
-export function trimError(line: string): string {
-  return hideSecrets(
-    line
-      .slice(0, 1_000)
-      .replace(/^\[\w+\][ \d/]{0,20}\(\d+\) : (?:config ?: )?(?:parsing )?(?:\[([^\]]+)\] ?:?)?/, (_, at) =>
-        at ? `${at}:` : '',
-      )
-      .replace(/^(?:nginx: |[\d/]{10} [\d:]{8} )\[\w+\] (?:\d+#\d+: )?(?:\*\d+ )?/, '')
-      .replace(/, client: .*/, ''),
-  )
+    .replace(/, client: .*/s, '')
+    .replace(/\[(\/[^[\]]+:\d+)\] ?:/, '$1:')
+  const shown: string = admit(message)
+  return shown === withheld ? 'an unknown error' : shown.replace(/ \u2026$/, '')
 }
 
 /** Most programs write all lines to the journal with the same priority. */
@@ -50,7 +26,7 @@ export function findConfigError(output: string, isRoot: boolean): string | undef
   const needsRights =
     /permi(?:ssion|tted)|\bSSL\b|certificate|private key|\bcrt\b|(?:open|load|read|stat)\w* (?:the )?(?:\w+ )?file/i
   const own = errors.find(line => isRoot || !needsRights.test(line) || /No such file/.test(line))
-  return own && trimError(own)
+  return own && nameError(own)
 }
 
 /** A line of the error log of nginx. */

@@ -1,6 +1,6 @@
 /** Reads what HAProxy reports about its servers: in its statistics (management.txt, chapter 9), or in its log. */
 import { shorten } from '../../core/text.ts'
-import { hideSecrets } from './errors.ts'
+import { admit, withheld } from '../foreign/door.ts'
 import type { BackEnd } from './proxy.ts'
 
 /** The state of one server. `hasAnswered`: it is down, although it answers the health check. */
@@ -79,7 +79,9 @@ function readServer(read: (column: string) => string): Report {
 
 /** The log and the statistics have the same words for the result of a health check. */
 function explainCheck(result: string, code: string, info: string): Report {
-  const detail: string = shorten(hideSecrets(info.replace(/ at (?:initial connection )?step .*/, '')), 70)
+  // It may quote the answer of the server, or what the health check sends.
+  const words: string = info.replace(/ at (?:initial connection )?step .*/, '')
+  const detail: string = admit(words) === withheld ? '' : admit(words)
   const down = (reason: string, hasAnswered = false): Report => ({ state: 'down', reason, hasAnswered })
   // Later versions write `ECONNREFUSED returned by OS (Connection refused)`.
   if (result === 'Layer4 connection problem')
@@ -88,8 +90,8 @@ function explainCheck(result: string, code: string, info: string): Report {
   if (result.startsWith('Layer6')) return down('the TLS handshake fails')
   if (result === 'Layer7 timeout') return down(timedOut)
   // A database or a mail server explains its code. HTTP only has the name of the status.
-  if (result === 'Layer7 wrong status' && Number(code) >= 100 && !/^(?:HTTP |[A-Za-z -]{0,31}$)/.test(detail))
-    return down(`the health check gets error ${Number(code)}, ${detail}`, true)
+  if (result === 'Layer7 wrong status' && Number(code) >= 100 && !/^(?:HTTP |[A-Za-z -]{0,31}$)/.test(words))
+    return down(`the health check gets error ${Number(code)}${detail && `, ${detail}`}`, true)
   if (result === 'Layer7 wrong status' && Number(code) >= 100)
     return down(`the health check gets status ${Number(code)}`, true)
   if (/^Layer7 (?:wrong|invalid)/.test(result))

@@ -1,7 +1,6 @@
 import { fix, type Hint, orElse, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Program } from '../../core/systems.ts'
-import { quote } from '../../core/text.ts'
 import {
   type ArpingKind,
   type ArpingRequest,
@@ -15,6 +14,7 @@ import {
 import { joinRounds, ndiscArguments, parseNdisc } from '../../parsers/arp/ndisc6.ts'
 import type { Round } from '../../parsers/arp/round.ts'
 import { explainTrouble, lacksPermission, type Trouble } from '../../parsers/arp/trouble.ts'
+import { admitMessage } from '../../parsers/foreign/door.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -54,7 +54,7 @@ export async function findArping(
 }
 
 async function explainUnknown(command: string, result: CommandResult, probes: Asking): Promise<Failure> {
-  const output = quote((result.stdout || result.stderr).trim())
+  const output = admitMessage((result.stdout || result.stderr).trim())
   const text = `${command} printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`
   return failure('malformed', text, await adviseIputils(probes))
 }
@@ -154,7 +154,7 @@ function readAnswer(
   if (trouble !== undefined) return failure(kinds[trouble.kind], trouble.text)
   // arping and ndisc6 also end with an error if no host answers.
   if (stdout === '' || stderr !== '') return explainExit(program, answer.value)
-  return failure('malformed', `the output of ${program} has an unknown format: ${quote(stdout)}`)
+  return failure('malformed', `the output of ${program} has an unknown format: ${admitMessage(stdout)}`)
 }
 
 /** Adds the package to install if the program is missing. */

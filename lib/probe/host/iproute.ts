@@ -1,5 +1,5 @@
 import { fix, look } from '../../core/action.ts'
-import { quote } from '../../core/text.ts'
+import { admitMessage } from '../../parsers/foreign/door.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import { parseInterfaces } from '../../parsers/host/parse-interfaces.ts'
 import {
@@ -88,5 +88,9 @@ async function runIp<T>(
   const value = parse(output.value)
   if (value !== undefined) return success(value)
   const hint = [look('Check the version of iproute2, expected 5.0 or later', 'ip -V')]
-  return failure('malformed', `the output of ${command} has an unknown format: ${quote(output.value)}`, hint)
+  return failure(
+    'malformed',
+    `the output of ${command} has an unknown format: ${admitMessage(output.value)}`,
+    hint,
+  )
 }

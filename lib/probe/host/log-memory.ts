@@ -2,8 +2,10 @@
  * keepalived logs the state of a tracker only when it changes, and journald deletes old lines. A script that still fails
  * would then look healthy. So the check keeps the lines that begin or end a state.
  */
+
 import type { LogLine, LogReading } from '../../parsers/log/event.ts'
 import { stateLine } from '../../parsers/log/state-lines.ts'
+import { admitLine } from '../../parsers/log/troubles.ts'
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
 
@@ -42,7 +44,7 @@ export async function addDeletedLines(
   const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)
   const whole = isUnbroken && journal.started === undefined ? prependLines(stored, journal) : journal
   const states = selectStates(whole.lines, Math.min(started, whole.started ?? started))
-  const lines = states.slice(-mostLines)
+  const lines = states.slice(-mostLines).map(line => ({ ...line, text: admitLine(line) }))
   const isCurrent =
     isUnbroken && Math.abs(now - stored.until) < renewal && stored.lines.at(-1)?.time === lines.at(-1)?.time
   if (!isCurrent && lines.length > 0) {

@@ -1,5 +1,5 @@
 import { findOutputLimit, formatSize } from '../../core/limits.ts'
-import { quote } from '../../core/text.ts'
+import { admitMessage } from '../../parsers/foreign/door.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { CommandResult } from '../programs/command.ts'
 
@@ -13,7 +13,7 @@ export function readOutput(command: string, result: CommandResult): Outcome<stri
 
 /** `nft -j list ruleset ended with exit code 1: 'Could not process rule'`. */
 export function explainExit(command: string, { exitCode, signal, stdout, stderr }: CommandResult): Failure {
-  const message = (stderr.trim() || stdout.trim()).replace(/\s+/g, ' ')
+  const message = stderr.trim() || stdout.trim()
   const end = `${command} ended with ${signal ?? `exit code ${exitCode}`}`
-  return failure('malformed', message === '' ? end : `${end}: ${quote(message, 200)}`)
+  return failure('malformed', message === '' ? end : `${end}: ${admitMessage(message)}`)
 }

@@ -1,7 +1,7 @@
 /** The last lines of a unit in the journal. */
 import { readJournalValue } from '../../parsers/log/formats/fields.ts'
 import { readFields } from '../../parsers/log/parse-journal.ts'
-import { looksLikeError, trimError } from '../../parsers/proxy/errors.ts'
+import { looksLikeError, nameError } from '../../parsers/proxy/errors.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 
@@ -14,7 +14,7 @@ export interface UnitLine {
   readonly isError: boolean
 }
 
-/** An error of a program, without secrets. */
+/** The kind of an error that a program has logged. */
 export interface LoggedError {
   readonly text: string
   /** Its age. */
@@ -60,5 +60,5 @@ export function findLastError(
   const line = lines.find(
     ({ isError, time, text }) => isError && time >= since && !isSummary.test(text) && !isOurs.test(text),
   )
-  return line && { text: trimError(line.text), seconds: Math.max(0, Math.round((now - line.time) / 1000)) }
+  return line && { text: nameError(line.text), seconds: Math.max(0, Math.round((now - line.time) / 1000)) }
 }

@@ -2,7 +2,7 @@ import builder from 'ping/lib/builder/linux.js'
 import LinuxParser from 'ping/lib/parser/linux.js'
 import { fix } from '../../core/action.ts'
 import { install, writeFor } from '../../core/systems.ts'
-import { quote } from '../../core/text.ts'
+import { admitMessage } from '../../parsers/foreign/door.ts'
 import { type Notice, type PingOutput, parsePingOutput } from '../../parsers/ping/output.ts'
 import { explainPingError } from '../../parsers/ping/trouble.ts'
 import { type Deadline, remaining } from '../deadline.ts'
@@ -108,7 +108,10 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
   const { stdout, stderr, signal, exitCode } = outcome.value
   const words = stderr.trim() || stdout.trim()
   const end = signal ?? `exit code ${exitCode}`
-  return failure('malformed', `ping ended with ${end} and printed ${words === '' ? 'nothing' : quote(words)}`)
+  return failure(
+    'malformed',
+    `ping ended with ${end} and printed ${words === '' ? 'nothing' : admitMessage(words)}`,
+  )
 }
 
 /** Without -w, iputils ends after -c answers and errors: count one redirect for each packet. */

@@ -40,7 +40,7 @@ describe('messages that no rule reports', () => {
 
   test('all of it', () => {
     expect(unreported([])).toHaveLength(4)
-    expect(unreported([])[0]).toContain("Unknown keyword 'foo_bar'")
+    expect(unreported([])[0]).toContain('Unknown keyword …')
   })
   test('not those about a line that a rule reports', () => {
     expect(unreported([{ rule: 'unknown-keyword', text: '', mark: mark(3) }])).toHaveLength(3)

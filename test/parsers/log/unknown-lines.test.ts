@@ -11,7 +11,9 @@ const repeat = (times: number, pause: number, ...texts: readonly string[]) =>
 
 test('a message counts from 20 lines on, whatever its numbers are', () => {
   const text = '(VI_1) queue # of eth0 is stuck at 192.0.2.1'
-  expect(findRepeatedLines(repeat(20, 5, text))).toMatchObject([{ text: text.replace('#', '19'), count: 20 }])
+  expect(findRepeatedLines(repeat(20, 5, text))).toMatchObject([
+    { text: '(VI_1) queue … 192.0.2.1', count: 20 },
+  ])
   expect(findRepeatedLines(repeat(19, 5, text))).toEqual([])
   expect(findRepeatedLines(repeat(500, 0, text))).toEqual([])
 })
@@ -40,6 +42,6 @@ test.each([
   'cannot use sEsame42x',
 ])('hides what may be a secret: %s', text => {
   const [found] = findRepeatedLines(repeat(20, 5, text))
-  expect(found?.text).toContain('********')
+  expect(found?.text).toContain('…')
   expect(found?.text).not.toMatch(/sesame/i)
 })

@@ -1,11 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import {
-  findConfigError,
-  hideSecrets,
-  parseNginxErrors,
-  trimError,
-} from '../../../lib/parsers/proxy/errors.ts'
+import { findConfigError, nameError, parseNginxErrors } from '../../../lib/parsers/proxy/errors.ts'
 import { parseHaproxyConfig } from '../../../lib/parsers/proxy/haproxy-config.ts'
 import { parseStateLine, parseStatistics } from '../../../lib/parsers/proxy/haproxy-state.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/parsers/proxy/nginx-config.ts'
@@ -38,7 +33,7 @@ test.each(['1.8', '2.2', '2.6', '3.4'])('HAProxy %s reports the same states in e
     lines[0] ? failing : {},
   )
   expect(findConfigError(read(`${version}/test`), false)).toMatch(
-    /^\/run\/haproxy.cfg:3: unknown keyword 'maxcon'/,
+    /^\/run\/haproxy.cfg:3: unknown keyword … in 'global' section/,
   )
 })
 
@@ -125,23 +120,11 @@ test('nginx.conf shows the pools behind each port', () => {
 
 test('an error of nginx has its upstream, but nothing of the request', () => {
   const [only, ...others] = parseNginxErrors(read('nginx-errors'))
-  expect([only?.upstream, trimError(only?.text ?? ''), others]).toEqual([
+  expect([only?.upstream, nameError(only?.text ?? ''), others]).toEqual([
     '192.0.2.22:80',
     'upstream timed out (110: Connection timed out) while reading response header from upstream',
     [],
   ])
-})
-
-test.each([
-  'cannot connect to postgres://app:hunter2@db1/shop',
-  'error: password=hunter2 user=app',
-  'failed: {"api_key": "hunter2"}',
-  'GET /login?pin=hunter2 failed',
-  'denied: Authorization: Bearer hunter2',
-  "CREATE USER a IDENTIFIED BY 'hunter2' failed",
-  'bad signature aaaaaaaaaaaaaaaaaaaahunter2',
-])('the secret of %j stays on its host', line => {
-  expect(hideSecrets(line)).not.toContain('hunter2')
 })
 
 test('an error that only the user of the test has does not count', () => {

@@ -19,7 +19,7 @@ test.each([
     answering({ exitCode: 255, stderr: 'Option "-j" is unknown, try "ip -help".' }),
     '"-j" is unknown',
   ],
-  ['an ip that prints plain text', answering({ stdout: '1: lo: mtu 65536' }), '1: lo: mtu 65536'],
+  ['an ip that prints plain text', answering({ stdout: '1: lo: mtu 65536' }), 'has an unknown format'],
 ])('%s is malformed', async (_, probes, text) => {
   const outcome = await within(5, deadline => readInterfaces(probes, deadline))
   expect(outcome).toMatchObject({ ok: false, kind: 'malformed', text: expect.stringContaining(text) })

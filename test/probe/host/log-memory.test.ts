@@ -73,3 +73,11 @@ test.each(['', 'null', '{}', `{"run":"30 5","until":${3 * day},"lines":[{"time":
   'the damaged file %j does not count',
   async text => expect(await makeHost({ text })(5, 2)).toEqual([]),
 )
+
+test('the stored lines lack what keepalived quotes', async () => {
+  const cache: { text?: string } = {}
+  const quoting = ["(Line 5) Unmatched quote: 'auth_pass \"sesame'", 'Stopping the replica with sesame']
+  await makeHost(cache)(3, 0, [...logged, ...quoting.map(text => line(text, { time: day }))])
+  expect(cache.text).toContain('(Line 5) Unmatched quote')
+  expect(cache.text).not.toContain('sesame')
+})

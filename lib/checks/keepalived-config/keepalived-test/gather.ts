@@ -2,9 +2,10 @@ import { posix } from 'node:path'
 import { fix, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { formatSize, outputLimits } from '../../../core/limits.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
+import { admitOfKeepalived } from '../../../parsers/foreign/keepalived.ts'
 import { messagePlace } from '../../../parsers/keepalived/file/message-place.ts'
-import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
 import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
 import type { Statement } from '../../../parsers/keepalived/tree.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -169,11 +170,12 @@ function namesIn(text: string, known: ReadonlySet<string>): string[] {
 }
 
 function toDiagnostic({ line, file, text }: Message, path: string): ConfigDiagnostic {
-  const shown = shorten(clean(maskMessage(text.slice(0, 2000))), 200)
+  const shown = shorten(clean(admitOfKeepalived(text.slice(0, 2000))), 200)
   return {
     rule: 'keepalived-says',
     text: `keepalived -t reports: ${shown}`,
     values: { message: shown },
+    ...(shown !== text && { hint: [look('Read its whole message', `keepalived -t -f ${quoteWord(path)}`)] }),
     mark: line ? { file: file ?? path, line, column: 1, length: 1 } : undefined,
   }
 }

@@ -28,14 +28,9 @@ export async function readExchange(
   ])
 }
 
-/** A server may repeat the password in an error. */
+/** The library of a database may repeat the password in its own error. */
 export function hidePassword(attempt: TcpAttempt, { password }: Exchange): TcpAttempt {
-  if (!password) return attempt
-  const { standing, trouble } = attempt
-  const hide = hideEchoes([password])
-  return {
-    ...attempt,
-    standing: standing && { ...standing, words: standing.words && hide(standing.words) },
-    trouble: trouble && { ...trouble, text: hide(trouble.text) },
-  }
+  const { trouble } = attempt
+  if (!password || trouble === undefined) return attempt
+  return { ...attempt, trouble: { ...trouble, text: hideEchoes([password])(trouble.text) } }
 }

@@ -5,6 +5,7 @@ import type { Metric } from '../../../core/metric.ts'
 import { type Phrase, say } from '../../../core/phrase.ts'
 import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
+import { admitStatus, admitUrl } from '../../../parsers/foreign/door.ts'
 import {
   describeServer,
   formatSeconds,
@@ -130,7 +131,7 @@ function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: 
   if (location === undefined && followsRedirects(options))
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
   if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
-  const to = location === undefined ? '' : ` to ${quote(location)}`
+  const to = location === undefined ? '' : ` to ${quote(admitUrl(location))}`
   const level = options.onredirect === 'warning' ? 'WARNING' : undefined
   return fail(`redirects${to}, expected no redirect`, level)
 }
@@ -207,7 +208,7 @@ function describeAnswer(subject: Phrase, attempt: HttpAttempt, seconds: number |
 
 /** `503 Service Unavailable` */
 function describeStatus({ statusLine = '', failedParts }: HttpAttempt): string {
-  const status = shorten(statusLine.replace(/^HTTP\/\S+ /, ''), 60)
+  const status = shorten(admitStatus(statusLine.replace(/^HTTP\/\S+ /, '')), 60)
   return failedParts === undefined ? status : `${status}: ${failedParts}`
 }
 

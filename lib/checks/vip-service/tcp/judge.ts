@@ -1,6 +1,7 @@
 import type { About, Finding } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
+import { admit } from '../../../parsers/foreign/door.ts'
 import {
   describeServer,
   formatSeconds,
@@ -23,7 +24,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   const { finding: certificate, reason: expiry } = judgeCertificate(server, attempt, expected) ?? {}
   const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
   const received = (attempt.received ?? '').trim()
-  const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(received)}`
+  const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(admit(received))}`
   const [{ protocol }, { standing }] = [expected, attempt]
   const plain = attempt.bytes === 0 ? 'accepts a connection' : answer
   const text = say`${server.name} ${protocol && standing ? describeStanding(protocol, standing) : plain} in ${formatSeconds(seconds)}`
@@ -49,7 +50,12 @@ function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: Tcp
   const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined
   const missing = expect.filter((_, at) => found[at] !== true).map(each => quote(each, 40))
-  const answer = jail ? `${bytes} bytes` : quote(received.trim())
+  const answer = jail ? `${bytes} bytes` : quote(admit(received))
   const text = say`${name} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
-  return report('mismatch', text, { state: chosenStates[mismatch], actions: adviseTls(attempt, expected) })
+  const isCut: boolean = !jail && admit(received) !== received.trim()
+  return report('mismatch', text, {
+    state: chosenStates[mismatch],
+    actions: adviseTls(attempt, expected),
+    ...(isCut && { details: [`the whole answer: ${quote(received.trim(), 200)}`] }),
+  })
 }

@@ -5,6 +5,7 @@ import { judgeMetric } from '../../../core/metric.ts'
 import { say } from '../../../core/phrase.ts'
 import { describeRange, type Range } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
+import { admit } from '../../../parsers/foreign/door.ts'
 import { describeServer, measureTime, type Server, type Verdict } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
@@ -59,7 +60,7 @@ function describeAnswer({ received, bytes = 0 }: UdpAttempt, expected: UdpGiven)
   const isBinary: boolean =
     expected['expect-hex'] !== undefined || /[\0-\x08\x0e-\x1f]/.test(raw) || text === ''
   if (isBinary && expected.expect.length === 0) return `${size} (${shorten(received, 49)})`
-  return expected.size === undefined ? quote(text) : `${size} (${quote(text)})`
+  return expected.size === undefined ? quote(admit(text)) : `${size} (${quote(admit(text))})`
 }
 
 /** What the answer lacks; undefined if it is as expected. */

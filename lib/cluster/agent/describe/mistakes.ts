@@ -27,7 +27,7 @@ export function listMistakes(
     ...each,
     isFatal: (rules[each.rule] as ConfigRule).isFatal === true || each.isFatal === true,
   }))
-  const lines = linesOf([config])
+  const lines = linesOf([config], found)
   const useExisting = fix(
     `Write an interface that the director has (${listSome((interfaces ?? []).toSorted(), 6)})`,
   )

@@ -4,7 +4,7 @@ import { renderSnippet } from '../../../core/snippet.ts'
 import type { ConfigFiles } from '../sources.ts'
 import { expand } from '../syntax/expand.ts'
 import { columnOf } from '../syntax/text-line.ts'
-import { findSecretLines } from './secret-lines.ts'
+import { findForeignPart, findSecretLines } from './secret-lines.ts'
 import { hidden, maskSecrets, type Stretch } from './secrets.ts'
 
 /** A line of a file, as bytes. */
@@ -31,8 +31,16 @@ const secretLimit = 300
 /** A sequence may repeat a line very often, but only the first mistakes are shown. */
 const repetitionLimit = 1_000
 
-/** Most configurations have no mistakes, so the work begins when somebody asks for a line. */
-export function createLines(configs: readonly Files[], secrets: readonly string[]): Lines {
+/**
+ * Most configurations have no mistakes, so the work begins when somebody asks for a line.
+ * @param strangers the words that keepalived does not know
+ */
+export function createLines(
+  configs: readonly Files[],
+  secrets: readonly string[],
+  strangers: readonly Mark[],
+): Lines {
+  const unknown = new Map(strangers.map(each => [`${each.line} ${each.file}`, each]))
   const all = configs.flatMap(({ sources: { main, includes } }) => [main, ...includes.values()].flat())
   const texts = new Map(all.map(({ path, text }) => [path, text]))
   const readFile = remember(path => {
@@ -52,8 +60,10 @@ export function createLines(configs: readonly Files[], secrets: readonly string[
     const text = file.lines[at]
     if (text === undefined) return undefined
     const written = file.secretIn(at)
-    let secret = written
-    const parts = [split(text, written).map(decodeBytes)]
+    const stranger = unknown.get(place)
+    const foreign = stranger && findForeignPart(text, stranger)
+    let secret = foreign && foreign.start < (written?.start ?? text.length) ? foreign : written
+    const parts = [split(text, secret).map(decodeBytes)]
     // Definitions and includes can move any text to the position of a secret.
     const { places, secretIn } = readExpanded('')
     for (const [index, line] of places.get(place)?.slice(0, repetitionLimit) ?? []) {
@@ -99,11 +109,14 @@ export function showLine(mark: Mark, lines: Lines): readonly string[] {
   const found = lines.find(mark)
   if (found === undefined) return []
   const text = found.text.endsWith('\r') ? found.text.slice(0, -1) : found.text
-  // A comment may repeat a password.
+  // A comment may contain anything. If the mistake is in it, it only shows without a known password.
   const comment = text.slice(0, found.secret?.start).search(/[#!]/) + 1
-  const isRepeated =
-    comment > 0 && lines.secrets.some(each => decodeBytes(text.slice(comment, longest)).includes(each))
-  const secret = isRepeated ? { start: comment, end: text.length } : found.secret
+  const isHidden =
+    comment > 0 &&
+    comment < text.length &&
+    (mark.column + mark.length <= comment ||
+      lines.secrets.some(each => decodeBytes(text.slice(comment, longest)).includes(each)))
+  const secret = isHidden ? { start: comment, end: text.length } : found.secret
   if (secret === undefined) return renderSnippet(text, mark)
   const move = (place: number, inside: number) => {
     if (place <= secret.start) return place

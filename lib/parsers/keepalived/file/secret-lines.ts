@@ -1,3 +1,4 @@
+import type { Mark } from '../../../core/mark.ts'
 import { looksLikeKeyword } from './known-words.ts'
 import { findSecret, type Stretch } from './secrets.ts'
 
@@ -21,6 +22,27 @@ export function findSecretLines(lines: readonly string[]): (at: number) => Stret
     if (/^auth_(?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
     return findSecret(line, looksLikeKeyword(word) ? start.length : 0)
   }
+}
+
+/** Braces, small numbers and addresses. The last ones may follow a key of ldirectord. */
+const plainValue =
+  /^(?:[{}]*|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
+/** Also in another language, or the id of a director. */
+const keywordForm =
+  /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\x80-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
+
+/** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
+export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
+  const end: number = column - 1 + length
+  const keyword: string = line.slice(column - 1, end)
+  // The mark does not show where the text of a definition ends.
+  if (keyword.startsWith('$')) return undefined
+  const withoutOddSpaces: string = keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()
+  if (!plainValue.test(keyword) && !keywordForm.test(keyword) && !looksLikeKeyword(withoutOddSpaces))
+    return findSecret(line, column - 1)
+  const words = line.slice(end, 2_048).matchAll(/[^ \t\r]+/g)
+  const first = words.find(([word]) => !plainValue.test(word))
+  return first && findSecret(line, end + first.index)
 }
 
 function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {

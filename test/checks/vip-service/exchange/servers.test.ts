@@ -84,7 +84,7 @@ test.each<[string, string, Behaviour, RegExp, string[]?]>([
     'redis',
     'repeats the password',
     play('', "-ERR unknown 's3cret-word'\r\n"),
-    /UNKNOWN .*unknown '\*\*\*'/,
+    /UNKNOWN .*refuses the check: '…'/,
     login,
   ],
   ['smtp', 'greets slowly', behaviours.slowBanner, /OK .* answers as SMTP/],

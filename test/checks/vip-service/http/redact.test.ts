@@ -60,5 +60,5 @@ test('--query-file is sent, and hiding does not change the result', async () => 
     '/a?b=1&token=200',
   ]
   const { stdout } = await startVipService(['-I', server.host, '-p', `${server.port}`, ...argv])
-  expect(stdout).toMatch(/^VIP SERVICE OK - .*200 \/a\?b=1&token=\*\*\*/)
+  expect(stdout).toMatch(/^VIP SERVICE OK - .*answers 200 in/)
 })

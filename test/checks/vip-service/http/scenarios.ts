@@ -58,9 +58,9 @@ const statuses: Scenarios = {
     rules: ['status'],
     names: ["'HTTP/1.0'"],
   }),
-  'markup in the status line stays text': ask(status(500, 'a|b=1 <b>'), ['-e', '200'], 'CRITICAL', {
+  'unknown words in the status line are not shown': ask(status(500, 'a|b=1 <b>'), ['-e', '200'], 'CRITICAL', {
     rules: ['status'],
-    names: ['500 a|b=1 <b>'],
+    names: ['answers 500, expected'],
   }),
   'a request without TLS to a port with TLS': ask(
     status(400, 'Bad Request', {
@@ -84,7 +84,7 @@ const statuses: Scenarios = {
 const redirects: Scenarios = {
   'a redirect, -f warning': ask(moved, ['-f', 'warning'], 'WARNING', {
     rules: ['redirect'],
-    names: ["'/a¦b'"],
+    names: ["'/…'"],
   }),
   'a redirect, -f critical': ask(moved, ['-f', 'critical'], 'CRITICAL', { rules: ['redirect'] }),
   'a redirect, -f ok': ask(moved, ['-f', 'ok'], 'OK', { names: ['301 Moved'] }),

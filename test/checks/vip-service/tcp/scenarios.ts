@@ -24,7 +24,7 @@ const busy = { received: '421 busy|x=1\r\n', found: [false] }
 
 export const tcpScenarios: Scenarios = {
   'the expected greeting': talk(greeting(), ['-e', '220'], 'OK', {
-    names: [`${vip}:25`, "'220 mx ready'", '0.100 s'],
+    names: [`${vip}:25`, "'220 …'", '0.100 s'],
   }),
   'no greeting, on a port that usually speaks TLS': talk(
     trouble('timeout', 'no answer', { endpoint: `${vip}:993`, connection }),
@@ -44,7 +44,7 @@ export const tcpScenarios: Scenarios = {
   }),
   'another greeting': talk(greeting(busy), ['-e', '220'], 'WARNING', {
     rules: ['mismatch'],
-    names: ["'421 busy¦x=1'", "'220'"],
+    names: ["'421 …'", "'220'"],
   }),
   'another greeting, -M crit': talk(greeting(busy), ['-e', '220', '-M', 'crit'], 'CRITICAL', {
     rules: ['mismatch'],

@@ -48,7 +48,7 @@ export const udpScenarios: Scenarios = {
   'UDP: a binary answer': send([answer('\x24\x02\0\xe9')], '', 'OK', { names: ['4 bytes', '240200e9'] }),
   'UDP: another text': send([answer('busy|x', { found: [false] })], '-e pong', 'WARNING', {
     ...mismatch,
-    names: ["'busy¦x'", "'pong'"],
+    names: ["'…'", "'pong'"],
   }),
   'UDP: other bytes, -M crit': send(
     [answer('busy', { hasPattern: false })],

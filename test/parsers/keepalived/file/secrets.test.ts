@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { maskMessage } from '../../../../lib/parsers/keepalived/file/messages.ts'
 import { maskSecrets } from '../../../../lib/parsers/keepalived/file/secrets.ts'
 
 /** The secret is in «». */
@@ -34,21 +33,6 @@ test.each([
     '',
   ],
 ])('a line of keepalived.conf: %s', marked => expectHidden(maskSecrets, marked))
-
-test.each([
-  `(Line 5) Unmatched quote: 'auth_pass «"hunter2»'`,
-  `(Line 5) Unterminated quote 'misc_path «"/bin/x -p 'hunter2'»'`,
-  `(Line 5) Unterminated quote '«$X="hunter2»'`,
-  "(Line 5) Unknown keyword '«hunter»'",
-  "(Line 5) Unknown keyword 'real_sever'",
-  "(Line 5) Unknown keyword 'priorty'",
-  "(Line 5) (VI_1) unknown authentication type '«hunter2»'",
-  '(Line 5) (VI_1) notify script already specified - ignoring /bin/x «-p hunter2»',
-  "Error exec-ing command '/bin/x «-p hunter2»', error 2: No such file",
-  'Disabling misc script /bin/x «hunter2» due to insecure',
-  'Disabling misc script /bin/x due to insecure',
-  '(Line 5) Truncating auth_pass to 8 characters',
-])('a message of keepalived: %s', marked => expectHidden(maskMessage, marked))
 
 test('a password after auth_pass is hidden in any line', () => {
   fc.assert(

@@ -10,7 +10,7 @@ export function readExpected(configFiles: ConfigFiles): ExpectedFacts {
   const { sources, configId } = configFiles
   const { read, diagnostics } = readFiles(configFiles)
   const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
-  const lines = linesOf([{ files: configFiles, read }])
+  const lines = linesOf([{ files: configFiles, read }], diagnostics)
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
   return {
     configId,

@@ -41,7 +41,7 @@ export function toRemarks(
   const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
   const omitted: Partial<Record<ConfigRuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
-  const lines = linesOf(configs)
+  const lines = linesOf(configs, diagnostics)
   return {
     remarks: addAbout(ordered.slice(0, remarkLimit), configs).map(each => toRemark(each, lines)),
     omitted,

@@ -3,7 +3,7 @@ import { fix, look } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { limits } from '../../../../core/limits.ts'
 import { isLoopbackAddress } from '../../../../parsers/host/socket.ts'
-import { parseNginxErrors, trimError } from '../../../../parsers/proxy/errors.ts'
+import { nameError, parseNginxErrors } from '../../../../parsers/proxy/errors.ts'
 import {
   type HaproxyState,
   parseStateLine,
@@ -189,7 +189,7 @@ export async function watchNginx(request: Request, probes: Probes, deadline: Dea
     each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
   )
   const error = last && {
-    text: trimError(last.text),
+    text: nameError(last.text),
     seconds: Math.max(0, Math.round((now - last.time) / 1000)),
   }
   return { pools, error }

@@ -1,5 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { listSome, shorten } from '../../../../core/text.ts'
+import { admitUrl } from '../../../../parsers/foreign/door.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
@@ -109,7 +110,7 @@ async function followRedirects(
     if (location === undefined) return attempt
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
-    const url = shorten(formatUrl(next), 500)
+    const url = shorten(admitUrl(formatUrl(next)), 500)
     seen.push(describeStep(step))
     if (seen.includes(describeStep(next)))
       return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }

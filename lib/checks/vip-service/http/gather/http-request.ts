@@ -1,5 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { quote } from '../../../../core/text.ts'
+import { admitUrl } from '../../../../parsers/foreign/door.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { HttpRequest } from '../../../../probe/http/request.ts'
 import type { Target, TlsRequest } from '../../../../probe/net/target.ts'
@@ -53,7 +54,7 @@ export function nextStep(
   if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
   const url = new URL(location, formatUrl(from))
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    return `redirects to ${quote(url.href)}, expected http: or https:`
+    return `redirects to ${quote(admitUrl(url.href))}, expected http: or https:`
   const host = url.hostname.replace(/^\[|\]$/g, '')
   const secure = url.protocol === 'https:'
   const same = host === from.host

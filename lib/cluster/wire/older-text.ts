@@ -1,0 +1,59 @@
+/** Versions before 0.12.0 have quoted other programs. Their answers and saved looks lose that text when they are read. */
+import { admit, admitStatus } from '../../parsers/foreign/door.ts'
+import { admitOfKeepalived } from '../../parsers/foreign/keepalived.ts'
+import { nameError } from '../../parsers/proxy/errors.ts'
+
+/** The words of these versions before a quotation, and the quotation. Released sentences do not change. */
+const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [
+  [
+    /(the health check gets error \d+, )(.{1,200}?)(?= for \d|\. \S+ (?:serves?|go)\b|\)(?:$|, and )|$)/g,
+    admit,
+  ],
+  [/(the health check gets a wrong answer \()(.{1,200})(?=\))/g, admit],
+  [/((?:rejects clients|refuses the check|the answer is not \w+): ')(.{1,110})(?=')/g, admit],
+  [/(answers ')(.{1,80})(?=', expected)/g, admit],
+  [/(answers )(\d{3} (?!on )[^:,]{1,60})(?=, expected)/g, admitStatus],
+  [
+    /(keepalived reports an error(?: in [^:]{1,200})?: |does not know: )(.{1,200}?)(?= \((?:logged|for) |$)/g,
+    admitOfKeepalived,
+  ],
+]
+
+export function isOlder(version: unknown): boolean {
+  return !/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version))
+}
+
+/** A copy of an answer or a look. */
+export function admitOlder<Value>(value: Value): Value {
+  return visit(value, text => text) as Value
+}
+
+/** @param replace removes the quotation of the enclosing problem */
+function visit(value: unknown, replace: (text: string) => string): unknown {
+  if (typeof value === 'string')
+    return quotations.reduce(
+      (text, [pattern, door]) => text.replace(pattern, (_, before, quoted) => before + door(quoted)),
+      replace(value),
+    )
+  if (Array.isArray(value)) return value.map(each => visit(each, replace))
+  if (typeof value !== 'object' || value === null) return value
+  const { rule, values, error, pools } = Object(value)
+  if (pools !== undefined && error !== undefined)
+    return visitKeys({ ...value, error: { ...error, text: nameError(error.text) } }, replace)
+  const raw: unknown = /^(?:service-down|proxy-|standby-unready)/.test(rule) ? values?.error : undefined
+  if (typeof raw === 'string' && raw !== '') {
+    const shown: string = nameError(raw)
+    return visitKeys(value, text => text.replace(raw, () => shown))
+  }
+  // Their sentences contain the same words.
+  const isRepeated: boolean =
+    rule === 'log-repeats' || /^keepalived reports an error/.test(Object(value).text)
+  return visitKeys(
+    isRepeated && values ? { ...value, values: { ...values, logged: undefined } } : value,
+    replace,
+  )
+}
+
+function visitKeys(value: object, replace: (text: string) => string): object {
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, visit(each, replace)]))
+}

@@ -1,0 +1,93 @@
+/**
+ * All text of other programs passes here before it is printed, sent or stored. Any part of it may be a password, so only
+ * the parts that known.ts lists come through. The caller names the command that shows the whole message on its host.
+ */
+import { shorten } from '../../core/text.ts'
+import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
+
+/** Stands for the parts that stay on their host. */
+export const withheld: string = '…'
+
+const longest = { read: 1_000, shown: 160 }
+const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
+const pairs: readonly string[] = ['()', '[]', "''", '""']
+
+/** Most runs meet no error, so they do not compile this. */
+let known: RegExp | undefined
+let vocabulary: ReadonlySet<string> | undefined
+
+function compileKnown(): RegExp {
+  const all: string[] = splitList(`${phrases}|${httpReasons}`).sort((one, other) => other.length - one.length)
+  const literal: string = all.map(each => each.replace(/[.()[\]?*+]/g, '\\$&')).join('|')
+  return new RegExp(`(?<!\\w)(?:${shapes.map(({ source }) => source).join('|')}|(?i:${literal}))(?!\\w)`, 'g')
+}
+
+/**
+ * The known kinds of errors in a text, with its addresses and its places in configuration files:
+ * `cannot connect … 192.0.2.33:5432: Connection refused`. A second call changes nothing.
+ * @param isOwnWord for a program that begins each message with its own words. They count up to the first unknown one.
+ */
+export function admit(text: string, isOwnWord?: (word: string) => boolean): string {
+  const line: string = text.slice(0, longest.read).trim().replace(/\s+/g, ' ')
+  known ??= compileKnown()
+  let [shown, at, isBeginning] = ['', 0, true]
+  const addBetween = (end: number): void => {
+    const between: string = line.slice(at, end)
+    const own: string = isBeginning && isOwnWord ? takeWords(between, isOwnWord) : ''
+    const isWhole: boolean = separator.test(between.slice(own.length))
+    shown += isWhole ? between : `${own.trimEnd()} ${withheld} `
+    isBeginning &&= isWhole
+  }
+  for (const { 0: piece, index } of line.matchAll(known)) {
+    const around: number =
+      index > at && pairs.includes(`${line[index - 1]}${line[index + piece.length]}`) ? 1 : 0
+    if (shown.length + piece.length > longest.shown) break
+    addBetween(index - around)
+    at = index + piece.length + around
+    shown += line.slice(index - around, at)
+  }
+  addBetween(line.length)
+  return (
+    shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || (line && withheld)
+  )
+}
+
+function takeWords(text: string, isOwnWord: (word: string) => boolean): string {
+  const first = text
+    .matchAll(/[^ ]+/g)
+    .find(([word]) => !separator.test(word) && !isOwnWord(word.replace(/[:;,.]$/, '')))
+  return text.slice(0, first?.index)
+}
+
+export function isPlainWord(word: string): boolean {
+  vocabulary ??= new Set(plainWords.trim().split(/\s+/))
+  return vocabulary.has(word.toLowerCase())
+}
+
+/** A message of a tool that the check has run, such as ssh or nft, in quotes. */
+export function admitMessage(text: string): string {
+  return `'${admit(text, isPlainWord)}'`
+}
+
+/** The program of a command line. A first word with `=` sets a variable. */
+export function admitCommand(command: string): string {
+  const [program = '', ...rest] = command.trim().split(/\s+/)
+  if (!/^[\p{L}\p{N}_./+-]+$/u.test(program)) return withheld
+  return rest.length === 0 ? program : `${program} ${withheld}`
+}
+
+/** The host of a URL, and its path as far as that consists of short words. Never the login or the query. */
+export function admitUrl(url: string): string {
+  const [, origin = '', rest = ''] =
+    /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(url.replace(/(?<=^\w*:?\/\/)[^/]*@/, '')) ??
+    []
+  const [path = ''] =
+    /^(?:\/(?:(?:[a-z][a-z._-]{0,19}\d?|\d{1,3})(?=[/?#;]|$))?)*\??/.exec(rest.slice(0, 200)) ?? []
+  return `${origin}${path}${path === rest ? '' : withheld}`
+}
+
+/** `503 Service Unavailable`. A server may write anything after the number. */
+export function admitStatus(status: string): string {
+  const [, code = '', reason = ''] = /^(\d*) ?(.*)/s.exec(status) ?? []
+  return `OK${httpReasons}`.includes(reason) ? status : `${code} ${admit(reason)}`.replace(/ \u2026$/, '')
+}
