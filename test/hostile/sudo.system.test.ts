@@ -44,6 +44,7 @@ need(
       ip neigh add 192.0.2.99 lladdr 00:00:5e:00:53:01 dev eth0
       $log -t sshd 'a password from 192.0.2.99'; $log -t Keepalived 'a line of keepalived'
       ping -i 0.2 192.0.2.99 >/dev/null &
+      # The pause awaits nothing: it only spreads hundreds of starts.
       ( ${rules
         .flatMap(words => [words, ...join(words)])
         .map(words => `${call(words)} & sleep 0.02`)
@@ -58,7 +59,10 @@ need(
   const hanging = `printf '#!/bin/sh\\n[ $(id -u) = 0 ] || { echo must be root >&2; exit 1; }\\ntrap "" TERM HUP INT\\nsleep 99\\n' >/run/nft
     nft list ruleset; chmod 755 /run/nft; mount --bind /run/nft /usr/sbin/nft
     check='dist/check_lvs_realserver --vip 127.0.0.2 -p 80 --firewall'`
-  const countLeft = 'sleep 1; echo "left: $(pgrep -cf "nft|sleep 99")"'
+  // The limit is far below the time after which the program or the check would end anyway.
+  const countLeft = `end=$((SECONDS + 15))
+    while pgrep -f "nft|sleep 99" >/dev/null && [ $SECONDS -lt $end ]; do sleep 0.05; done
+    echo "left: $(pgrep -cf "nft|sleep 99")"`
 
   test('a program that hangs as root is killed, and the check reports all the rest', async () => {
     const output = await runInSandbox(`${hanging}; $nagios $check -t 6; ${countLeft}`)

@@ -35,7 +35,10 @@ const sudoers: string = readFileSync(
 const ofUnit = '/etc/systemd/system/keepalived.service.d/log.conf'
 const ofJournald = '/etc/systemd/journald.conf.d/log.conf'
 
-/** A check may run at once after these functions: they wait for keepalived and journald. */
+/**
+ * A check may run at once after these functions: they wait for keepalived and journald.
+ * Only time makes a file old enough for `vacuum`, so `rotate` sleeps.
+ */
 const helpers = `
 logged() { until journalctl -q --namespace='*' _PID=$(cat /run/vrrp.pid) | tail -n 3 | grep -q "$1"; do sleep 0.2; done; }
 master() { until ip address show to 192.0.2.10 | grep -q inet; do sleep 0.2; done; }

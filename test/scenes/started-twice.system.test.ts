@@ -25,6 +25,7 @@ need(...sceneNeeds)('several keepaliveds on a director', () => {
         ip address add 203.0.113.1/24 dev eth0
         ip link set eth0 up
         keepalived --vrrp --log-facility 1 ${ownPidFiles('elsewhere')}'
+      # The time is the subject: the check takes a younger process for a restart.
       sleep 11`)
     expect((await d1.shell('cat /run/other.pid /run/elsewhere.pid')).trim().split('\n')).toHaveLength(2)
     expectVerdict(await look(), { state: 'OK' })

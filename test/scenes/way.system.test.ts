@@ -190,6 +190,7 @@ exec /usr/lib/nagios/plugins/check_nrpe "$@"\n`
 need('nagios4', 'binaries')('a worker of Nagios that is busy', () => {
   test('still gets a long output in full', async () => {
     using folder = makeFolder()
+    // The pause is the subject: the worker does not read for half a second.
     const plugin: string = folder.write(
       'plugin',
       `#!/bin/sh\nkill -STOP $PPID\n(sleep 0.5; kill -CONT $PPID) >/dev/null 2>&1 &\nexec ${builtChecks}/lvs-checks docs prometheus\n`,

@@ -102,11 +102,15 @@ need(
       folder.write('cert', cert),
     ]
     await using serve = await startServe({ icinga: folder.path, words })
-    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 1_500))
+    const mayAnswer = Promise.withResolvers<void>()
+    await using slow = await startTcp(socket => mayAnswer.promise.then(() => socket.end('220 hello\n')))
     const body = { '--tcp': true, '-H': '127.0.0.1', '-p': slow.port, '-e': '220' }
     const asked = ask(port, serve.password(), 'check_vip_service', body)
     await until('the connection', () => (slow.connections > 0 ? true : undefined))
-    await serve.end('SIGTERM')
+    const ended = serve.end('SIGTERM')
+    await until('the offer to vanish', () => (serve.password() === undefined ? true : undefined))
+    mayAnswer.resolve()
+    await ended
     expect(await asked).toMatchObject({ exitcode: 0 })
     expect(serve.password()).toBeUndefined()
   })

@@ -94,7 +94,8 @@ need(
   }, 120_000)
 
   test('finishes a check that was running when it was killed', async () => {
-    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 1_500))
+    const mayAnswer = Promise.withResolvers<void>()
+    await using slow = await startTcp(socket => mayAnswer.promise.then(() => socket.end('220 hello\n')))
     const commands = [`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`]
     await using nagios = await startBusyNagios({
       commands,
@@ -105,11 +106,13 @@ need(
     nagios.command('SCHEDULE_FORCED_SVC_CHECK;h;0;0')
     await until('the connection', () => (slow.connections > 0 ? true : undefined))
     await serve.end('SIGKILL')
+    mayAnswer.resolve()
     await expectResults(nagios, [/^0 VIP SERVICE OK/])
     expect(serve.printed()).toContain('has died: finishing 1 check')
   }, 60_000)
 
   test('leaves a Nagios that always has a job for it, and restores its load control', async () => {
+    // The answers take time, so that some checks are always running.
     await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))
     const commands = Array(20).fill(`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`)
     // With this interval, each result makes Nagios send the next job at once.
