@@ -138,6 +138,21 @@ async function expectQuietLogins(cluster: StockCluster): Promise<void> {
   }
 }
 
+/** From version 9.8, OpenSSH also drops the logins of root after those of the checks were refused. */
+async function meetPenalty({ monitor, directors }: StockCluster): Promise<void> {
+  const host: BootedHost = directors[1] ?? expect.fail()
+  const [keys, config] = ['~lvs-checks/.ssh/authorized_keys', '/etc/ssh/sshd_config.d/penalty.conf']
+  const setUp = 'lvs-checks ssh-setup --site /etc/lvs-checks/shop.yaml --run'
+  // The usual penalty could end before a busy machine has seen it.
+  await host.shell(`rm ${keys}; echo PerSourcePenalties authfail:10m >${config}; systemctl restart ssh`)
+  const status = () => monitor.shell('runuser -u nagios -- lvs-checks status || true')
+  await until('status to name the penalty', async () => /a penalty/.test(await status()) || undefined, 120)
+  await expect(monitor.shell(setUp, stepSeconds)).rejects.toThrow(/On lvs2, .*\n.*shows a penalty/)
+  await host.shell(`rm ${config}; systemctl restart ssh`)
+  await monitor.shell(setUp, stepSeconds)
+  expect(await status()).toMatch(/^shop is OK/)
+}
+
 /** Icinga 2 accepts the files for satellites. */
 async function addSatellites(cluster: StockCluster): Promise<void> {
   const { monitor } = cluster
@@ -276,8 +291,11 @@ need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with an include fo
       await rebootWithIcinga(cluster)
       await alarmInIcinga(cluster)
       await expectQuietLogins(cluster)
-      // Debian 12 has Icinga 2.13, which cannot use serve.
-      if (system !== 'debian-12') await serveIcinga(cluster.monitor, allGreen('Agent'))
+      // Debian 12 has Icinga 2.13 and OpenSSH 9.2.
+      if (system !== 'debian-12') {
+        await serveIcinga(cluster.monitor, allGreen('Agent'))
+        await meetPenalty(cluster)
+      }
       await addSatellites(cluster)
       await undoSsh(cluster, beforeSetup)
     })

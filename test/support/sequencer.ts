@@ -6,6 +6,7 @@ const longest: readonly string[] = [
   ...[
     'night/night',
     'docs/guide',
+    'commands/serve/real-icinga',
     // The night and the setup keep the processors busy, so the files beside them mostly wait.
     'daemons/pager',
     'e2e/build',

@@ -125,8 +125,11 @@ run_steps() {
   echo "$1:"
   output=$(print_steps "$2" | ${['ssh', ...ports, quoteWords(login)].join(' ')} -- "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
     printf '%s\\n' "$output" | grep -q "$3" && return
+  status=$?
   reason=$(printf '%s\\n' "$output" | sed -n 's/.*failed step: //p' | tr -d '\\000-\\011\\013-\\037')
   [ -n "$reason" ] || reason='log in. The login must be root, or have sudo without a password: see --login.'
+  [ $status != 255 ] || reason="$reason
+After refused logins, OpenSSH blocks this host for up to ten minutes. Then the log of that ssh server shows a penalty."
   failures="$failures
 On $1, this step failed: $reason"
   return 1

@@ -79,7 +79,7 @@ export const ipvsRemedies = {
         text: 'It must be 1 for each address family that has real servers behind NAT.',
       },
       {
-        run: 'grep -rn forward /etc/sysctl.conf /etc/sysctl.d',
+        run: 'grep -rns forward /etc/sysctl.conf /etc/sysctl.d',
         text: 'A file sets it to 0, or no file sets it to 1.',
       },
     ],

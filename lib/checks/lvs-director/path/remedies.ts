@@ -4,7 +4,7 @@ import { networkFolders } from '../../remedy-steps.ts'
 import type { pathRules } from './rules.ts'
 
 const makeLasting = {
-  text: 'Find the file that sets it, and correct it: grep -rn SETTING /etc/sysctl.conf /etc/sysctl.d.',
+  text: 'Find the file that sets it, and correct it: grep -rns SETTING /etc/sysctl.conf /etc/sysctl.d.',
 } as const
 
 /** The way of packets through a director. */

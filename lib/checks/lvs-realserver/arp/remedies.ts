@@ -52,7 +52,7 @@ export const arpRemedies = {
         text: 'Do the same for the interface if it has the value 8.',
       },
       {
-        run: 'grep -rn arp_ignore /etc/sysctl.conf /etc/sysctl.d',
+        run: 'grep -rns arp_ignore /etc/sysctl.conf /etc/sysctl.d',
         text: 'Correct the value there as well.',
       },
     ],

@@ -98,7 +98,7 @@ export const pathRemedies = {
     ],
     fix: [
       {
-        run: 'grep -rn disable_ipv6 /etc/sysctl.conf /etc/sysctl.d',
+        run: 'grep -rns disable_ipv6 /etc/sysctl.conf /etc/sysctl.d',
         text: 'Find the setting and remove it. Updates and hardening scripts add it.',
       },
       { run: 'sysctl -w net.ipv6.conf.all.disable_ipv6=0', text: 'Do the same for lo and the interface.' },
