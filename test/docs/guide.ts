@@ -143,7 +143,9 @@ export async function serveIcinga(
   await until('serve to work for Icinga 2', () => ask().catch(() => undefined), stepSeconds)
   await expectStates(monitor, icinga, expected, new Date(Date.now() + 1000))
   const [, sent] = /Icinga 2 has sent (\d+) check/.exec(await ask()) ?? []
-  expect(Number(sent)).toBeGreaterThanOrEqual(Object.keys(expected).length)
+  // The host of the cluster has a dummy check.
+  const ours: string[] = Object.keys(expected).filter(name => name !== 'shop-cluster!')
+  expect(Number(sent)).toBeGreaterThanOrEqual(ours.length)
 }
 
 /** Step 2 of the guide. The names of the directors are enough for an answer. */

@@ -19,7 +19,7 @@ const plugins = '/usr/lib64/nagios/plugins'
 const config = '/etc/nagios/conf.d/lvs.cfg'
 const change = '# A line of the administrator.\n'
 /** The scripts of the package need these. */
-const tools: readonly string[] = ['/bin/sh', '/usr/bin/mkdir', '/usr/bin/rm']
+const tools: readonly string[] = ['/bin/sh', '/bin/mkdir', '/bin/rm']
 
 /** An older package. It contains only the configuration, with another text. */
 const older = `Name: nagios-plugins-lvs
