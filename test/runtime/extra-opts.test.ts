@@ -197,7 +197,7 @@ describe('a server that repeats the secrets', () => {
       ...outputs.map(output => runCheck([...nested, ...output], new AbortController().signal)),
     ])
     await server.close()
-    for (const at of [0, 3]) expect(results[at]?.stdout).toContain("answers '***', expected 'OK'")
+    for (const at of [0, 3]) expect(results[at]?.stdout).toContain("answers '…', expected 'OK'")
     for (const { stdout } of results) expect(stdout).not.toMatch(traces)
   })
 })

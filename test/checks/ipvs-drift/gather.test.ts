@@ -305,9 +305,9 @@ describe('--ipvsadm', () => {
     expect((await lookAt({ files }, '--ipvsadm')).finding.hint).toContain('apt-get install ipvsadm')
   })
   test('ipvsadm fails', async () => {
-    const commands = { 'ipvsadm -Sn': { exitCode: 255, stderr: 'what?\n' } }
+    const commands = { 'ipvsadm -Sn': { exitCode: 255, stderr: 'Protocol not available\n' } }
     const { finding } = await lookAt({ files, commands }, '--ipvsadm')
-    for (const name of ['ipvsadm', '255', 'what?']) expect(finding.text).toContain(name)
+    for (const name of ['ipvsadm', '255', 'Protocol not available']) expect(finding.text).toContain(name)
   })
 })
 

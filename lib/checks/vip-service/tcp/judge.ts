@@ -1,3 +1,4 @@
+import { look } from '../../../core/action.ts'
 import type { About, Finding } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
@@ -55,7 +56,9 @@ function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: Tcp
   const isCut: boolean = !jail && admit(received) !== received.trim()
   return report('mismatch', text, {
     state: chosenStates[mismatch],
-    actions: adviseTls(attempt, expected),
+    actions:
+      adviseTls(attempt, expected) ??
+      (isCut ? [look('To see the whole answer, run check_vip_service with -v')] : undefined),
     ...(isCut && { details: [`the whole answer: ${quote(received.trim(), 200)}`] }),
   })
 }

@@ -5,7 +5,7 @@ import { judgeMetric } from '../../../core/metric.ts'
 import { say } from '../../../core/phrase.ts'
 import { describeRange, type Range } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
-import { admit } from '../../../parsers/foreign/door.ts'
+import { admit, withheld } from '../../../parsers/foreign/door.ts'
 import { describeServer, measureTime, type Server, type Verdict } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
@@ -30,6 +30,9 @@ export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: A
     if (missing === undefined) return judgeReply(server, attempt, expected, answers, undefined)
     const finding: Finding = server.report('mismatch', say`${server.name} ${answers}, expected ${missing}`, {
       state: chosenStates[expected.mismatch],
+      ...(answers.includes(withheld) && {
+        details: [`the whole answer: ${describeAnswer(attempt, expected, text => text)}`],
+      }),
     })
     return judgeReply(server, attempt, expected, answers, { finding, reason: 'unexpected answer' })
   }
@@ -52,7 +55,11 @@ function judgeSilence({ name, report }: Server, expected: UdpExpectation): Verdi
 }
 
 /** As text if it is text, or else in hexadecimal. */
-function describeAnswer({ received, bytes = 0 }: UdpAttempt, expected: UdpGiven): string {
+function describeAnswer(
+  { received, bytes = 0 }: UdpAttempt,
+  expected: UdpGiven,
+  show: (text: string) => string = admit,
+): string {
   const size: string = bytes === 0 ? 'with an empty datagram' : `with ${count(bytes, 'byte')}`
   if (!received) return size
   const raw: string = Buffer.from(received, 'hex').toString('latin1')
@@ -60,7 +67,7 @@ function describeAnswer({ received, bytes = 0 }: UdpAttempt, expected: UdpGiven)
   const isBinary: boolean =
     expected['expect-hex'] !== undefined || /[\0-\x08\x0e-\x1f]/.test(raw) || text === ''
   if (isBinary && expected.expect.length === 0) return `${size} (${shorten(received, 49)})`
-  return expected.size === undefined ? quote(admit(text)) : `${size} (${quote(admit(text))})`
+  return expected.size === undefined ? quote(show(text)) : `${size} (${quote(show(text))})`
 }
 
 /** What the answer lacks; undefined if it is as expected. */

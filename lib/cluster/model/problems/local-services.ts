@@ -2,6 +2,7 @@
 
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { listServing } from '../../../parsers/proxy/proxy.ts'
@@ -100,20 +101,27 @@ function reportStandbys(
       values.role === 'proxy' ? breaks.length > 0 : values.role
     if (statements.some(each => each.host === host && explains(each) && each.services?.has(service)))
       return []
-    const { name: program, error } =
-      findDirector(host)?.programs.find(each => each.services.includes(key)) ?? {}
+    const {
+      name: program,
+      unit,
+      error,
+    } = findDirector(host)?.programs.find(each => each.services.includes(key)) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
     const isCertificate: boolean =
       problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
+    const log: string | undefined =
+      program === 'nginx' ? 'tail /var/log/nginx/error.log' : unit && `journalctl -n 30 -u ${quoteWord(unit)}`
     const action = isCertificate
       ? fix(
           `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
         )
-      : look(
-          `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
-          `sudo ${listSockets(service)} sport = :${port}`,
-        )
+      : error !== undefined && log !== undefined
+        ? look(`On ${host}, read the whole error`, `sudo ${log}`)
+        : look(
+            `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
+            `sudo ${listSockets(service)} sport = :${port}`,
+          )
     return {
       rule: 'standby-failed',
       variant: problem.rule,
