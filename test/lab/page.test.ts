@@ -27,7 +27,11 @@ describe('test/lab/faults.md', async () => {
     expect(rows.filter(row => !known.some(begin => row.startsWith(begin)))).toEqual([])
   })
 
-  test('has at least 45 faults', () => {
-    expect(faults.length).toBeGreaterThanOrEqual(45)
+  // A fault cannot vanish together with its row: the page counts the scenes of the last whole run.
+  test('has played each fault and each quiet day as declared', () => {
+    const impossible = faults.filter(fault => isNewer(fault.since, version)).length
+    const played = known.length - impossible
+    const row = page.split('\n').find(line => line.startsWith(`| ${version} |`))
+    expect(row).toContain(`| ${played} of ${played} |  | ${impossible} |`)
   })
 })
