@@ -1,6 +1,6 @@
 /**
- * `npm run test:bare` proves that `npm test` needs no package. It runs the tests that use the system on a bare Debian without
- * git, Perl and IPv6. Further words replace the list of these tests.
+ * `npm run test:bare` proves that `npm test` needs no package, no capability and no namespace. It runs the tests that use the system
+ * as root in a bare Debian without git, Perl and IPv6. Further words replace the list of these tests, and --all runs all of `npm test`.
  * It first builds the program there. With --built, it uses the program in dist/ instead.
  */
 
@@ -10,37 +10,50 @@ import { join } from 'node:path'
 import { type BareHost, makeBareHost } from '../test/support/bare-host.ts'
 import { describeMissing } from '../test/support/requirements.ts'
 
-/**
- * These tests start other programs, or depend on their user or on the machine's network. Tests that only start our program
- * are not listed: test/packages/deb.system.test.ts runs each check on a bare Debian.
- */
+/** These tests start other programs, or depend on their user or on the machine's network. */
 const usingSystem: readonly string[] = [
   ...['commands/init/init', 'commands/objects/publish/', 'commands/serve/self', 'packages/'],
-  ...['e2e/build', 'e2e/demo', 'e2e/ipvs-drift', 'e2e/keepalived-config'],
+  ...['e2e/build', 'e2e/demo', 'e2e/each-check', 'e2e/ipvs-drift', 'e2e/keepalived-config'],
   ...['probe/files/', 'probe/host/log', 'probe/http/http', 'probe/net/', 'probe/programs/'],
   ...['runtime/extra-opts', 'runtime/print'],
 ].map(place => `test/${place}`)
 
+/** The network of a container. Its interface leads nowhere, but `npm test` sees it, and tries in vain to leave. */
+const makeNetwork: string = `echo 1 | tee /proc/sys/net/ipv6/conf/all/disable_ipv6 >/proc/sys/net/ipv6/conf/default/disable_ipv6
+ip link add eth0 up type veth peer name dead-end
+ip link set dead-end up
+ip address add 172.17.0.2/16 dev eth0
+ip route add default via 172.17.0.1
+exec "$@"`
+
+/** Without capabilities, only a user namespace would remain. Linux refuses that after chroot. */
+const dropRights: readonly string[] = ['setpriv', '--bounding-set=-all', '--inh-caps=-all', '--no-new-privs']
+const verifyRights: string = `grep -q '^CapEff:.0*$' /proc/self/status && ! unshare --user true 2>/dev/null ||
+  { echo 'root still has a capability, or may make a namespace' >&2; exit 1; }`
+
 const given: string[] = process.argv.slice(2)
+const named: string[] = given.filter(word => word !== '--built' && word !== '--all')
 process.exitCode = await main(
-  given.filter(word => word !== '--built'),
+  named.length > 0 || given.includes('--all') ? named : usingSystem,
   given.includes('--built'),
 )
 
 async function main(words: readonly string[], isBuilt: boolean): Promise<number> {
-  const missing = describeMissing(['root', 'bareRoot'])
+  const missing = describeMissing(['root', 'ip', 'bareRoot'])
   if (missing !== undefined) {
     console.error(missing)
     return 1
   }
   await using root = await makeBareHost()
   await furnish(root, isBuilt)
-  const withoutIpv6 = ['sh', '-ec', 'echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6; exec "$@"', 'sh']
   const command: string = isBuilt ? "vitest run '--project=plain*'" : 'node scripts/test.ts plain'
-  const script = `cd /project && . scripts/path && ${command} "$@"`
-  const inRoot = [...root.enter, 'sh', '-c', script, 'sh', ...(words.length > 0 ? words : usingSystem)]
+  const script = `${verifyRights}\ncd /project && . scripts/path && ${command} "$@"`
+  const inRoot = [...root.enter, ...dropRights, 'sh', '-c', script, 'sh', ...words]
   const env = { PATH: '/usr/sbin:/usr/bin' }
-  return spawnSync('scripts/offline', [...withoutIpv6, ...inRoot], { stdio: 'inherit', env }).status ?? 1
+  return (
+    spawnSync('scripts/offline', ['sh', '-ec', makeNetwork, 'sh', ...inRoot], { stdio: 'inherit', env })
+      .status ?? 1
+  )
 }
 
 /** Copies the sources and node_modules into the root. */
@@ -55,5 +68,6 @@ async function furnish(root: BareHost, isBuilt: boolean): Promise<void> {
   const names = readdirSync('.').filter(
     name => !['.git', '.lab', ...(isBuilt ? [] : ['dist'])].includes(name),
   )
-  execFileSync('cp', ['-a', '--reflink=auto', ...names, project])
+  // Without capabilities, root cannot write to the folders of another user.
+  execFileSync('cp', ['-a', '--no-preserve=ownership', '--reflink=auto', ...names, project])
 }

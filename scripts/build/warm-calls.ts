@@ -52,7 +52,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     '--relay --site SITE --on 127.0.0.1 --shared 600,HARD,OK --call check_lvs_director',
   ],
   check_lvs_director: ['--config CONFIG --config-id lvs1 --log LOG -v'],
-  'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -t 5'],
+  'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -p PORT -t 5'],
   check_lvs_realserver: [
     '--vip 127.0.0.2 -p PORT -w 100 -c 200 -v',
     '--config CONFIG --config-id lvs1',

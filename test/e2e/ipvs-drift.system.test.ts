@@ -25,3 +25,18 @@ need('root', 'setpriv')('a user who is not root', () => {
     expect(more.join('\n')).toMatch(/hint: .*setfacl/)
   })
 })
+
+need('root', 'ipvsadm')('the kernel of this host', () => {
+  test('critical: the virtual server is missing, and the check has not loaded ip_vs', async () => {
+    const path = folder.write(
+      'one.conf',
+      'virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP\nreal_server 192.0.2.11 80 {\n}\n}\n',
+    )
+    const before = existsSync('/proc/net/ip_vs')
+    const { exitCode, sentence, more } = await look(['--config', path, '--ipvsadm'])
+    expect(exitCode).toBe(2)
+    expect(sentence).toContain('192.0.2.10:80 TCP')
+    expect(more.join('\n')).toMatch(/hint: .*(modprobe ip_vs|systemctl)/)
+    expect(existsSync('/proc/net/ip_vs')).toBe(before)
+  })
+})

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs'
+import { mkdirSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { runBinary } from '../support/binary.ts'
@@ -92,19 +92,9 @@ describe('files that are not a configuration or a table', () => {
   })
 })
 
-describe('the kernel of this host', () => {
+describe('a configuration in several files', () => {
   const config =
     'virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP\nreal_server 192.0.2.11 80 {\n}\n}\n'
-
-  test('critical: the virtual server is missing, and the check has not loaded ip_vs', async () => {
-    const path = folder.write('one.conf', config)
-    const before = existsSync('/proc/net/ip_vs')
-    const { exitCode, sentence, more } = await look(['--config', path, '--ipvsadm'])
-    expect(exitCode).toBe(2)
-    expect(sentence).toContain('192.0.2.10:80 TCP')
-    expect(more.join('\n')).toMatch(/hint: .*(modprobe ip_vs|systemctl)/)
-    expect(existsSync('/proc/net/ip_vs')).toBe(before)
-  })
 
   test('includes are read as keepalived reads them', async () => {
     mkdirSync(join(folder.path, 'conf.d'))
