@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import { runProgram } from '../support/binary.ts'
 
-test.each(['gather', 'later', 'judge'])('endless computing ends at the deadline: %s', async HANG => {
-  const words = [process.execPath, `${import.meta.dirname}/endless-check.ts`, '-t', '1']
-  expect(await runProgram(words, { env: { HANG }, seconds: 10 })).toMatchObject({
-    exitCode: 3,
-    stdout: 'ENDLESS UNKNOWN - check_endless did not finish within 1 s\n',
-    stderr: '',
-  })
-})
+test.concurrent.each(['gather', 'later', 'judge'])(
+  'endless computing ends at the deadline: %s',
+  async HANG => {
+    const words = [process.execPath, `${import.meta.dirname}/endless-check.ts`, '-t', '1']
+    expect(await runProgram(words, { env: { HANG } })).toMatchObject({
+      exitCode: 3,
+      stdout: 'ENDLESS UNKNOWN - check_endless did not finish within 1 s\n',
+      stderr: '',
+    })
+  },
+)

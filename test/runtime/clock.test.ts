@@ -59,7 +59,6 @@ test('a stopped deadline ends what still runs, and leaves no listener behind', a
   const outer = new AbortController()
   const deadline = startDeadline(0.01, outer.signal)
   deadline.stop()
-  await new Promise(resolve => setTimeout(resolve, 50))
   expect(deadline.signal.aborted).toBe(true)
   expect(getEventListeners(outer.signal, 'abort')).toEqual([])
 })

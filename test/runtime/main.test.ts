@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { type Run, type RunOptions, runProgram } from '../support/binary.ts'
@@ -58,7 +59,7 @@ describe('prints one line to stdout and nothing to stderr, and exits with 3, if'
 test('a warning of the runtime does not reach stderr', async () => {
   const start = `async () => {
     process.emitWarning('odd'); process.emitWarning('old', 'DeprecationWarning'); new Buffer(1)
-    await new Promise(resolve => setTimeout(resolve, 20))
+    await new Promise(setImmediate)
     return { exitCode: 0, stdout: 'X OK - well\\n' }
   }`
   expect(await runMain(start)).toMatchObject({ exitCode: 0, stdout: 'X OK - well\n', stderr: '' })
@@ -73,7 +74,8 @@ test('a slow reader receives all of a long output', async () => {
   const start = "() => ({ exitCode: 1, stdout: 'x'.repeat(1_000_000) + '\\n' })"
   const [program, ...argv] = wordsFor(start)
   const child = spawn(program, argv, { stdio: ['ignore', 'pipe', 'inherit'] })
-  await new Promise(resolve => setTimeout(resolve, 300))
+  // The stream stops reading when its buffer is full, so the program must wait.
+  await once(child.stdout, 'readable')
   let length = 0
   for await (const part of child.stdout) length += part.length
   expect(length).toBe(1_000_001)

@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { group, makeReporter, state } from '../../lib/core/finding.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
@@ -249,23 +249,31 @@ describe('the deadline', () => {
   })
 
   test('is passed to the probes, which can still report their result', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const { promise: asked, resolve: noteQuestion } = Promise.withResolvers<void>()
     const honest: Probes = {
       ...deafProbes,
-      readFile: () =>
-        new Promise(resolve => setTimeout(resolve, 200, failure('timeout', 'no answer in 0.1 s'))),
+      readFile: () => {
+        noteQuestion()
+        return new Promise(resolve => setTimeout(resolve, 200, failure('timeout', 'no answer in 0.1 s')))
+      },
     }
-    expect((await call(['/a', '-t', '0.1'], honest)).stdout).toBe(
+    const running = call(['/a', '-t', '0.1'], honest)
+    await asked
+    await vi.advanceTimersByTimeAsync(200)
+    expect((await running).stdout).toBe(
       'EXAMPLE UNKNOWN - the path /a: no answer in 0.1 s\nmore: lvs-checks explain unreadable\n',
     )
   })
 
   test('a probe that fails after the end has no effect', async () => {
-    const late: Probes = {
-      ...deafProbes,
-      readFile: () => new Promise((_, reject) => setTimeout(reject, 700, new Error('too late'))),
-    }
+    const { promise, reject } = Promise.withResolvers<never>()
+    const late: Probes = { ...deafProbes, readFile: () => promise }
     expect((await call(['/a', '-t', '0.1'], late)).exitCode).toBe(3)
-    await new Promise(resolve => setTimeout(resolve, 200))
+    reject(new Error('too late'))
+    // Node.js reports an unhandled rejection before its next turn, and Vitest then fails.
+    await new Promise(setImmediate)
   })
 
   test.each(['before', 'during'])('a signal %s the run stops it, and no listener remains', async when => {

@@ -162,7 +162,7 @@ describe('the request to ping', () => {
       ...probesThatAnswer(failure('missing', 'not asked for')),
       ping: async ({ target }) => {
         most = Math.max(most, ++now)
-        await new Promise(resolve => setTimeout(resolve, target.length % 3))
+        for (let turn = 0; turn <= target.length % 3; turn++) await new Promise(setImmediate)
         now--
         return success({ ...good, address: target })
       },

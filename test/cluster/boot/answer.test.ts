@@ -324,7 +324,7 @@ describe('a real server', () => {
       '/opt/vip': writeVipScript('192.0.2.10'),
     }
     expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, restored'])
-  }, 60_000)
+  })
 
   test('scripts that call each other come to an end', async () => {
     const calls = Array.from({ length: 200 }, (_, at) => `/opt/a ${at}; /opt/b ${at}`).join('\n')
@@ -334,7 +334,7 @@ describe('a real server', () => {
       '/opt/b': `#!/bin/sh\n${calls}`,
     }
     expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, hidden'])
-  }, 60_000)
+  })
 })
 
 describe('the monitoring host', () => {

@@ -216,7 +216,7 @@ describe('a director that does not answer', () => {
     const late = Promise.withResolvers<string>()
     monitor.answers['192.0.2.2'] = late.promise
     const running = monitor.check()
-    await expect.poll(() => monitor.connected, { timeout: 20_000 }).toContain('192.0.2.21:80')
+    await expect.poll(() => monitor.connected).toContain('192.0.2.21:80')
     late.resolve(describeConfig(second + web('192.0.2.21') + web('192.0.2.22').replace('10 80', '10 81')))
     expect(await running).toContain('virtual server TCP 192.0.2.10:81 is missing from d1')
     expect(monitor.connected).toContain('192.0.2.10:81')

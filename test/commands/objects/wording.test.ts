@@ -530,4 +530,4 @@ test('the wording', async () => {
     .map(([title, output]) => `${title}\n${output.replaceAll(/^(?=.)/gm, '  ')}`)
     .join('\n')
   await expect(text).toMatchFileSnapshot('wording.txt')
-}, 60_000)
+})

@@ -37,5 +37,5 @@ test.each([
   const { stdout } = await runProgram([process.execPath, '--input-type=module', '-e', script(begin, end)])
   const pids: string[] = stdout.trim().split(' ')
   expect(pids).toHaveLength(12)
-  await expect.poll(() => pids.filter(isSleeping), { timeout: 10_000 }).toEqual([])
+  await expect.poll(() => pids.filter(isSleeping)).toEqual([])
 })
