@@ -28,15 +28,16 @@ const noResolver = ['test/support/no-resolver.ts']
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
 const measured = ['test/lab/matrix.*.test.ts']
 
-/** The tests in these folders depend on the state of their process: its caches, timers, signals and children. */
-const stateful = /^test\/(?:probe|runtime|hostile|support|fuzz|commands\/serve)\//
+/** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
+const stateful =
+  /\b(?:vi\.|leftBehind|leftForGood|keepBusy|process\.(?:on\(|once\(|[\w.]+ = ))|kill-children|force-gc|serve\/runner\//
 
-const files: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname })
+const files: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname, exclude: notPlain })
 const contains = (path: string, pattern: RegExp): boolean =>
   pattern.test(readFileSync(new URL(path, import.meta.url), 'utf8'))
 
 /** Each of these files has a process of its own. The others of `npm test` share processes, because loading the modules takes long. */
-const isolated: string[] = files.filter(path => stateful.test(path) || contains(path, /\bvi\./))
+const isolated: string[] = files.filter(path => contains(path, stateful))
 
 /** These files may replace a module or one of its exports, so Vitest must load all modules for them. */
 const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|doMock|spyOn)\b/))
@@ -46,8 +47,10 @@ const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugin
 
 export default defineConfig({
   test: {
-    testTimeout: 30_000,
-    hookTimeout: 60_000,
+    // These limits only end a test that hangs. A busy machine must not reach them.
+    testTimeout: 120_000,
+    hookTimeout: 120_000,
+    expect: { poll: { timeout: 60_000, interval: 20 } },
     pool: 'forks',
     allowOnly: false,
     env: noCache,

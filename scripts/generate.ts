@@ -7,7 +7,6 @@ import { renderNrpeCommands } from '../lib/commands/objects/write/nrpe-commands.
 import { renderSudoers } from '../lib/commands/objects/write/sudoers.ts'
 import type { Check } from '../lib/runtime/check.ts'
 import { registry } from '../plugins/index.ts'
-import { renderSurface } from '../test/releases/surface.ts'
 import { renderCheckPage } from './generate/check-page.ts'
 import { renderBashCompletion } from './generate/completion-bash.ts'
 import { renderZshCompletion } from './generate/completion-zsh.ts'
@@ -27,6 +26,12 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 
 /** All generated files, by their path in the repository. */
 export async function generateFiles(): Promise<Map<string, string>> {
+  const { renderSurface } = await import('../test/releases/surface.ts')
+  return (await generateFromTables()).set('docs/dev/public-surface.txt', await renderSurface())
+}
+
+/** All but the public surface, which takes seconds, because it runs the commands. */
+export async function generateFromTables(): Promise<Map<string, string>> {
   const checks = await Promise.all(Object.values(registry).map(load => load()))
   const files = new Map(
     checks.map(check => [
@@ -34,7 +39,6 @@ export async function generateFiles(): Promise<Map<string, string>> {
       mark('the option table of the check', renderCheckPage(check)),
     ]),
   )
-  files.set('docs/dev/public-surface.txt', await renderSurface())
   files.set('docs/site.schema.json', renderSiteSchema())
   const reference: [name: string, source: string, page: string][] = [
     ['peers', 'test/peers/', renderPeersPage()],

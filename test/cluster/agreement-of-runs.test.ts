@@ -21,6 +21,7 @@ import {
   tracking,
 } from '../checks/lvs-failover/cluster.ts'
 import { openLook } from '../lab/status/look-files.ts'
+import { bySweep } from '../support/sweep.ts'
 import { listAllWords } from './agreement/decisions.ts'
 import { listMismatches } from './agreement/mismatches.ts'
 import { Views } from './agreement/views.ts'
@@ -116,9 +117,9 @@ test('a second run with stored data, and a saved look, say the same as the first
       anyState,
       async (...given) => void (await expectSameRuns(pair(...given))),
     ),
-    { numRuns: process.env.AGREEMENT === 'all' ? 100 : 12 },
+    { numRuns: process.env.AGREEMENT === 'all' ? 100 : bySweep(2, 12) },
   )
-}, 120_000)
+})
 
 test.each(['MASTER', 'BACKUP'] as const)('each run refuses one %s under two names', async role => {
   const description = { hostName: 'lvs1', addresses: ['192.0.2.1', '192.0.2.2'] }

@@ -7,6 +7,7 @@ import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { readWallScene } from '../lab/status/wall.ts'
+import { bySweep } from '../support/sweep.ts'
 import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
 import { listDoubts, listImprovements } from './agreement/doubts.ts'
 import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
@@ -162,8 +163,10 @@ const deep = new Set([
   ),
 ])
 
+const played = bySweep(choose(scenes, 24, 1), scenes)
+
 // One test for all properties, so that the views of only one scene use memory.
-test.each(scenes.map(each => [each.name, each] as const))('all views agree: %s', async (_, scene) => {
+test.each(played.map(each => [each.name, each] as const))('all views agree: %s', async (_, scene) => {
   const { truth, take, at } = scene
   const views = new Views(await take())
   await expectNoFalseSafety(views, truth)

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Statement } from '../../lib/cluster/model/problem.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
+import { bySweep } from '../support/sweep.ts'
 import { diagnose } from './diagnose.ts'
 import {
   anyNaming,
@@ -96,7 +97,7 @@ describe('each fault is one incident, which its cause leads', () => {
         anySize,
         async (outline, size) => void (await expectOneIncidentEach(outline, size)),
       ),
-      { numRuns: 2 },
+      { numRuns: bySweep(1, 2) },
     )
   })
 
@@ -111,7 +112,7 @@ describe('each fault is one incident, which its cause leads', () => {
         anySize,
         async (outline, size) => void (await expectOneIncidentEach(outline, size)),
       ),
-      { numRuns: 20 },
+      { numRuns: bySweep(3, 20) },
     )
   })
 })
@@ -154,7 +155,7 @@ describe('the incidents do not change', () => {
           listIncidents(await gather(outline)).toSorted(),
         )
       }),
-      { numRuns: 20 },
+      { numRuns: bySweep(3, 20) },
     )
   })
 
@@ -165,7 +166,7 @@ describe('the incidents do not change', () => {
           listIncidents(await gather(outline)),
         )
       }),
-      { numRuns: 15 },
+      { numRuns: bySweep(3, 15) },
     )
   })
 
@@ -176,7 +177,7 @@ describe('the incidents do not change', () => {
         const expected = listDecisions(diagnose(facts))
         expect(listDecisions(diagnose(shuffle(facts, seed)))).toEqual(expected)
       }),
-      { numRuns: 20 },
+      { numRuns: bySweep(3, 20) },
     )
   })
 })

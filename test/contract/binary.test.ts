@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { version } from '../../lib/runtime/version.ts'
-import { type RunOptions, runBinary } from '../support/binary.ts'
+import { type Run, runBinary } from '../support/binary.ts'
 import { checks, variants } from '../support/contract.ts'
 import { outputOf } from './built-output.ts'
 
 // These promises need the built program: exit code, stdout and stderr of a process.
 
-async function refusal(name: string, argv: readonly string[], options?: RunOptions): Promise<string> {
-  const output = outputOf(await runBinary(name, argv, options))
+function readRefusal(run: Run): string {
+  const output = outputOf(run)
   expect(output).toMatchObject({ state: 'UNKNOWN', perfdata: [], more: [] })
   return output.sentence
 }
@@ -28,23 +28,23 @@ describe('the built checks', () => {
     test.each([versionWord])('%s goes to stdout', async word => {
       expect(await runBinary(name, [word])).toEqual({ ...unknown, stdout: `${name} ${version}\n` })
     })
-    test('the link and lvs-checks NAME run the same check', async () => {
-      expect(await runBinary('lvs-checks', [name, '--bogus'])).toEqual(await runBinary(name, ['--bogus']))
-    })
-    test('odd environment variables have no effect', async () => {
+    test('the link and lvs-checks NAME run the same check, and odd environment variables have no effect', async () => {
       const env = {
         NODE_OPTIONS: '--bogus',
         NODE_EXTRA_CA_CERTS: '/no/such/file',
         LC_ALL: 'xx_XX',
         TERM: 'xterm',
       }
-      expect(await refusal(name, ['--bogus'], { env })).toMatch(/^unknown option '--bogus'/)
+      const run = await runBinary(name, ['--bogus'], { env })
+      expect(readRefusal(run)).toMatch(/^unknown option '--bogus'/)
+      expect(await runBinary('lvs-checks', [name, '--bogus'])).toEqual(run)
     })
   })
 
   describe.each(variants)('$title', ({ check, table, choice }) => {
     // If the parser accepts the words by mistake, -4 with -6 still keeps the check from asking the hosts of the examples.
-    const refuse = (...words: string[]) => refusal(check.name, [...choice, '-4', '-6', ...words])
+    const refuse = async (...words: string[]) =>
+      readRefusal(await runBinary(check.name, [...choice, '-4', '-6', ...words]))
     const valued = Object.entries(table).flatMap(([name, option]) =>
       'kind' in option && option.type !== 'maybe' && !('valueIsOptional' in option)
         ? [{ typed: `--${name}`, option }]

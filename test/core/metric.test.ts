@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatMetric, judgeMetric, type Metric, type Unit } from '../../lib/core/metric.ts'
 import { parseRange } from '../../lib/core/range.ts'
+import { anyCharacter } from '../support/any-character.ts'
 import { parsePerfdata } from '../support/perfdata.ts'
 
 function metric(value: number | undefined, warning?: string, critical?: string): Metric {
@@ -48,7 +49,7 @@ test.each(items)('%j', (given, expected) => {
 
 const anyMetric: fc.Arbitrary<Metric> = fc.record(
   {
-    label: fc.string({ unit: 'binary' }),
+    label: fc.string({ unit: anyCharacter }),
     value: fc.option(fc.double({ min: -1e18, max: 1e18 }), { nil: undefined }),
     unit: fc.constantFrom<Unit>('', 's', 'ms', 'us', '%', 'B', 'c'),
     min: fc.integer(),

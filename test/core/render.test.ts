@@ -5,6 +5,7 @@ import { type Finding, group, makeReporter, metricsOf, override, state } from '.
 import type { Metric } from '../../lib/core/metric.ts'
 import { renderJson, renderLine, renderText } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
+import { anyCharacter } from '../support/any-character.ts'
 import { harmful, parseOutput } from '../support/output.ts'
 
 const plain = { service: 'VIP PING', verbosity: 0, colour: false }
@@ -151,7 +152,9 @@ test('JSON contains the same verdict', () => {
   })
 })
 
-const hostile = fc.string({ unit: 'binary', minLength: 1, maxLength: 300 }).filter(text => text.trim() !== '')
+const hostile = fc
+  .string({ unit: anyCharacter, minLength: 1, maxLength: 300 })
+  .filter(text => text.trim() !== '')
 const anyState = fc.constantFrom<State>('OK', 'WARNING', 'CRITICAL', 'UNKNOWN')
 const { tree } = fc.letrec<{ tree: Finding; leaf: Finding }>(tie => ({
   leaf: fc

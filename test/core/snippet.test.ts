@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { renderSnippet } from '../../lib/core/snippet.ts'
+import { anyCharacter } from '../support/any-character.ts'
 
 describe('a line with carets below it', () => {
   test.each([
@@ -34,7 +35,7 @@ describe('a line with carets below it', () => {
   test('any line and any mark', () => {
     fc.assert(
       fc.property(
-        fc.string({ unit: 'binary', maxLength: 400 }),
+        fc.string({ unit: anyCharacter, maxLength: 400 }),
         fc.nat(500),
         fc.nat(500),
         (line, column, length) => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clean, count, quote, shorten } from '../../lib/core/text.ts'
+import { anyCharacter } from '../support/any-character.ts'
 import { harmful } from '../support/output.ts'
 
 describe('clean', () => {
@@ -24,7 +25,7 @@ describe('clean', () => {
 
   test('escapes everything that breaks a line, a consumer or a terminal', () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'binary' }), given => {
+      fc.property(fc.string({ unit: anyCharacter }), given => {
         const text = clean(given)
         expect(text).not.toMatch(harmful)
         expect(text).not.toContain('|')

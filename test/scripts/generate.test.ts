@@ -1,11 +1,11 @@
 import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findStale, generateFiles, updateFiles } from '../../scripts/generate.ts'
+import { findStale, updateFiles } from '../../scripts/generate.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { files } from './example-files.ts'
 
-const files: ReadonlyMap<string, string> = await generateFiles()
-
-test('every generated file is up to date', () => {
+// `npm run check` also compares the public surface.
+test('every file that is generated from the tables is up to date', () => {
   expect(findStale(files)).toEqual([])
 })
 

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../lib/probe/programs/command.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const usualSeconds = 25
+const usualSeconds = 100
 export const usualPath = '/usr/sbin:/usr/bin:/sbin:/bin'
 
 export interface RunOptions {
@@ -16,12 +16,15 @@ export interface RunOptions {
   /** The text that the program reads from stdin, which is /dev/null by default. */
   readonly stdin?: string
   readonly cwd?: string
-  /** A program that runs longer is killed, so its test fails instead of hanging. Default: 25. */
+  /** A program that runs longer is killed, so its test fails instead of hanging. Default: 100. */
   readonly seconds?: number | undefined
 }
 
 /** A host of a test has its own cache. That of this machine must not carry anything from one test to another. */
 export const noCache = { LVS_CHECKS_CACHE: '/dev/null' }
+
+/** Without this cache, Node.js would remove the types of our sources at each start. */
+const compiled = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE }
 
 /** The exit code and the whole output of a program. */
 export interface Run {
@@ -49,6 +52,7 @@ export function runProgram(words: readonly string[], options: RunOptions = {}): 
     env: {
       PATH: usualPath,
       ...(options.inside === undefined && noCache),
+      ...(program === process.execPath && compiled),
       ...options.env,
     },
     detached: true,

@@ -1,7 +1,7 @@
 import type { TestSpecification } from 'vitest/node'
 import { BaseSequencer } from 'vitest/node'
 
-/** Files that take longest. They come first, so that no worker waits for one of them at the end. */
+/** Files that take longest. They come first, so that no worker waits for one of them at the end. `npm test` has no such file. */
 const longest: readonly string[] = [
   ...[
     'night/night',
@@ -48,19 +48,6 @@ const longest: readonly string[] = [
     'cluster/boot/random-boot',
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
-  ...[
-    'e2e/vip-service',
-    'contract/contract',
-    'scripts/generate',
-    'runtime/overload',
-    'probe/host/health-check',
-    'fuzz/fuzz',
-    'commands/serve/runner',
-    'hostile/limits',
-    'support/reporter',
-    'runtime/main',
-    'commands/serve/unchanged-files',
-  ].map(name => `/test/${name}.test.ts`),
 ]
 
 /**

@@ -3,10 +3,11 @@ import { describe, expect, test } from 'vitest'
 import { check } from '../../../plugins/check_ipvs_drift.ts'
 import { anyCluster, type Truth, writeConfig, writeProc, writeSave } from '../../support/cluster.ts'
 import { judge } from '../../support/scenario.ts'
+import { bySweep } from '../../support/sweep.ts'
 import { problemsOf } from '../../support/verdict.ts'
 import { withTable } from './situations.ts'
 
-const runs = { numRuns: 60 }
+const runs = { numRuns: bySweep(10, 60) }
 
 /** The rules of all problems, each once. */
 async function rulesFor(cluster: readonly Truth[], table: string): Promise<unknown[]> {

@@ -16,6 +16,7 @@ import {
 } from '../../support/keepalived-config.ts'
 import { parseOutput } from '../../support/output.ts'
 import { testScenarios } from '../../support/scenario.ts'
+import { bySweep } from '../../support/sweep.ts'
 import { backup, backupMistakes } from './mistakes/backup.ts'
 import { fileMistakes } from './mistakes/file.ts'
 import { globalMistakes } from './mistakes/global.ts'
@@ -205,7 +206,7 @@ test('whatever is in the files, there is a verdict', async () => {
       expect(exitCode).toBe(exitCodes[state])
       expect(sentence).not.toContain('internal error')
     }),
-    { numRuns: 200 },
+    { numRuns: bySweep(30, 200) },
   )
 })
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { memoryLabel, readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { state } from '../../../lib/core/finding.ts'
 import { renderText } from '../../../lib/core/render.ts'
+import { bySweep } from '../../support/sweep.ts'
 import { healthy, recorded, reportOf, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, type Trouble, withPorts } from './support.ts'
@@ -228,7 +229,7 @@ describe('clients', () => {
         monitor.settle(healthy)
         expect(monitor.services.map(({ state }) => state)).toEqual(['OK', 'OK', 'OK'])
       }),
-      { numRuns: Number(process.env.NIGHTS ?? 30) },
+      { numRuns: Number(process.env.NIGHTS ?? bySweep(5, 30)) },
     )
   })
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nameBytes, objectName } from '../../../lib/cluster/site/directors.ts'
+import { anyCharacter } from '../../support/any-character.ts'
 
 test.each([
   '192.0.2.10',
@@ -46,7 +47,7 @@ test('an empty name is refused', () => {
 
 test('a name does not change if it is made again', () => {
   fc.assert(
-    fc.property(fc.string({ unit: 'binary', minLength: 1, maxLength: 300 }), text => {
+    fc.property(fc.string({ unit: anyCharacter, minLength: 1, maxLength: 300 }), text => {
       fc.pre(/[^\p{C}\p{Z}]/u.test(text))
       const name = objectName(text)
       expect(objectName(name)).toBe(name)

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import type { Table } from '../../../lib/parsers/ipvs/table.ts'
+import { anyCharacter } from '../../support/any-character.ts'
 import { table } from './arbitrary.ts'
 import { renderList, renderProc, renderSave } from './render.ts'
 import { shownBy } from './shown.ts'
@@ -125,7 +126,7 @@ describe('any text', () => {
     '  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n',
   )
   const text = fc.oneof(
-    fc.string({ unit: 'binary', maxLength: 300 }),
+    fc.string({ unit: anyCharacter, maxLength: 300 }),
     fc.array(piece, { maxLength: 40 }).map(pieces => pieces.join('')),
   )
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { counter, flag, many, maybe, single, withDefault } from '../../../lib/runtime/cli/option.ts'
 import { choice, integer, port, range, text } from '../../../lib/runtime/cli/option-types.ts'
 import { asksFor, parseOptions } from '../../../lib/runtime/cli/parse.ts'
+import { anyCharacter } from '../../support/any-character.ts'
 
 const help = 'Help.'
 const table = {
@@ -174,7 +175,7 @@ function problemOf(argv: readonly string[], positional?: string): string {
 }
 
 const word = fc.oneof(
-  fc.string({ unit: 'binary', maxLength: 12 }),
+  fc.string({ unit: anyCharacter, maxLength: 12 }),
   fc.string({ unit: fc.constantFrom(...'-=HwpSvN4ha15:~@.'), maxLength: 8 }),
   fc.constantFrom('--', '-', '--help', '--warning', '--host=', '--__proto__', '--no-body', '--ssl=1.2'),
 )

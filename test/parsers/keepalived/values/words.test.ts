@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { splitEscaped, splitScript } from '../../../../lib/parsers/keepalived/values/words.ts'
+import { anyCharacter } from '../../../support/any-character.ts'
 
 test.each([
   ['/usr/local/bin/check', ['/usr/local/bin/check']],
@@ -42,7 +43,7 @@ test.each([
 
 test('any text is split or refused', () => {
   fc.assert(
-    fc.property(fc.string({ unit: 'binary' }), text => {
+    fc.property(fc.string({ unit: anyCharacter }), text => {
       const read = splitEscaped(text)
       expect('words' in read || read.problem !== '').toBe(true)
     }),

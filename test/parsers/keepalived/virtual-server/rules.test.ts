@@ -4,6 +4,7 @@ import type { ConfigRule } from '../../../../lib/parsers/keepalived/config-rule.
 import { virtualServerKeywords } from '../../../../lib/parsers/keepalived/keywords/virtual-server.ts'
 import { virtualServerRules } from '../../../../lib/parsers/keepalived/rules/virtual-server.ts'
 import { servicesOf } from '../../../../lib/parsers/keepalived/services.ts'
+import { anyCharacter } from '../../../support/any-character.ts'
 import { lineless, quiet, silent, spoken } from '../../../support/virtual-server-cases.ts'
 import { readText, shortly } from '../../../support/virtual-servers.ts'
 
@@ -139,7 +140,7 @@ const value = fc.oneof(
     '2001:db8::1-2001:db8::',
     '99999999999',
   ),
-  fc.string({ unit: 'binary', maxLength: 8 }),
+  fc.string({ unit: anyCharacter, maxLength: 8 }),
 )
 const line = fc
   .tuple(fc.constantFrom(...names), fc.array(value, { maxLength: 4 }), fc.constantFrom('', ' {', '\n}'))

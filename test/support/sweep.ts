@@ -1,0 +1,9 @@
+import { expect } from 'vitest'
+
+/**
+ * Chooses between the short path of `npm test` and the whole sweep. A file of another tier, such as NAME.slow.test.ts,
+ * runs the whole sweep by importing NAME.test.ts.
+ */
+export function bySweep<Value>(short: Value, whole: Value): Value {
+  return /\.(?:system|slow)\.test\.ts$/.test(expect.getState().testPath ?? '') ? whole : short
+}
