@@ -91,7 +91,8 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'slow',
-      about: 'the other faults of the lab, the long night, the whole guide, all packages, and the long sweeps',
+      about:
+        'the other faults of the lab, the long night, the whole guide, all packages, and the long sweeps',
       script: 'npm run test:prepare -- slow\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,
