@@ -30,7 +30,7 @@ const measured = ['test/lab/matrix.*.test.ts']
 
 /** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
 const stateful =
-  /\b(?:vi\.|leftBehind|leftForGood|keepBusy|process\.(?:on\(|once\(|[\w.]+ = ))|kill-children|force-gc|serve\/runner\//
+  /\b(?:vi\.|leftBehind|leftForGood|keepBusy|process\.(?:on\(|once\(|[\w.]+ = ))|kill-children|force-gc/
 
 const files: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname, exclude: notPlain })
 const contains = (path: string, pattern: RegExp): boolean =>

@@ -17,6 +17,7 @@ import { version } from '../../lib/runtime/version.ts'
 import { balancing, pair, synced, tracking } from '../checks/lvs-failover/cluster.ts'
 import { directorConfig } from '../lab/config.ts'
 import { largeConfig } from '../support/large-cluster.ts'
+import { bySweep } from '../support/sweep.ts'
 import { buildCluster, listClosest, plain, smallest } from './generated/cluster.ts'
 import { type FaultName, faults } from './generated/faults.ts'
 import { runChecks } from './generated/run-checks.ts'
@@ -41,12 +42,16 @@ describe('comes back as it was', () => {
     ['a problem instead of results', []],
   ])('a live run with %s', async (_, directors) => expectSame({ look: await lookAt(directors) }))
 
-  test('a live run with 2,000 real servers', async () => {
-    const directors = [{ config: largeConfig('lvs1', 500) }, { config: largeConfig('lvs2', 500) }]
+  const virtualServers = bySweep(25, 500)
+  test(`a live run with ${4 * virtualServers} real servers`, async () => {
+    const directors = [
+      { config: largeConfig('lvs1', virtualServers) },
+      { config: largeConfig('lvs2', virtualServers) },
+    ]
     const look = await lookAt(directors, '', '-t', '600')
-    expect(look.layout.realServers).toHaveLength(2_000)
+    expect(look.layout.realServers).toHaveLength(4 * virtualServers)
     expectSame({ look })
-  }, 120_000)
+  })
 
   test('a generated cluster with each fault', async () => {
     for (const name of Object.keys(faults) as FaultName[])

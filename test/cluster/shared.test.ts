@@ -15,6 +15,7 @@ import {
   tracking,
 } from '../checks/lvs-failover/cluster.ts'
 import { makeStore } from '../support/probes.ts'
+import { bySweep } from '../support/sweep.ts'
 
 const healthy = pair(balancing())
 const broken = pair(balancing(), {}, stopped)
@@ -83,11 +84,13 @@ const follow = 'cluster --shared 70,HARD,OK'
 const director =
   'cluster --relay --on 192.0.2.2 --nrpe lvs_director --call check_lvs_director --shared 70,HARD,OK'
 
-describe.each([
-  ['a healthy cluster', healthy],
+const clusters = [
   ['a dead standby', broken],
+  ['a healthy cluster', healthy],
   ['a weight that is too small', pair(tracking(-20))],
-])('%s', (_, directors) => {
+] as const
+
+describe.each(clusters.slice(0, bySweep(1, clusters.length)))('%s', (_, directors) => {
   test.each([
     'cluster',
     'cluster -v --generated nagios:0a1b',

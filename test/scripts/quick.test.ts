@@ -36,7 +36,7 @@ beforeAll(async () => {
   const outputs: string = JSON.stringify([[['check_lvs_director'], 0, 'LVS DIRECTOR OK - fine\n']])
   const probes = { ...world, store: { ...world.store, write } }
   await share(findOutputs({ site, 'ssh-option': [] }, '127.0.0.1'), outputs, moment, probes)
-}, 120_000)
+})
 afterAll(() => folder[Symbol.dispose]())
 
 // If one of these fails, its code has gained an import(). Add it to quickScripts, unless it writes a file or asks a host.

@@ -114,14 +114,18 @@ test('a probe adds nothing to the words of the user', async () => {
 })
 
 test('a goodbye does not keep the program beyond its time limit', async () => {
+  let rounds = 0
   await using server = await startTcp(socket => {
     socket.write(greetings.mysql, 'latin1')
-    socket.on('data', () => setTimeout(() => socket.write(mysqlAnswers.otherPlugin, 'latin1'), 1_500).unref())
+    socket.on('data', () => {
+      rounds++
+      setTimeout(() => socket.write(mysqlAnswers.otherPlugin, 'latin1'), 1_500).unref()
+    })
   })
-  const began: number = Date.now()
-  const { exitCode } = await runBinary('check_vip_service', ['--tcp', `127.0.0.1:${server.port}`, '-t', '1'])
-  // The whole goodbye would take 6 s.
-  expect([exitCode, Date.now() - began < 5_000]).toEqual([0, true])
+  const { exitCode } = await runBinary('check_vip_service', ['--tcp', `127.0.0.1:${server.port}`, '-t', '2'])
+  expect(exitCode).toBe(0)
+  // The whole goodbye has four rounds. A busy machine only manages fewer.
+  expect(rounds).toBeLessThan(4)
 })
 
 test('a goodbye reads only a little from a server that never stops', async () => {
