@@ -19,17 +19,29 @@ const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [
   ],
 ]
 
+/** These parts are large, and quote nobody. */
+const unquoted: ReadonlySet<string> = new Set([
+  'layout',
+  'model',
+  'metrics',
+  'table',
+  'kernel',
+  'counters',
+  'about',
+])
+
 export function isOlder(version: unknown): boolean {
   return !/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version))
 }
 
-/** A copy of an answer or a look. */
+/** An answer or a look, with only the known parts of its quotations. */
 export function admitOlder<Value>(value: Value): Value {
   return visit(value, text => text) as Value
 }
 
 /** @param replace removes the quotation of the enclosing problem */
 function visit(value: unknown, replace: (text: string) => string): unknown {
+  if (typeof value === 'string' && !value.includes(' ')) return replace(value)
   if (typeof value === 'string')
     return quotations.reduce(
       (text, [pattern, door]) => text.replace(pattern, (_, before, quoted) => before + door(quoted)),
@@ -55,5 +67,7 @@ function visit(value: unknown, replace: (text: string) => string): unknown {
 }
 
 function visitKeys(value: object, replace: (text: string) => string): object {
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, visit(each, replace)]))
+  const copy: Record<string, unknown> = { ...value }
+  for (const key in copy) if (!unquoted.has(key)) copy[key] = visit(copy[key], replace)
+  return copy
 }

@@ -37,6 +37,7 @@ unable to find required default_backend | unable to find required use_backend | 
 could not resolve address | failed to initialize addr | cannot bind socket | cannot bind UNIX socket | cannot listen to socket
 No Private Key found | unable to load SSL private key | unable to load SSL certificate | unable to stat SSL certificate
 inconsistencies between private key and certificate | no SSL certificate specified | error detected while parsing
+expects either 'if' or 'unless' followed by a condition | is not a valid | already specified
 error detected in | no such ACL | unknown fetch method | failed to open pattern file | error opening file | cannot find user id
 cannot find group id | Cannot chroot | Cannot raise FD limit | has no server available | Could not open configuration file
 TCPCHK did not match content | TCPCHK matched unwanted content | HTTP content check did not match | HTTP content check failed
@@ -116,7 +117,8 @@ export const shapes: readonly RegExp[] = [
   /Binding(?= \[\/)|(?:frontend|proxy) [\w.-]{1,60}(?=: cannot bind)|'bind (?:\*|[\d.]{0,15}):\d{1,5}'/,
   /(?<![^ ])[Pp]roxy '[\w.:-]{1,60}'(?=: unable to find required)/,
   /in (?:section )?'(?:global|defaults|listen|frontend|backend|resolvers|peers|userlist)'(?: section)?/,
-  /did you mean '[a-z][a-z.-]{1,40}'|'(?:http-(?:request|response|check)|tcp-(?:request|check))(?: (?:set-header|add-header|send|expect|auth|redirect))?'/,
+  /did you mean '[a-z][a-z.-]{1,40}'|'(?:http-(?:request|response|check)|tcp-(?:request|check)) (?:set-header|add-header|send|expect|auth|redirect|deny)'/,
+  /(?<=: )'[a-z][a-z.-]{1,30}'(?= (?:expects|supports|cannot handle))/,
   // The first word of a server.
   /^(?:[245]\d\d(?:[ -][245]\.\d\.\d{1,2})?(?= |-|$)|[+-](?:OK|ERR|PONG)|\* (?:OK|BYE)|SSH-[12]\.\d{1,2}|HTTP\/\d(?:\.\d)? \d{3})/,
   /^(?:Found|Created|Accepted|Gone|Conflict|[Bb]usy|pong|PONG|ok|OK|ready)$|^-?(?:LOADING|MISCONF|MASTERDOWN|CLUSTERDOWN|BUSY|DENIED|OOM|NOAUTH|NOPERM|WRONGPASS)(?! (?:Redis|Errors|Link|The|command|Auth|invalid))|ESMTP/,
