@@ -84,7 +84,7 @@ const scenes: Record<string, (ask: Ask) => Promise<void>> = {
     using healthy = await makeCluster({})
     expect(await ask(...healthy.words)).toMatch(canPing ? /^OK / : /^UNKNOWN if lvs1 dies/)
     using broken = await makeCluster(stopped)
-    expect(await ask(...broken.words)).toMatch(/^WARNING if lvs1 dies/)
+    expect(await ask(...broken.words)).toMatch(canPing ? /^WARNING if lvs1 dies/ : /^UNKNOWN if lvs2 dies/)
   },
   async check_lvs_realserver(ask) {
     await using site = await startSite()
