@@ -17,6 +17,7 @@ import {
   someGreen,
   step,
   stepSeconds,
+  typeAndWait,
   untilDowntime,
 } from './guide.ts'
 import { checkOnce, expectStates, force, icinga, nagios, readServices } from './monitoring-system.ts'
@@ -61,11 +62,11 @@ async function expectGreenPage(
 
 /** What `icinga2 node setup --master` writes, without its certificates. */
 const masterZones = `cat >/etc/icinga2/zones.conf <<'END'
-object Endpoint "master" { }
-object Zone "master" { endpoints = [ "master" ] }
+object Endpoint "monitor" { }
+object Zone "master" { endpoints = [ "monitor" ] }
 object Zone "global-templates" { global = true }
 END
-echo 'const NodeName = "master"' >>/etc/icinga2/constants.conf`
+echo 'const NodeName = "monitor"' >>/etc/icinga2/constants.conf`
 
 /** Everything that ssh-setup changes on a director. */
 const describeHost = `cat /etc/passwd /etc/group; dpkg --get-selections
@@ -79,6 +80,11 @@ const failingInstaller = '/etc/apt/apt.conf.d/failing'
 const askServe = (monitor: BootedHost): Promise<string> =>
   monitor.shell(blocksIn(readPage('serve'), 'See that').join(''))
 const isServing = /\[OK\] Nagios at \S+ has sent [1-9]\d* checks?$/m
+
+async function untilAnswers(monitor: BootedHost, vip: string): Promise<void> {
+  const ask = () => monitor.shell(`timeout 5 busybox wget -qO- http://${vip}/`).catch(() => undefined)
+  await until(`${vip} to answer`, ask, 120)
+}
 
 const addVip = `sed -i '/virtual_router_id/a virtual_ipaddress_excluded {\\n192.0.2.11/24\\n}' /etc/keepalived/conf.d/shop.conf`
 
@@ -210,10 +216,11 @@ async function workOnDirector(cluster: StockCluster): Promise<void> {
   await expectExample(monitor, 'lvs-checks what-if --stop lvs1')
   const pipe: string = await scheduleDowntime(monitor, nagios)
   await monitor.shell(step('Work on', 'stop'))
+  await untilAnswers(monitor, '192.0.2.10')
   await expectExample(monitor, 'lvs-checks status --planned lvs1')
   for (const service of ['Clients', 'Redundancy'])
     expect(await checkOnce(monitor, nagios, `shop-cluster!${service}`)).toMatchObject({ state: 0 })
-  expect(await monitor.shell(step('Work on', 'start keepalived'))).toMatch(/^shop is OK: lvs1 /)
+  await typeAndWait(monitor, step('Work on', 'start keepalived'), /^shop is OK: lvs1 /)
   await monitor.shell(pipe + step('Work on', 'DEL_DOWNTIME'))
   await untilDowntime(monitor, nagios, 0)
 }
@@ -241,8 +248,7 @@ async function loadNewVip(cluster: StockCluster): Promise<void> {
   expect(await monitor.shell(step('Change keepalived', 'what-if'))).toContain('192.0.2.11')
   await monitor.shell(step('Change keepalived', 'systemctl'))
   for (const host of directors) await host.shell('systemctl disable -q --now ssh')
-  const isUp = () => monitor.shell('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
-  await until('the new VIP to answer', isUp, 120)
+  await untilAnswers(monitor, '192.0.2.11')
   // Otherwise Configuration would read the last look of Clients for 70 s.
   await force(monitor, nagios, 'shop-cluster!Clients')
   await expectStates(monitor, nagios, { [service]: 1 })

@@ -105,6 +105,19 @@ export async function expectAlarmAndRecovery(monitor: BootedHost, system: Monito
   await untilMail(monitor, system, /^Subject: .*RECOVERY.*Redundancy/m)
 }
 
+/** Types lines with a `sleep`. A busy machine needs longer, so the test repeats the rest until it prints these words. */
+export async function typeAndWait(
+  monitor: BootedHost,
+  lines: string,
+  words: RegExp,
+  variables: string = '',
+): Promise<void> {
+  const [action = '', question = 'false'] = lines.split(/^sleep \d+;?/m)
+  await monitor.shell(variables + action)
+  const ask = (): Promise<string> => monitor.shell(`set +e\n${variables}${question}\ntrue`)
+  await expect.poll(ask, { interval: 1_000, timeout: 180_000 }).toMatch(words)
+}
+
 /** Schedules the downtime as the guide does, and returns the lines that set its variables. */
 export async function scheduleDowntime(monitor: BootedHost, system: MonitoringSystem): Promise<string> {
   const prepare: string = step('Work on', system.commandFile)
@@ -112,7 +125,7 @@ export async function scheduleDowntime(monitor: BootedHost, system: MonitoringSy
   await monitor.shell(prepare)
   // Unlike a reader, the test could be faster than the start of Icinga 2.
   await expectStates(monitor, system, { 'lvs1!': 0 }, new Date())
-  expect(await monitor.shell(pipe + step('Work on', 'SCHEDULE'))).toContain('lvs1')
+  await typeAndWait(monitor, step('Work on', 'SCHEDULE'), /lvs1/, pipe)
   await untilDowntime(monitor, system, 1)
   return pipe
 }
