@@ -2,6 +2,7 @@ import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import { formatSize } from '../../../core/limits.ts'
 import type { Reader, Standing } from '../../../parsers/exchange/standing.ts'
+import { admitMessage } from '../../../parsers/foreign/door.ts'
 import type { Deadline } from '../../deadline.ts'
 import { type Failure, failure } from '../../outcome.ts'
 import type { Connection, ConnectionFacts } from '../connection-facts.ts'
@@ -106,8 +107,9 @@ export class Line {
     this.#state = 'left'
   }
 
+  /** The libraries for databases quote the server in their errors. */
   reportInvalid(error: unknown): void {
-    const reason: string = error instanceof Error ? error.message.slice(0, 200) : 'unknown error'
+    const reason: string = error instanceof Error ? admitMessage(error.message) : 'unknown error'
     this.onFailure(failure('malformed', `the answer is invalid (${reason})`, undefined, this.facts))
   }
 
