@@ -100,9 +100,9 @@ export const stages: readonly (readonly Step[])[] = [
   ],
   [
     {
-      name: 'bare-build',
-      about: 'the build on a bare Debian',
-      script: 'npm run test:bare -- test/e2e/build',
+      name: 'bare-all',
+      about: 'the build and all of npm test, as root on a bare Debian',
+      script: 'npm run test:bare -- --all',
       needs: ['prepare'],
       isSlow: true,
     },

@@ -34,6 +34,7 @@ const longest: readonly string[] = [
     'cluster/local-services',
     // Otherwise these files would come last, and the processors would be idle at the end.
     'oracle/oracle',
+    'cluster/agreement',
     'contract/pairs/pairs',
     'checks/keepalived-config/secrets',
     'releases/upgrade',
