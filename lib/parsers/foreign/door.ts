@@ -18,8 +18,12 @@ let vocabulary: ReadonlySet<string> | undefined
 
 function compileKnown(): RegExp {
   const all: string[] = splitList(`${phrases}|${httpReasons}`).sort((one, other) => other.length - one.length)
-  const literal: string = all.map(each => each.replace(/[.()[\]?*+]/g, '\\$&')).join('|')
-  return new RegExp(`(?<!\\w)(?:${shapes.map(({ source }) => source).join('|')}|(?i:${literal}))(?!\\w)`, 'g')
+  // The modifier (?i:) would be shorter. But V8 loses some of its matches when a long process stops optimizing expressions.
+  const literal: string = all
+    .map(each => each.replace(/[.()[\]?*+]/g, '\\$&'))
+    .join('|')
+    .replace(/[a-z]/gi, letter => `[${letter.toLowerCase()}${letter.toUpperCase()}]`)
+  return new RegExp(`(?<!\\w)(?:${shapes.map(({ source }) => source).join('|')}|${literal})(?!\\w)`, 'g')
 }
 
 /**

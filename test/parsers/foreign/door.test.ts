@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
@@ -86,4 +87,20 @@ test.each(keepalivedLines)('the stored form of %j shows the same trouble', templ
   expect(stored.text).not.toContain('sesame')
   expect(findTroubles([stored])).toEqual(findTroubles([line]))
   expect(followTracking([stored], 0).refused).toEqual(followTracking([line], 0).refused)
+})
+
+// V8 does that by itself in a process that has compiled many expressions, such as lvs-checks serve.
+test('each phrase is known in any case, also if V8 does not optimize the expression', () => {
+  const all = splitList(phrases).flatMap(each => [
+    each,
+    each.toLowerCase(),
+    each.replace(/^./, first => first.toUpperCase()),
+  ])
+  const script = `import { admit } from '${import.meta.dirname}/../../../lib/parsers/foreign/door.ts'
+    console.log(JSON.stringify(${JSON.stringify(all)}.filter(each => !admit(each).includes(each))))`
+  const lost = execFileSync(process.execPath, ['--no-regexp-optimization'], {
+    input: script,
+    encoding: 'utf8',
+  })
+  expect(JSON.parse(lost)).toEqual([])
 })

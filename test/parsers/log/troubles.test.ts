@@ -363,7 +363,9 @@ describe('lines that a journal marks as errors', () => {
 
   test('lines that differ only in numbers are one trouble', () => {
     const lines = ['attempt 1 lost', 'attempt 2 lost'].map(text => line(text, { priority: 3 }))
-    expect(findTroubles(lines)).toMatchObject([{ count: 2, text: expect.stringContaining('keepalived reports an error') }])
+    expect(findTroubles(lines)).toMatchObject([
+      { count: 2, text: expect.stringContaining('keepalived reports an error') },
+    ])
   })
 })
 

@@ -10,6 +10,9 @@ import { closeCleanly, hangUp } from '../hang-up.ts'
 import { explainSocketError } from '../socket-error.ts'
 import type { Target } from '../target.ts'
 
+/** Why we stop reading an answer, in our own words. */
+export class OwnReason extends Error {}
+
 /** Of all answers together. Real servers send less than a tenth. */
 const mostBytes = 16_384
 
@@ -109,7 +112,8 @@ export class Line {
 
   /** The libraries for databases quote the server in their errors. */
   reportInvalid(error: unknown): void {
-    const reason: string = error instanceof Error ? admitMessage(error.message) : 'unknown error'
+    const message: string = error instanceof Error ? error.message : 'an unknown error'
+    const reason: string = error instanceof OwnReason ? message : admitMessage(message)
     this.onFailure(failure('malformed', `the answer is invalid (${reason})`, undefined, this.facts))
   }
 
@@ -121,7 +125,7 @@ export class Line {
   readonly #receive = (part: Buffer): void => {
     this.#bytes += part.length
     try {
-      if (this.#bytes > mostBytes) throw new RangeError(`longer than the limit of ${formatSize(mostBytes)}`)
+      if (this.#bytes > mostBytes) throw new OwnReason(`longer than the limit of ${formatSize(mostBytes)}`)
       this.heard = Buffer.concat([this.heard, part])
       this.#onData?.(part)
     } catch (error) {

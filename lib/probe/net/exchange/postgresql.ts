@@ -10,7 +10,7 @@ import {
 } from '../../../parsers/exchange/postgresql.ts'
 import { describeError, type Standing, serves } from '../../../parsers/exchange/standing.ts'
 import type { Exchange } from '../target.ts'
-import type { Line } from './line.ts'
+import { type Line, OwnReason } from './line.ts'
 
 export async function askPostgresql(line: Line, exchange: Exchange): Promise<Standing> {
   const { password } = exchange
@@ -45,7 +45,7 @@ async function logIn(line: Line, user: string, password: string, database: strin
   let challenges = 0
   // Each challenge costs up to 100,000 hashes.
   client.connection.prependListener('authenticationSASLContinue', () => {
-    if (++challenges > 1) throw new RangeError('a second challenge for the password')
+    if (++challenges > 1) throw new OwnReason('a second challenge for the password')
   })
   try {
     await client.connect()
