@@ -2,8 +2,17 @@
 import assert from 'node:assert/strict'
 import { type BootFact, readBootAnswer } from '../../lib/cluster/wire/boot.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { kernel, type QemuHost } from '../support/hosts/kernel.ts'
+import { Network } from '../support/hosts/network.ts'
+import { bootQemu } from '../support/hosts/qemu.ts'
+import type { Link } from '../support/hosts/wiring.ts'
 import { makeDisk } from './disk.ts'
-import { bootGuest, type Guest } from './guest.ts'
+
+/** These links stand for hardware. Their managers are i (ifupdown), d (systemd-networkd), m (NetworkManager) and s (a script). */
+const hardware: readonly Link[] = ['i', 'd', 'm', 's']
+  .flatMap(manager => [0, 1, 2, 3].map(number => manager + number))
+  .map((device, at) => ({ device, mac: `00:00:5e:00:53:${11 + at}` }))
 
 const kinds: readonly string[] = ['bond', 'vlan', 'dummy', 'macvlan', 'ipip']
 const links: readonly string[] = [
@@ -50,13 +59,13 @@ const loadByScript = `sed -i /ip_vs_ftp/d /etc/modules; echo modprobe ip_vs_ftp 
   systemctl -q disable docker containerd`
 
 export async function testBoot(folder: string, dist: string, say: (text: string) => void): Promise<void> {
-  using guest = await bootGuest(makeDisk(folder, dist, 'forms.sh'), folder)
-  await settle(guest)
-  await guest.shell(
-    `echo ${quoteWord(config)} >/etc/keepalived/keepalived.conf\n${makeContainers}\n${byHand}`,
-  )
-  const facts: BootFact[] = await askAgent(guest)
-  const there: string[] = await reboot(guest)
+  using qemu = await bootQemu(makeDisk(folder, dist, 'forms.sh'), folder, 'host')
+  await using network = new Network(kernel(qemu), { host: { links: hardware }, dhcp: '198.51.100.1' })
+  const host: QemuHost = await network.boot('host')
+  await settle(host)
+  await host.shell(`echo ${quoteWord(config)} >/etc/keepalived/keepalived.conf\n${makeContainers}\n${byHand}`)
+  const facts: BootFact[] = await askAgent(host)
+  const there: string[] = await reboot(host)
   const wrong = facts.filter(({ name, effect, place, obstacle }) => {
     say(
       `${name}: ${effect} (${obstacle?.reason ?? place}), and is ${there.includes(name) ? 'there' : 'gone'}`,
@@ -79,29 +88,30 @@ export async function testBoot(folder: string, dist: string, say: (text: string)
   }
   assert.deepEqual(Object.fromEntries(counts), expected)
 
-  await guest.shell(loadByScript)
-  const module = (await askAgent(guest)).find(({ kind }) => kind === 'module')
+  await host.shell(loadByScript)
+  const module = (await askAgent(host)).find(({ kind }) => kind === 'module')
   assert.match(`${module?.effect} by ${module?.place}`, /^restored by \/etc\/rc\.local/)
-  assert.ok((await reboot(guest)).includes('ip_vs_ftp'))
+  assert.ok((await reboot(host)).includes('ip_vs_ftp'))
 }
 
-async function askAgent(guest: Guest): Promise<BootFact[]> {
+async function askAgent(host: Host): Promise<BootFact[]> {
   const words: string = calls.map(call => `--call ${quoteWord(call)}`).join(' ')
-  const output: string = await guest.shell(`check_lvs_cluster --agent --boot -t 200 ${words}`)
+  const output: string = await host.shell(`check_lvs_cluster --agent --boot -t 200 ${words}`)
   const answer = readBootAnswer(output)
   assert.ok(answer?.ok, output)
   return answer.value.facts.filter(({ kind }) => kind !== 'keepalived' && kind !== 'setting')
 }
 
-async function reboot(guest: Guest): Promise<string[]> {
-  await guest.reboot()
-  await settle(guest)
-  return (await guest.shell(listLive)).split('\n')
+async function reboot(host: QemuHost): Promise<string[]> {
+  await host.reboot()
+  await settle(host)
+  return (await host.shell(listLive)).split('\n')
 }
 
 /** The managers of the network do not tell systemd when they are done. DHCP is their last step. */
-async function settle(guest: Guest): Promise<void> {
-  await guest.shell(`systemctl is-system-running --wait || systemctl --failed
+async function settle(host: Host): Promise<void> {
+  await host.shell(`. /vm/functions.sh
+    systemctl is-system-running --wait || systemctl --failed
     has_leases() { [ "$(ip -4 -o address | grep -c dynamic)" = 3 ]; }
     wait_until has_leases || { ip -br address; exit 1; }`)
 }

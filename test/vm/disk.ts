@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { findProgram } from '../../lib/probe/programs/command.ts'
 import { buildFolder } from '../lab/machine/build.ts'
+import type { Disk } from '../support/hosts/qemu.ts'
 import { enterRoot } from '../support/root-template.ts'
 
 const packages = [
@@ -28,13 +29,6 @@ const template = join(buildFolder, `vm-root-${hash('sha1', packages.join()).slic
 
 /** The programs that this machine needs, with their packages. */
 const tools = { 'qemu-system-x86_64': 'qemu-system-x86', mmdebstrap: 'mmdebstrap', mke2fs: 'e2fsprogs' }
-
-/** The files from which QEMU boots. */
-export interface Disk {
-  readonly image: string
-  readonly kernel: string
-  readonly initrd: string
-}
 
 function run(...[command = '', ...argv]: readonly string[]): void {
   execFileSync(command, argv, { stdio: 'inherit' })

@@ -14,8 +14,6 @@ test.each(Object.entries<Situation>(situations))("Debian's kernel: %s", async (t
   // A recording does not contain the conversation of a health check.
   const call = situation.call.replace('check_ipvs_drift', '$& --no-health-checks')
   const { stdout, unknown } = await replay(call, recording)
-  // It names the file with the counters of an earlier run, which a recording does not have.
-  const needed = unknown.filter(question => question !== 'describeFile /proc/self/ns/net')
-  expect(needed, 'record again: npm run test:vm -- --record').toEqual([])
+  expect(unknown, 'record again: npm run test:vm -- --record').toEqual([])
   assertResult(situation, stdout)
 })

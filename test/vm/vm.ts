@@ -11,9 +11,13 @@ import { parseArgs } from 'node:util'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { bundleRecorder } from '../readers/bundle.ts'
 import { type Recording, writeRecordings } from '../readers/recording.ts'
+import type { Host } from '../support/hosts/host.ts'
+import { kernel } from '../support/hosts/kernel.ts'
+import { Network } from '../support/hosts/network.ts'
+import { bootQemu } from '../support/hosts/qemu.ts'
 import { testBoot } from './boot.ts'
 import { downloadDebian, makeDisk } from './disk.ts'
-import { bootGuest } from './guest.ts'
+import { plan } from './plan.ts'
 import { assertResult, type Situation, situations, type Title } from './situations.ts'
 
 const { values: options } = parseArgs({ options: { record: { type: 'boolean' }, boot: { type: 'boolean' } } })
@@ -33,9 +37,20 @@ if (options.boot) {
 }
 const disk = makeDisk(folder, join(project, 'dist'), 'install.sh', await bundleRecorder())
 say('the guest boots')
-using guest = await bootGuest(disk, folder)
+using qemu = await bootQemu(disk, folder, 'd1')
+await using network = new Network(kernel(qemu), plan)
+const [d1, m] = await Promise.all([
+  network.boot('d1'),
+  network.boot('m'),
+  network.boot('r1'),
+  network.boot('n1'),
+])
 const recordings = new Map<Title, Recording>()
-const { shell } = guest
+
+/** Runs a script that uses guest/functions.sh. */
+const withFunctions = (host: Host, script: string) => host.shell(`. /vm/functions.sh\n${script}`)
+const untilServing = (director: Host, servers: number) =>
+  withFunctions(director, `wait_until is_serving ${servers}`)
 
 /** A run takes long, so it goes on after a wrong result of a check. */
 function verify(test: () => void): void {
@@ -51,11 +66,13 @@ function verify(test: () => void): void {
 async function check(title: Title): Promise<string[]> {
   const situation: Situation = situations[title]
   const { on, call } = situation
-  const { output } = await guest.run(`on ${on} ${call}`)
+  const host = network.find(on)
+  const { stdout, stderr } = await host.run(call.split(' '))
+  const output = stdout + stderr
   say(`${title}\n${output.replace(/ \| .*/, '')}`)
   verify(() => assertResult(situation, output))
   if (options.record) {
-    const lines = await shell(`date +%s%3N; on ${on} node /usr/local/lib/recorder.cjs ${call}`)
+    const lines = await host.shell(`date +%s%3N; node /usr/local/lib/recorder.cjs ${call}`)
     const [now = '', json = ''] = lines.split('\n')
     recordings.set(title, { ...JSON.parse(json), now: [now] })
   }
@@ -63,7 +80,7 @@ async function check(title: Title): Promise<string[]> {
 }
 
 async function paste(host: Situation['on'], commands: readonly string[]): Promise<void> {
-  for (const command of commands) await shell(`on ${host} sh -c ${quoteWord(command)}`)
+  for (const command of commands) await network.find(host).shell(`sh -c ${quoteWord(command)}`)
 }
 
 const services = {
@@ -76,7 +93,8 @@ async function expectClients(expected: Partial<Record<Method, 'works' | 'never e
   const lines = Object.entries(expected).flatMap(([method, result]) =>
     services[method as Method].map(service => ({ service, text: `${service} ${result}\n` })),
   )
-  const output = await shell(
+  const output = await withFunctions(
+    m,
     lines.map(({ service }) => `echo ${service} $(try_service ${service})`).join('\n'),
   )
   assert.equal(output, lines.map(({ text }) => text).join(''))
@@ -88,31 +106,36 @@ const countServers = (methods: readonly Method[]) =>
 
 /** Gives d1 these services, and takes back the earlier fixes. */
 async function startAfresh(...methods: readonly Method[]): Promise<void> {
-  await shell(`rm -f /etc/{sysctl.d,modules-load.d}/ipvs-conntrack.conf
+  await d1.shell(`rm -f /etc/{sysctl.d,modules-load.d}/ipvs-conntrack.conf
     sysctl -qw net.ipv4.vs.conntrack=0
     if [ -e /etc/firewalld/direct.xml ]; then rm /etc/firewalld/direct.xml; firewall-cmd --reload; fi`)
   await configure(...methods)
 }
 
 async function configure(...methods: readonly Method[]): Promise<void> {
-  await shell(`print_config 150 ${methods.join(' ')} >/etc/keepalived/keepalived.conf
-    systemctl reload keepalived
-    wait_until is_serving d1 ${countServers(methods)}`)
+  await withFunctions(
+    d1,
+    `print_config 150 ${methods.join(' ')} >/etc/keepalived/keepalived.conf
+    systemctl reload keepalived`,
+  )
+  await untilServing(d1, countServers(methods))
 }
 
 async function askStatus(): Promise<string> {
-  const { output } = await guest.run('on m lvs-checks status d1 d2 --ssh -t 200')
+  const { stdout, stderr } = await m.run(['lvs-checks', 'status', 'd1', 'd2', '--ssh', '-t', '200'], {
+    env: { HOME: '/root' },
+  })
+  const output = stdout + stderr
   say(`status\n${output}`)
   return output
 }
 
-const reload = () => shell('firewall-cmd --reload')
-const startStandby = () => shell('systemctl start host@d2')
-const waitForBoot = () => shell('systemctl is-system-running --wait')
+const reload = () => d1.shell('firewall-cmd --reload')
+const waitForBoot = () => d1.shell('systemctl is-system-running --wait')
 const allWork = { direct: 'works', nat: 'works' } as const
 
 await waitForBoot()
-await shell('wait_until is_serving d1 1')
+await untilServing(d1, 1)
 await expectClients({ nat: 'no answer' })
 await paste('d1', await check('firewalld with NAT'))
 await reload()
@@ -130,7 +153,7 @@ await paste('d1', await check('firewalld once DR and TUN are exempt'))
 await expectClients(allWork)
 
 await startAfresh('direct', 'nat')
-await startStandby()
+const d2 = await network.boot('d2')
 await expectClients({ direct: 'never ends', nat: 'no answer' })
 const hints = await check('firewalld with all methods')
 const causes = await askStatus()
@@ -142,7 +165,8 @@ await expectClients(allWork)
 await reload()
 await expectClients(allWork)
 
-await shell('systemctl stop keepalived; wait_until is_serving d2 4')
+await d1.shell('systemctl stop keepalived')
+await untilServing(d2, 4)
 await expectClients({ direct: 'never ends', nat: 'no answer' })
 await paste('d2', await check('ufw with all methods'))
 await expectClients({ direct: 'works', nat: 'never ends' })
@@ -150,10 +174,9 @@ await paste('d2', await check('ufw once it allows the answers'))
 await expectClients(allWork)
 
 say('the guest reboots')
-await shell('systemctl enable host@d2')
-await guest.reboot()
+await d1.reboot()
 await waitForBoot()
-await shell('wait_until is_serving d1 4')
+await untilServing(d1, 4)
 await expectClients(allWork)
 for (const [title, { rules }] of Object.entries<Situation>(situations)) {
   if (rules === undefined) await check(title as Title)
@@ -161,7 +184,8 @@ for (const [title, { rules }] of Object.entries<Situation>(situations)) {
 const healthy = await askStatus()
 verify(() => assert.match(healthy, /^lvs is OK: /))
 verify(() => assert.doesNotMatch(healthy, /not checked/))
-await shell('systemctl stop keepalived; wait_until is_serving d2 4')
+await d1.shell('systemctl stop keepalived')
+await untilServing(d2, 4)
 await expectClients(allWork)
 
 if (options.record) writeRecordings([...recordings], 'vm')

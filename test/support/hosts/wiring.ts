@@ -74,8 +74,12 @@ export function layCables({ links }: Wiring, netns: string): string {
   )
 }
 
-/** A script for the switch: it plugs a host in, and configures it. Each program costs a guest 30 ms, so it calls few. */
-export function wire(host: Wiring, pid: string): string {
+/**
+ * A script for the switch: it plugs a host in, and configures it. Each program costs a guest 30 ms, so it calls few.
+ * @param netns as for `layCables`
+ * @param target the options of nsenter for this namespace; the default fits a pid
+ */
+export function wire(host: Wiring, netns: string, target: string = `--target ${netns} --net`): string {
   const links = host.links.filter(({ addresses }) => addresses.length > 0)
   // Duplicate address detection would keep keepalived from sending over IPv6 for up to two seconds.
   const withoutDetection: string[] = links
@@ -89,7 +93,7 @@ export function wire(host: Wiring, pid: string): string {
     ...addresses.map(each => `address add ${each} dev ${device}${isIpv6(each) ? ' nodad' : ''}`),
     `link set dev ${device} up`,
   ])
-  return `${layCables(host, pid)}nsenter --target ${pid} --net -- sh -e <<'HOST'
+  return `${layCables(host, netns)}nsenter ${target} -- sh -e <<'HOST'
 ${writes.join('')}${batch(['link set lo up', ...commands, ...host.ip])}HOST
 `
 }

@@ -13,36 +13,23 @@ echo '127.0.0.1 localhost host' >/etc/hosts
 systemd-id128 new >/etc/machine-id
 mkdir /share
 echo 'share /share 9p trans=virtio,msize=262144 0 0' >/etc/fstab
-cp /vm/jobs.service /etc/systemd/system/
+cp /vm/{jobs,lan}.service /etc/systemd/system/
 
-# These links stand for hardware. The names of the managers are i (ifupdown), d (systemd-networkd), m (NetworkManager) and s (a script).
-put /usr/local/lib/cables <<'END'
-ip netns add switch
-ip -n switch link add br0 up type bridge
-ip -n switch address add 198.51.100.1/24 dev br0
-at=10
-for link in {i,d,m,s}{0..3}; do
-  at=$((at + 1))
-  ip -n switch link add $link up master br0 type veth peer name $link address 00:00:5e:00:53:$at netns 1
-  echo "static_lease 00:00:5e:00:53:$at 198.51.100.$at"
-done >/run/udhcpd.conf
-printf '%s\n' 'interface br0' 'lease_file /run/leases' 'option subnet 255.255.255.0' >>/run/udhcpd.conf
-ip netns exec switch busybox udhcpd /run/udhcpd.conf
-END
-put /etc/systemd/system/lan.service <<'END'
+# The plan in boot.ts has the links, their MACs, and the host dhcp.
+printf 'static_lease 00:00:5e:00:53:%s 198.51.100.%s\n' $(seq 11 26 | sed p) | put /etc/leases.conf
+printf '%s\n' 'interface eth0' 'lease_file /run/leases' 'option subnet 255.255.255.0' | put /etc/leases.conf
+put /etc/systemd/system/leases.service <<'END'
 [Unit]
-DefaultDependencies=no
-After=systemd-udev-trigger.service local-fs.target
+After=lan.service
 Before=network-pre.target
-Wants=network-pre.target
 [Service]
-Type=oneshot
-RemainAfterExit=yes
-ExecStart=/bin/bash -ec 'eval "$$(cat /usr/local/lib/cables)"'
+Type=exec
+NetworkNamespacePath=/run/netns/dhcp
+ExecStart=/bin/busybox udhcpd -f /etc/leases.conf
 [Install]
 WantedBy=multi-user.target
 END
-systemctl -q enable lan jobs
+systemctl -q enable lan jobs leases
 
 put /etc/network/interfaces <<'END'
 auto ibond ibond.5 vlan6 i1

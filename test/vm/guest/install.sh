@@ -1,8 +1,8 @@
 #!/bin/bash
 # Turns a copy of Debian into the disk of the guest. It runs in a chroot, because the guest is 30 times slower.
-# The guest itself is d1, so that its reboot also resets the kernel. The other hosts are containers that share its /usr.
+# The guest itself is d1, so that its reboot also resets the kernel. d2, r1 and n1 are containers that share its /usr.
 set -eu
-. /vm/hosts.sh
+. /vm/functions.sh
 
 printf '%s\n' '127.0.0.1 localhost' 192.0.2.{'100 m','2 d1','3 d2','21 r1'} '198.51.100.31 n1' >/etc/hosts
 ssh-keygen -q -t ed25519 -N '' -f ~root/.ssh/id_ed25519
@@ -13,8 +13,8 @@ systemctl -q mask {serial-getty@ttyS0,getty@tty1,getty-static,console-getty,e2sc
   systemd-{hwdb-update,journal-catalog-update}.service {apt-daily,apt-daily-upgrade,e2scrub_all,fstrim,dpkg-db-backup}.timer
 
 for host in d2 r1 n1; do
-  mkdir -p /hosts/$host/{usr,dev,proc,sys,run,tmp,vm}
-  cp -a /etc /var /root /bin /sbin /lib /lib64 /hosts/$host/
+  mkdir -p /hosts/$host/{usr,dev,proc,sys,run,tmp}
+  cp -a /etc /var /root /bin /sbin /lib /lib64 /vm /hosts/$host/
   mount --bind /usr /hosts/$host/usr
   mount --rbind /dev /hosts/$host/dev
   mount -t proc proc /hosts/$host/proc
@@ -63,6 +63,8 @@ END
 print_config 150 nat >/etc/keepalived/keepalived.conf
 print_config 100 direct nat >/hosts/d2/etc/keepalived/keepalived.conf
 
+# The plan gives r1 an address on tunl0.
+echo ipip >/etc/modules-load.d/ipip.conf
 mkdir /share
 echo 'share /share 9p trans=virtio,msize=262144 0 0' >/etc/fstab
 cp /vm/*.service /etc/systemd/system/

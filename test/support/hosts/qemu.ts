@@ -1,33 +1,39 @@
+/** The second machine of the driver in kernel.ts. */
 import { spawn } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import type { Disk } from './disk.ts'
+import type { Run } from '../binary.ts'
 
-export interface Ended {
-  readonly exitCode: number
-  /** Both stdout and stderr. */
-  readonly output: string
+/** The files from which QEMU boots. The image needs the units in test/vm/guest/. */
+export interface Disk {
+  readonly image: string
+  readonly kernel: string
+  readonly initrd: string
 }
 
-/** Debian's kernel in QEMU, without a network device. */
-export interface Guest extends Disposable {
-  /** Runs a script of bash (with -e) as root on d1. It may use the functions of guest/hosts.sh. */
-  run(script: string): Promise<Ended>
-  /** The same, but it throws an error if the script fails. */
-  shell(script: string): Promise<string>
+/** Debian's kernel and systemd in QEMU, without a network device. Each boot pauses before the network, until /run/wired exists. */
+export interface Qemu extends Disposable {
+  /** The host of the plan that is the guest itself. */
+  readonly ownHost: string
+  /** Runs a script of bash (with -e) as root on the guest itself. Several can run at the same time. */
+  run(script: string): Promise<Run>
   reboot(): Promise<void>
 }
 
 /** Without KVM and on a busy machine, a boot takes several minutes. */
-const patience = 20 * 60_000
+const patience: number = 20 * 60_000
 
-export async function bootGuest({ image, kernel, initrd }: Disk, folder: string): Promise<Guest> {
-  const share = join(folder, 'share')
-  const log = join(folder, 'console.log')
+export async function bootQemu(
+  { image, kernel, initrd }: Disk,
+  folder: string,
+  ownHost: string,
+): Promise<Qemu> {
+  const share: string = join(folder, 'share')
+  const log: string = join(folder, 'console.log')
   mkdirSync(share)
-  const words = [
+  const words: string[] = [
     ...['-nodefaults', '-nic', 'none', '-display', 'none', '-cpu', 'Westmere', '-m', '3G'],
     // The clock of the guest counts instructions, so a busy machine causes no timeout and no failover.
     ...['-accel', 'tcg,tb-size=1024', '-icount', 'shift=0,sleep=on'],
@@ -45,12 +51,14 @@ export async function bootGuest({ image, kernel, initrd }: Disk, folder: string)
   const answers = new EventEmitter()
   const ended = new AbortController()
   qemu.once('close', () => ended.abort())
+  // If QEMU has ended, waitFor reports it.
+  qemu.stdin.on('error', () => undefined)
   createInterface({ input: qemu.stdout }).on('line', line => {
     const [id = '', exitCode] = line.trim().split(' ')
     answers.emit(id, Number(exitCode))
   })
   const waitFor = async (id: string): Promise<number> => {
-    const signal = AbortSignal.any([ended.signal, AbortSignal.timeout(patience)])
+    const signal: AbortSignal = AbortSignal.any([ended.signal, AbortSignal.timeout(patience)])
     const [exitCode] = await once(answers, id, { signal }).catch(() => {
       throw new Error(
         `the guest does not answer. Its console shows:\n${readFileSync(log, 'utf8').slice(-2_000)}`,
@@ -58,24 +66,21 @@ export async function bootGuest({ image, kernel, initrd }: Disk, folder: string)
     })
     return exitCode
   }
-  let jobs = 0
+  let jobs: number = 0
   const start = (script: string): string => {
-    const id = `job-${++jobs}`
-    writeFileSync(join(share, `${id}.sh`), `. /vm/hosts.sh\n${script}\n`)
+    const id: string = `job-${++jobs}`
+    writeFileSync(join(share, `${id}.sh`), `${script}\n`)
     qemu.stdin.write(`${id}\n`)
     return id
   }
-  const run: Guest['run'] = async script => {
-    const id = start(script)
-    return { exitCode: await waitFor(id), output: readFileSync(join(share, `${id}.out`), 'utf8') }
-  }
   await waitFor('ready')
   return {
-    run,
-    async shell(script) {
-      const { exitCode, output } = await run(script)
-      if (exitCode !== 0) throw new Error(`${script}\n${output}(exit ${exitCode})`)
-      return output
+    ownHost,
+    async run(script) {
+      const id: string = start(script)
+      const exitCode: number = await waitFor(id)
+      const read = (stream: string): string => readFileSync(join(share, `${id}.${stream}`), 'utf8')
+      return { exitCode, signal: null, stdout: read('stdout'), stderr: read('stderr') }
     },
     async reboot() {
       start('systemctl reboot')
