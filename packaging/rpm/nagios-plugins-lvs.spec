@@ -4,7 +4,7 @@ Name:       nagios-plugins-lvs
 Version:    %{release_version}
 Release:    1
 Summary:    Checks for Linux Virtual Server clusters (keepalived, IPVS)
-License:    MIT AND ISC AND Unlicense
+License:    MIT AND ISC AND Unlicense AND Apache-2.0
 Packager:   %{maintainer}
 Recommends: iputils
 Recommends: ndisc6

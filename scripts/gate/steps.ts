@@ -44,11 +44,6 @@ export const stages: readonly (readonly Step[])[] = [
       about: "npm ci and npm start as nobody, with Debian's npm",
       script: startWithNpm('9.2.0'),
     },
-    {
-      name: 'fuzz',
-      about: 'the fuzzer, always with the same cases',
-      script: 'npm run fuzz -- --cases 60 --seed 1',
-    },
     { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
   ],
   [
@@ -59,7 +54,7 @@ export const stages: readonly (readonly Step[])[] = [
       needs: ['start'],
     },
   ],
-  // The lab needs only one processor in its first minutes, and measures nothing then.
+  // The first tests of the lab measure nothing, so other steps can run beside them.
   [
     {
       name: 'lab',
@@ -86,6 +81,12 @@ export const stages: readonly (readonly Step[])[] = [
       about: 'hosts and daemons, and a short path through the night, the guide and the packages',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
+    },
+    // It mostly waits.
+    {
+      name: 'fuzz',
+      about: 'the fuzzer, always with the same cases',
+      script: 'npm run fuzz -- --cases 60 --seed 1',
     },
   ],
   [

@@ -116,7 +116,7 @@ function makeCases(config: string, table: string, http: string, tcp: string): re
     at('check_vip_conflict', { hostname: ['127.0.0.1'], count: '3' }, 'loopback', 'UNKNOWN'),
     at('check_vip_ping', { hostname: ['127.0.0.1'], packets: '1', verbose: '2' }, ' ms'),
     at('check_vip_service', { 'IP-address': '127.0.0.1', port: http, url: path }, '200 OK'),
-    at('check_vip_service', { hostname: '127.0.0.1', port: tcp, expect: [banner] }, '220 ready', 'OK', {
+    at('check_vip_service', { hostname: '127.0.0.1', port: tcp, expect: [banner] }, "answers '220 …'", 'OK', {
       mode: 'tcp',
     }),
     at(
@@ -134,7 +134,7 @@ function makeCases(config: string, table: string, http: string, tcp: string): re
     at(
       'check_vip_service',
       { hostname: '127.0.0.1', port: String(echo.port), send: banner, expect: [banner] },
-      '220 ready',
+      "answers '220 …'",
       'OK',
       { mode: 'udp' },
     ),

@@ -13,18 +13,14 @@ const patience = 30_000
 /** The cases run in another process, so the fuzzer survives even a crash of Node, and knows the case. */
 export async function startRunner(): Promise<Runner> {
   let { child, targets } = await startWorker()
-  const run = async (each: Case, isRepeated = false): Promise<string | undefined> => {
+  const run = async (each: Case): Promise<string | undefined> => {
     const timer = setTimeout(() => child.kill('SIGKILL'), patience)
     child.send(each, () => undefined)
     const answer = await listen<{ problem?: string }>(child).finally(() => clearTimeout(timer))
     if (typeof answer !== 'string') return answer.problem
     const problem = child.killed ? 'it does not end' : `Node has ended with ${answer}`
-    const isCertain = child.killed || isRepeated
     child = (await startWorker()).child
-    if (isCertain) return problem
-    // A case that passes the second time would be useless as a fixture.
-    console.log(`fuzz: ${each.target}: ${problem}, trying this case again`)
-    return run(each, true)
+    return problem
   }
   return { targets, run, [Symbol.dispose]: () => void child.kill('SIGKILL') }
 }

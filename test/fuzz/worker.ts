@@ -8,21 +8,25 @@ const targets = [...(await listParsers()), ...(await listChecks())]
 process.on('message', async ({ target: name, input }: Case) => {
   const target = targets.find(each => each.name === name)
   if (target === undefined) return process.send?.({ problem: 'this target does not exist' })
-  // The first run may have paid for compiling, or for the garbage of others.
-  return process.send?.({ problem: (await findProblem(target, input)) && (await findProblem(target, input)) })
+  return process.send?.({ problem: await findProblem(target, input) })
 })
 process.send?.(targets.map(({ name, group, seeds }) => ({ name, group, seeds })))
 
-async function findProblem({ run, expands }: Target, input: string): Promise<string | undefined> {
-  const before = measure()
+async function findProblem(target: Target, input: string): Promise<string | undefined> {
   try {
-    await run(input)
+    // The first run may have paid for compiling, or for the garbage of others. So it only warms up if it is too expensive.
+    return (await findExcess(target, input)) && (await findExcess(target, input))
   } catch (error) {
     return String(error instanceof Error ? error.stack : error)
       .split('\n', 3)
       .join('\n')
       .slice(0, 500)
   }
+}
+
+async function findExcess({ run, expands }: Target, input: string): Promise<string | undefined> {
+  const before = measure()
+  await run(input)
   const after = measure()
   // A fixed amount, and 15 µs and 500 bytes for each byte. Waiting does not count, so a busy machine changes little.
   const limits = {

@@ -31,13 +31,14 @@ need(
     expect(bySudo).not.toContain('within 15 min')
   })
 
-  test('a file: names are quoted, its limits are reported, and it must be closed to others', async () => {
+  test('a file: no command gets a name with characters of the shell, its limits are reported, and it must be closed to others', async () => {
     const output = await runInSandbox(`start="$(date -Is) lvs1"; file=/run/syslog
       fill() { yes "$start cron[1]: a harmless line" | head -c $1 >>$file; echo >>$file; ${check} --log $file; echo NEXT; }
       echo "$start Keepalived_vrrp[9]: Error exec-ing command '/bin/x&id', error 2: No such file" >$file
       fill 6M; fill 12M; chmod o+w $file; fill 0`)
     const [flooded, tooLong, open] = output.split('NEXT')
-    expect(flooded).toContain("head -n 1 '/bin/x&id'")
+    expect(flooded).toContain('the script … cannot start (No such file)')
+    expect(flooded).not.toContain('x&id')
     expect(flooded).toContain('cannot tell who wrote a line')
     expect(tooLong).toContain('[UNKNOWN] too many lines in /run/syslog')
     expect(open).toContain('every user may write')

@@ -84,11 +84,14 @@ describe.each(releases.filter(release => existsSync(join(fixtures, release, 'ans
 
   test.each(Object.entries(answers))('this monitoring host loses nothing of its %s', (_, text) => {
     const { problem, began, ended, reports, view } = unpack(text)
-    const { host: _host, clock: _clock, ...ownView } = view ?? {}
+    // The monitoring host adds these keys itself.
+    const { host: _host, clock: _clock, time: _time, ...ownView } = view ?? {}
     expect(readAnswer(text)).toMatchObject({
       began,
       ended,
-      reports: reports.map(({ host: _host, peer: _peer, port: _port, ...report }: Report) => report),
+      reports: reports.map(
+        ({ host: _host, peer: _peer, port: _port, time: _time, ...report }: Report) => report,
+      ),
       ...(problem && { problem }),
       ...(view && { view: ownView }),
     })

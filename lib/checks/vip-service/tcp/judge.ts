@@ -58,7 +58,7 @@ function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: Tcp
     state: chosenStates[mismatch],
     actions:
       adviseTls(attempt, expected) ??
-      (isCut ? [look('To see the whole answer, run check_vip_service with -v')] : undefined),
+      (isCut ? [look('Use the option -v of check_vip_service to see the whole answer')] : undefined),
     ...(isCut && { details: [`the whole answer: ${quote(received.trim(), 200)}`] }),
   })
 }
