@@ -28,7 +28,10 @@ need(
 
   test.each<[end: string, unpack: (path: string, to: string) => Promise<unknown>]>([
     ['_arm64.deb', (path, to) => run('dpkg-deb', ['--extract', path, to])],
-    ['.aarch64.rpm', (path, to) => run('rpm', ['--root', to, '--nodeps', '--ignorearch', '--install', path])],
+    [
+      '.aarch64.rpm',
+      (path, to) => run('rpm', ['--root', to, '--nodeps', '--noscripts', '--ignorearch', '--install', path]),
+    ],
     ['-linux-arm64.tar.xz', (path, to) => run('tar', ['--extract', '--file', path, '--directory', to])],
   ])('%s contains a working program', async (end, unpack) => {
     const root = join(folder.path, end)
