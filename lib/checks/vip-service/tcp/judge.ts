@@ -43,7 +43,9 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   }
   // Advice has the state OK.
   const well = exchange?.finding.state === 'OK' ? exchange.finding : slow
-  return { ...judgeAnswer({ ...well, metrics }, judged, reasons), seconds }
+  const isCut: boolean = !protocol && !expected.jail && admit(received) !== received
+  const details: readonly string[] = isCut ? [`the whole answer: ${quote(received, 200)}`] : well.details
+  return { ...judgeAnswer({ ...well, metrics, details }, judged, reasons), seconds }
 }
 
 function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: TcpGiven): Finding | undefined {
@@ -59,6 +61,5 @@ function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: Tcp
     actions:
       adviseTls(attempt, expected) ??
       (isCut ? [look('Use the option -v of check_vip_service to see the whole answer')] : undefined),
-    ...(isCut && { details: [`the whole answer: ${quote(received.trim(), 200)}`] }),
   })
 }

@@ -42,7 +42,8 @@ export function judgeReply(
     [content?.finding.rule ?? '']: content?.reason,
     slow: 'too slow',
   }
-  return { ...judgeAnswer(slow, judged, reasons), seconds, lost, answeredFrom }
+  const well: Finding = { ...slow, details: content?.finding.details ?? [] }
+  return { ...judgeAnswer(well, judged, reasons), seconds, lost, answeredFrom }
 }
 
 function reportSource({ name, report }: Server, asked: string, answeredFrom: string): Finding {
