@@ -125,6 +125,18 @@ describe('dependencies point one way', () => {
     ).toEqual([])
   })
 
+  test('look/ reports no problem, and nothing above it asks a host', () => {
+    const judging = imports.filter(
+      ({ from, to }) => /^lib\/cluster\/look\//.test(from) && /rules\/cluster/.test(to),
+    )
+    const asking = imports.filter(
+      ({ from, to }) =>
+        /^lib\/cluster\/(?:model|predict|diagnose|tell)\//.test(from) &&
+        /^lib\/(?:cluster\/look\/|probe\/(?:probes|deadline))/.test(to),
+    )
+    expect([...judging, ...asking].map(show)).toEqual([])
+  })
+
   test('there are no circular imports', () => {
     expect(findCircles(imports.filter(({ from }) => /^(?:lib|plugins)\//.test(from)))).toEqual([])
   })

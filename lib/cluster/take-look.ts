@@ -19,7 +19,8 @@ export async function takeLook(given: ClusterOptions, context: Context): Promise
     return (await import('./recall-certificates.ts')).recallCertificates(look, options, context.probes)
   if (options.generated === undefined || look.problem !== undefined) return look
   const { checkGenerated } = await import('./look/generated.ts')
-  return { ...look, reports: [...look.reports, ...(await checkGenerated(look, options, context.probes))] }
+  const lapses = await checkGenerated(look, options, context.probes)
+  return lapses.length === 0 ? look : { ...look, lapses: [...(look.lapses ?? []), ...lapses] }
 }
 
 /** Each service has its own downtimes, as they are now. */
@@ -49,7 +50,16 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
   if (look.sources === undefined || look.sources.some(({ silence }) => silence !== undefined))
     return undefined
   const reports = look.reports.slice(look.reports.length - compared)
-  return { ...look, reports, views: [], direct: undefined, skipped: undefined, isOnlyConfiguration: true }
+  const lapses = look.lapses?.filter(({ kind }) => kind !== 'silent agent')
+  return {
+    ...look,
+    reports,
+    lapses,
+    views: [],
+    direct: undefined,
+    skipped: undefined,
+    isOnlyConfiguration: true,
+  }
 }
 
 async function lookAndStore(place: Place, options: ClusterOptions, context: Context): Promise<Look> {

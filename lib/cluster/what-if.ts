@@ -6,6 +6,7 @@ import { joinWords, quote } from '../core/text.ts'
 import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
+import { askReload } from './ask-reload.ts'
 import type { Found } from './look/agents.ts'
 import { askAboutBoot } from './look/boot.ts'
 import { readFiles } from './look/files.ts'
@@ -18,7 +19,6 @@ import { findSimulated } from './predict/moves.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
-import { predictReload } from './predict/reload/predict.ts'
 import { predictRestart } from './predict/restart.ts'
 import { predictBackEndFailure } from './predict/services/back-ends.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
@@ -39,7 +39,7 @@ export interface Questions {
   readonly 'keepalived-version': string | undefined
 }
 
-export interface Forecast {
+export interface Predicted {
   readonly cluster: Cluster
   readonly predictions: readonly Prediction[]
 }
@@ -49,7 +49,7 @@ export async function askWhatIf(
   questions: Questions,
   options: ClusterOptions,
   context: Context,
-): Promise<Forecast> {
+): Promise<Predicted> {
   if (questions['files-only']) {
     const files = await readFiles(options, questions['keepalived-version'], context)
     const cluster = assumeHealthyHosts(makeCluster(files))
@@ -68,7 +68,7 @@ export async function predictFromLook(
   look: Look,
   context: Context,
   found?: Found,
-): Promise<Forecast> {
+): Promise<Predicted> {
   const cluster = { ...makeCluster(look), isSaved: found === undefined }
   if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
   if (!hasConfiguration(cluster))
@@ -107,7 +107,7 @@ async function answer(
     }))
     if (new Set(requests.map(({ host }) => host)).size < requests.length)
       throw new Refusal('--reload names a director twice')
-    return predictReload(cluster, requests, { probes, deadline, asking: found?.asking })
+    return askReload(cluster, requests, { probes, deadline, asking: found?.asking })
   }
   if (restart !== undefined)
     return [predictRestart(cluster, findHost('--restart', restart, cluster, true).name)]

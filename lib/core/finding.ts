@@ -1,10 +1,12 @@
 import { type Action, addLastingSteps, mergeHints } from './action.ts'
 import type { Gap } from './gap.ts'
 import { judgeMetric, type Metric } from './metric.ts'
+import { joinObserved, type Observed } from './observed.ts'
 import { type Phrase, say } from './phrase.ts'
 import { describeRange } from './range.ts'
 import type { Impact, Rule, RuleId, Rules } from './rule.ts'
 import { type Level, type State, severity, worst } from './state.ts'
+import type { KnownValues, ValuesFor } from './values.ts'
 
 /** A place in a text file; line and column count from 1. */
 export interface Span {
@@ -40,9 +42,6 @@ const aboutLists = [
   'trackers',
 ] as const
 
-/** What was measured or found. */
-export type Values = Readonly<Record<string, string | number | boolean | undefined>>
-
 /**
  * One node of the result tree. All output comes from this tree: first line, long output, perfdata, JSON and exit code.
  *
@@ -65,7 +64,9 @@ export interface Finding {
   readonly restated?: true
   readonly about?: About
   readonly clients?: Impact
-  readonly values?: Values
+  readonly values?: KnownValues
+  /** For the model of a cluster. No output shows it. */
+  readonly observed?: Observed
   /** One or two things to do. Shown for problems and advice. */
   readonly actions?: readonly Action[]
   /** The last line of the output, which the monitoring system passes to the next run. Only the root has it. */
@@ -84,7 +85,7 @@ export interface Finding {
 
 /** The optional parts of a statement. */
 export type Extras = Partial<
-  Pick<Finding, 'span' | 'actions' | 'explanation' | 'details' | 'metrics' | 'children'>
+  Pick<Finding, 'span' | 'actions' | 'explanation' | 'details' | 'metrics' | 'observed' | 'children'>
 >
 
 /** Makes a statement without a rule. */
@@ -94,18 +95,19 @@ export function state(level: Level, text: Phrase, extras: Extras = {}): Finding 
 }
 
 /** The facts of a problem. Only a rule with thresholds or an option lets the judge choose the state. */
-export type ProblemFacts<R extends Rule = Rule> = Extras &
-  Pick<Finding, 'variant' | 'about' | 'clients' | 'values'> & {
+export type ProblemFacts<R extends Rule = Rule, Given = unknown> = Extras &
+  Pick<Finding, 'variant' | 'about' | 'clients'> & {
+    readonly values?: Given & ValuesFor<R, Given>
     readonly case?: R extends { cases?: infer Cases } ? keyof Cases & string : never
     readonly state?: R extends { state: 'range' } | { stateOption: string } ? Level : never
     /** Its thresholds decide the state, as in measure(). */
     readonly metric?: R extends { state: 'range' } ? Metric : never
   }
 
-export type Reporter<Table extends Rules> = <Id extends keyof Table & string>(
+export type Reporter<Table extends Rules> = <Id extends keyof Table & string, const Given = unknown>(
   rule: Id,
   text: Phrase,
-  facts?: ProblemFacts<Table[Id]>,
+  facts?: ProblemFacts<Table[Id], Given>,
 ) => Finding
 
 /** Returns the function that reports the rules of a table, each in the state that the table gives it. */
@@ -124,7 +126,14 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
     const impact =
       made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : (clients ?? expected)
     const actions = addLastingSteps(made.actions ?? [])
-    return Object.assign(made, { actions, rule: rule as RuleId, variant, about, clients: impact, values })
+    return Object.assign(made, {
+      actions,
+      rule: rule as RuleId,
+      variant,
+      about,
+      clients: impact,
+      values: values as KnownValues,
+    })
   }
 }
 
@@ -156,6 +165,11 @@ export function measure(text: Phrase, metric: Metric, extras: Extras = {}): Find
 export function metricsOf(finding: Finding): readonly Metric[] {
   if (finding.children.length === 0) return finding.metrics
   return [...finding.metrics, ...finding.children.flatMap(metricsOf)]
+}
+
+/** The facts in all nodes of a tree. */
+export function observedIn({ observed = {}, children }: Finding): Observed {
+  return children.length === 0 ? observed : joinObserved([observed, ...children.map(observedIn)])
 }
 
 /** The statements of a tree without their evidence. An empty group counts as a statement. */

@@ -103,14 +103,14 @@ export function renderJson(
 }
 
 /** A finding as `--output json` shows it: with its facts, and with the sentences that are made from them. */
-export interface PublishedFinding extends Omit<Finding, 'text' | 'children'> {
+export interface PublishedFinding extends Omit<Finding, 'text' | 'observed' | 'children'> {
   readonly text: string
   readonly hint?: string
   readonly children: readonly PublishedFinding[]
 }
 
 export function publish(
-  finding: Finding,
+  { observed: _, ...finding }: Finding,
   children = finding.children.map(each => publish(each)),
 ): PublishedFinding {
   return { ...finding, text: spell(finding.text), hint: spellHint(finding.actions), children }

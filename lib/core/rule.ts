@@ -48,6 +48,8 @@ export interface Rule extends Links {
   readonly stateOption?: string
   /** Unless a finding knows better. Default: `nothing yet`. */
   readonly clients?: Impact
+  /** From declareValues(). A rule needs that if other code reads its values. */
+  readonly values?: object
   readonly traits?: readonly Trait[]
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string

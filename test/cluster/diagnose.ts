@@ -1,5 +1,5 @@
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { type Cause, type Story, tellStory } from '../../lib/cluster/tell/story.ts'
+import { type Story, type ToldFault, tellStory } from '../../lib/cluster/tell/story.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 
 /** What `status` tells about a look. */
@@ -8,7 +8,7 @@ export function diagnose(look: Look): Story {
 }
 
 /** All that `status` tells about a cause, after the sentence about clients. */
-export function describeWhole({ reason, explanation = [] }: Cause): string {
+export function describeWhole({ reason, explanation = [] }: ToldFault): string {
   return [reason[0], ...explanation].join('. ')
 }
 

@@ -62,7 +62,7 @@ test('the sentence about a cluster counts only the services that got a request',
 })
 
 test('a standby that was not tested is not a fault of the cluster', () => {
-  const untested = { ...state('UNKNOWN', 'not tested'), values: { role: 'untested' } }
+  const untested = { ...state('UNKNOWN', 'not tested'), values: { role: 'untested' as const } }
   const report = { check: 'check_lvs_realserver', target: '', ...summarize(group('x', [untested])) }
   expect(withoutUntested(report)).toMatchObject({ state: 'OK', problems: [] })
 })

@@ -3,6 +3,7 @@ import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { RuleId } from '../../lib/core/rule.ts'
 import { check as drift } from '../../plugins/check_ipvs_drift.ts'
 import { shares } from '../checks/ipvs-drift/shares.ts'
 import type { Change } from '../lab/changes.ts'
@@ -148,7 +149,7 @@ describe('a UDP service', () => {
   const overUdp = (report: Report): Report => ({ ...report, protocol: 'UDP' })
   const site: Change = text => text.replace('{ check: none }', '{ check: dns }')
   const about = { realServers: ['192.0.2.22'] }
-  const failing = (rule: string, reason: string): Report =>
+  const failing = (rule: string, reason: RuleId): Report =>
     overUdp(reportOf(asked, rule, 'it fails', { about, clients: 'some fail', values: { reason } }))
 
   test('a TCP_CHECK is blind to its silence', () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
 import type { Report, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { RuleId } from '../../lib/core/rule.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
 import { lookOf } from './model.ts'
@@ -96,7 +97,7 @@ describe('a network that only the directors reach', () => {
   })
 
   test('needs no direct request to a real server', () => {
-    const direct = (reason: string): Report =>
+    const direct = (reason: RuleId): Report =>
       reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'realserver-failed', 'fails', {
         state: 'WARNING',
         about: { realServers: servers },

@@ -13,6 +13,7 @@ import {
 import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { fix } from '../../lib/core/action.ts'
+import { forReaders } from '../../lib/core/values.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { balancing, pair, synced, tracking } from '../checks/lvs-failover/cluster.ts'
 import { directorConfig } from '../lab/config.ts'
@@ -76,7 +77,7 @@ describe('comes back as it was', () => {
     const long = 'a\x1b\u202e\udc80 '.repeat(4_000)
     const values = { a: Number.NaN, b: Infinity, c: -Infinity, d: undefined, long }
     const report = reportOf({ host: 'constructor', check: 'check_ipvs_drift' }, 'not-checked', long, {
-      values,
+      values: forReaders(values),
       actions: [fix(long, long)],
     })
     const metrics = [Number.NaN, undefined, 0].map(value => ({ label: 'x', value, unit: '' }) as const)

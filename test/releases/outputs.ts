@@ -59,7 +59,7 @@ const action: Required<Omit<Action, symbol>> = {
   isComparison: true,
   isLasting: true,
 }
-const sample: Required<Finding> = {
+const sample: Required<Omit<Finding, 'observed'>> = {
   kind: 'statement',
   state: 'WARNING',
   text: 'x',

@@ -1,7 +1,16 @@
 import { type Finding, group } from '../../core/finding.ts'
+import type { Observed } from '../../core/observed.ts'
+import { formatService } from '../../core/service.ts'
 import { fitHints } from '../fit-hints.ts'
 import { reportLeftToScript } from '../standby-script.ts'
-import { compare, type Drift, isFailed, isHealthy, listServers } from './compare/compare.ts'
+import {
+  compare,
+  type Drift,
+  isFailed,
+  isHealthy,
+  listServers,
+  type ServiceDrift,
+} from './compare/compare.ts'
 import { blameOwner, setAside } from './differences/judge/other-owner.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
 import {
@@ -69,7 +78,17 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   }
   const metrics = metricsOf(drift, table.value, globals.length, options)
   const summary = summarize(drift.services, findings, config, table.value)
-  return { ...summary, details: [...summary.details, ...details], metrics }
+  const observed: Observed = {
+    countsConnections: table.value.source !== 'save',
+    withOtherRole: drift.services.flatMap(listWithOtherRole),
+  }
+  return { ...summary, details: [...summary.details, ...details], metrics, observed }
+}
+
+function listWithOtherRole({ expected: { service }, pairs }: ServiceDrift): string[] {
+  return pairs.flatMap(({ status, expected }) =>
+    status === 'standby' ? `${formatService(service)} ${expected.name}` : [],
+  )
 }
 
 function select({ services, strays, inconsistentTimeouts, excess }: Drift, options: DriftOptions): Drift {

@@ -2,6 +2,7 @@ import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
+import type { Observed } from '../../core/observed.ts'
 import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
 import { count, joinWords, withVerb } from '../../core/text.ts'
 import { describePacketFilter } from '../packet-filter/words.ts'
@@ -46,6 +47,11 @@ export function summarize(judged: Judged): Finding {
     ...(usesGatewayVip === undefined ? [] : [countMetric('gateway_is_vip', Number(usesGatewayVip))]),
     ...passed.flatMap(metricsOf),
   ]
+  const observed: Observed = {
+    listens: services > 0 && sockets !== undefined ? open > 0 : undefined,
+    vips: { needed: vips.length, bound: hasRoutes ? active : undefined, elsewhere: notOnLo },
+    usesGatewayVip,
+  }
   const details = [
     ...vips.map(vip => describeVip(vip, ports)),
     ...(sockets === undefined ? [] : [`open ports according to ${sockets.from}`]),
@@ -61,7 +67,7 @@ export function summarize(judged: Judged): Finding {
       ...(ports.length > 0 ? [`${open} of ${count(services, 'port')} open`] : []),
       ...shownLoad,
     ]
-    return group(words.join(', ') || 'this real server', problems, { metrics, details })
+    return group(words.join(', ') || 'this real server', problems, { metrics, details, observed })
   }
   const words = [
     ...describeLocations(vips),
@@ -70,7 +76,7 @@ export function summarize(judged: Judged): Finding {
     ...notes.words,
     ...shownLoad,
   ]
-  return state('OK', joinPhrases(words, ', '), { metrics, details })
+  return state('OK', joinPhrases(words, ', '), { metrics, details, observed })
 }
 
 function countMetric(label: string, value: number | undefined): Metric {

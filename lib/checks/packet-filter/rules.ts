@@ -1,15 +1,32 @@
 import type { Rules } from '../../core/rule.ts'
+import { declareValues } from '../../core/values.ts'
+
+/** Where and how the packet filter stops a packet. */
+export interface StopValues {
+  readonly filterRule?: string
+  readonly chain?: string
+  readonly how?: string
+  readonly to?: string
+  readonly sendsTo?: string
+  readonly mark?: number
+  readonly packets?: string
+  readonly blocks?: string
+  readonly checksPass?: boolean
+  readonly direction?: 'in' | 'out'
+}
 
 /** What check_lvs_director and check_lvs_realserver report about the packet filter. Their tables add the links. */
 export const packetFilterRules = {
   'firewall-refuses': {
     state: 'CRITICAL',
+    values: declareValues<StopValues>(),
     clients: 'all fail',
     when: 'a rule of the packet filter drops packets of the service or VRRP adverts, or sends them elsewhere',
     reads: ['packet filter'],
   },
   firewall: {
     state: 'CRITICAL',
+    values: declareValues<StopValues>(),
     clients: 'all fail',
     when: 'the packet filter drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
     reads: ['packet filter'],

@@ -1,7 +1,7 @@
 import { type Action, fix, runCommand } from '../../core/action.ts'
-import type { Values } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural, shorten } from '../../core/text.ts'
+import type { Values } from '../../core/values.ts'
 import { describeRule as summarizeRule } from '../../parsers/firewall/describe-rule.ts'
 import type { Stop } from '../../parsers/firewall/follow.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'

@@ -1,6 +1,6 @@
-import type { Finding, Values } from '../../core/finding.ts'
-import { makeReporter } from '../../core/finding.ts'
+import { type Finding, makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import type { Values } from '../../core/values.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import { advertRules } from './adverts/rules.ts'
 import { answerRules } from './answers/rules.ts'

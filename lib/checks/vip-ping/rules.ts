@@ -1,5 +1,6 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import { declareValues } from '../../core/values.ts'
 
 /** Ping is not the service, so it explains no failing service. */
 const ofVip = { shows: 'VIP', breaks: [] } as const
@@ -7,6 +8,13 @@ const ofVip = { shows: 'VIP', breaks: [] } as const
 /** What a ping of any host can show: check_lvs_realserver has these rules too, with its own links. */
 export const hostRules = {
   'no-reply': {
+    values: declareValues<{
+      sent?: number
+      answersArp?: boolean
+      oldMac?: string
+      macs?: string
+      namesCause?: boolean
+    }>(),
     ...ofVip,
     state: 'CRITICAL',
     traits: ['silent host', 'absence'],

@@ -1,10 +1,11 @@
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, group, override } from '../../core/finding.ts'
+import { type About, type Finding, group, override, statementsOf, worstImpact } from '../../core/finding.ts'
+import type { RequestResult } from '../../core/observed.ts'
 import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
 import { blameOwnHost, isUnclaimed } from '../vip-ping/judge-own-host.ts'
-import { nameVip, type Verdict } from './connection/judge.ts'
+import { hasFailed, nameVip, type RealServerVerdict, type Verdict } from './connection/judge.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { judgeDns } from './dns/judge.ts'
 import { type DnsGiven, nameServerOf } from './dns/options.ts'
@@ -30,7 +31,7 @@ import type { UdpFacts } from './udp/facts.ts'
 import { judgeUdp } from './udp/judge.ts'
 import { nameCommonCause } from './udp/judge-datagrams.ts'
 import type { UdpGiven } from './udp/options.ts'
-import { isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
+import { findMedianTime, isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
 import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
 import { withoutTls } from './without-tls.ts'
 
@@ -126,8 +127,26 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
   const blame = blameOwnHost(firstHop)
   if (blame !== undefined) return reportOwnNetwork(blame, answered, direct, about)
   const finding = judgeOwnVip(own, answered, direct, about)
-  if (realServers.length === 0) return finding
-  return judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped)
+  const whole: Finding =
+    realServers.length === 0
+      ? finding
+      : judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped)
+  return { ...whole, observed: { requests: [observeRequest(override(finding, states), asked, direct)] } }
+}
+
+function observeRequest(
+  { state }: Finding,
+  throughVip: readonly Verdict[],
+  direct: readonly RealServerVerdict[],
+): RequestResult {
+  const servers = direct.flatMap(({ name, address, finding, seconds }) => {
+    const answers: boolean = finding.state === 'OK' && seconds !== undefined
+    const fails: boolean = hasFailed(finding) && worstImpact(statementsOf(finding)) !== undefined
+    return answers || fails ? { address, port: parseEndpoint(name)?.port, answers, seconds } : []
+  })
+  const seconds: number | undefined = findMedianTime(throughVip)
+  const isUnconfirmed: boolean = state === 'OK' && throughVip.every(({ isSilent }) => isSilent)
+  return { answers: state === 'UNKNOWN' ? undefined : state === 'OK', seconds, isUnconfirmed, servers }
 }
 
 function describeService(

@@ -40,7 +40,7 @@ export function summarizeCertificates(
         address: parseEndpoint(each.endpoint)?.host ?? each.endpoint,
         chain: findFirstToExpire([each]),
       })),
-      withoutWarning: rest && { state: rest.state, problems: rest.problems },
+      withoutWarning: rest && { state: rest.state, problems: rest.problems, observed: rest.observed },
     },
   }
 }

@@ -102,8 +102,9 @@ export async function runCheck(
       isHurried,
     })
     if (facts !== undefined) context.onResult?.([name, ...words], present(call, { finding, facts }))
+    const states = values.state.length === 0 ? undefined : values.state
     return {
-      report: { check: name, target, ...summarize(finding), ...summarizeCertificates(call, facts) },
+      report: { check: name, target, states, ...summarize(finding), ...summarizeCertificates(call, facts) },
       options: values,
       facts,
     }

@@ -2,7 +2,14 @@ import { syncDaemonGap } from '../../checks/ipvs-drift/facts.ts'
 import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
 import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
+import {
+  type About,
+  type Finding,
+  metricsOf,
+  observedIn,
+  statementsOf,
+  worstFirst,
+} from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
 import { say, spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
@@ -14,9 +21,7 @@ const mostMentions = 200
 const longestText = 1_000
 
 /** The part of a result that matters for the whole cluster. */
-export function summarize(
-  finding: Finding,
-): Pick<Report, 'state' | 'problems' | 'metrics' | 'filterGrant' | 'shares' | 'stoppers' | 'unchecked'> {
+export function summarize(finding: Finding): Omit<Report, 'host' | 'check' | 'target'> {
   const statements: Finding[] = statementsOf(finding)
   const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
   const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
@@ -29,6 +34,7 @@ export function summarize(
     ...(excused && { filterGrant: excused.actions?.[0]?.command ?? '' }),
     ...(gaps.length > 0 && { unchecked: gaps.map(shortenGap) }),
     state: finding.state,
+    observed: observedIn(finding),
     problems: problems.slice(0, mostProblems).map(each => toProblem(unwrapCertificate(each))),
     metrics: metricsOf(finding).map(({ label, value, unit }) => ({
       label: shorten(label, 200),

@@ -6,6 +6,7 @@ import { joinWords } from '../../core/text.ts'
 import { isPaused } from '../../parsers/proxy/proxy.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { type Cluster, hasConfiguration } from '../model/cluster.ts'
+import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { predictFailures } from '../predict/failures.ts'
@@ -13,7 +14,7 @@ import { makeOutlook, type Outlook } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { isDoubt } from './clients.ts'
-import type { Incident } from './incidents.ts'
+import type { Fault } from './fault.ts'
 
 /** Only the weaknesses that alarm. */
 export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
@@ -28,7 +29,7 @@ const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a 
  * The weaknesses of a cluster in which nothing is wrong, and nothing is changing. Otherwise undefined: a prediction would
  * only repeat a fault in other words, or would be over in a moment.
  */
-export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): RestingOutlook | undefined {
+export function foreseeAtRest(cluster: Cluster, faults: readonly Fault[]): RestingOutlook | undefined {
   const { directors, isLate } = cluster
   if (!hasConfiguration(cluster) || cluster.isOnlyConfiguration) return undefined
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
@@ -63,7 +64,7 @@ export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): Re
 }
 
 /** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. A request without a result hides no weakness. */
-function isDisturbed({ directors }: Cluster, faults: readonly Incident[]): boolean {
+function isDisturbed({ directors }: Cluster, faults: readonly Fault[]): boolean {
   const isChanging = ({ isPlanned, description, next }: Director) =>
     isPlanned || description?.loaded === 'no' || next !== undefined
   return (
@@ -94,7 +95,7 @@ function isSettled({ situation, directors, leaderships }: Cluster): boolean {
         keepalived === 'running' &&
         failing.every(({ name }) => leaderships.some(({ script }) => script === name)),
     ) &&
-    instances.every(({ role }) => role !== 'FAULT') &&
+    instances.every(each => findRole(each) !== 'FAULT') &&
     distinct.size === held.length &&
     instances.every(({ isJustTaken, notHeld }) => !isJustTaken && notHeld.every(vip => distinct.has(vip)))
   )

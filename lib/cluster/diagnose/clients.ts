@@ -1,22 +1,12 @@
 import type { Parts, Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
-import type { Incident } from './incidents.ts'
+import type { Fault, Harm, Target } from './fault.ts'
 
-/** What clients use: a service, or a VIP without any. */
-export type Target = Service | string
-
-/** What one incident does to the clients of one target. */
-export interface Harm {
-  readonly target: Target
-  readonly state: 'CRITICAL' | 'WARNING'
-  /** The statement that shows it. */
-  readonly statement: Statement
-  /** A connection through the VIP has shown it. Otherwise another check expects it. */
-  readonly isSeen: boolean
-}
-
-/** Returns the search for the worst harm to each target. Its result is empty if clients do not feel an incident. */
-export function indexHarms({ services, vips }: Parts): (incident: Incident) => Harm[] {
+/** Returns the search for the worst harm to each target. Its result is empty if clients do not feel a fault. */
+export function indexHarms({
+  services,
+  vips,
+}: Parts): (fault: Pick<Fault, 'hurting' | 'alike' | 'consequences'>) => Harm[] {
   const listVipsWithout = (some: readonly Service[]) =>
     new Set(vips.map(({ address }) => address)).difference(new Set(some.map(({ vip }) => vip)))
   const all: readonly Target[] = [...services, ...listVipsWithout(services)]

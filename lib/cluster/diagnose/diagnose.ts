@@ -1,29 +1,19 @@
 import type { Cluster } from '../model/cluster.ts'
+import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { type Harm, indexHarms } from './clients.ts'
-import { type CutOff, findCutOff, withoutNeedlessGuesses } from './evidence.ts'
-import { type Disagreement, findDisagreement } from './health-checks.ts'
-import { findIncidents, type Incident } from './incidents.ts'
-import { findStay, type Stay } from './stay/stay.ts'
-
-/** An incident, with its harm to clients, and the reasons why the cluster has not coped with it. */
-export interface Fault extends Incident {
-  readonly harms: readonly Harm[]
-  /** Why the VIP has not left the director on which its service fails. */
-  readonly stay?: Stay
-  readonly disagreement?: Disagreement
-  readonly cutOff?: CutOff
-}
+import { findCutOff, withoutNeedlessGuesses } from './evidence.ts'
+import type { Fault } from './fault.ts'
+import { groupFaults } from './group-faults.ts'
+import { findDisagreement } from './health-checks.ts'
+import { findStay } from './stay/stay.ts'
 
 /** Tells causes from their consequences. */
 export function findFaults(observed: Cluster): Fault[] {
   const cluster: Cluster = withoutNeedlessGuesses(observed)
-  const listHarms = indexHarms(cluster)
-  return findIncidents(cluster, expectPlanned(cluster)).map(each => ({
+  return groupFaults(cluster, expectPlanned(cluster)).map(each => ({
     ...each,
-    harms: listHarms(each),
     stay: findStay(each, cluster),
     disagreement: findDisagreement(each, cluster),
     cutOff: findCutOff(each, cluster),
@@ -56,5 +46,5 @@ function expectPlanned(cluster: Cluster): (statement: Statement) => boolean {
 function canHold({ instances, isUp }: Director, usesVrrp: boolean): boolean | undefined {
   const known = instances.or(undefined)
   if (known === undefined) return isUp.or(true) ? undefined : false
-  return !usesVrrp || known.some(({ role }) => role !== 'stopped' && role !== 'FAULT')
+  return !usesVrrp || known.map(findRole).some(role => role !== 'stopped' && role !== 'FAULT')
 }

@@ -2,10 +2,11 @@
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { locateFailure } from '../../parsers/proxy/haproxy-state.ts'
 import type { Cluster } from '../model/cluster.ts'
+import type { Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
+import type { CutOff, Fault, SignOfLife } from './fault.ts'
 import { listUsed } from './health-checks.ts'
-import type { Incident } from './incidents.ts'
 import { traceOrigins } from './trace.ts'
 
 /** Removes the guesses about VIPs whose failures all have a proven cause. */
@@ -25,26 +26,11 @@ export function withoutNeedlessGuesses(cluster: Cluster): Cluster {
   return { ...cluster, problems: cluster.problems.filter(each => !needless.has(each)) }
 }
 
-/** What shows that a host is running. */
-export type SignOfLife =
-  | { readonly of: 'agent' | 'request' | 'ping' }
-  | { readonly of: 'health check'; readonly director: string }
-  | { readonly of: 'VIP'; readonly vip: string }
-
-/** Hosts that are running, although they are silent towards one host. So the fault lies between the two. */
-export interface CutOff {
-  readonly hosts: readonly string[]
-  /** The director that gets no answer; undefined for the monitoring host. */
-  readonly from: string | undefined
-  /** That of the first host. */
-  readonly sign: SignOfLife
-}
-
 /** So many hosts are silent for a common reason. */
 const mostSilent = 20
 
 /** undefined unless the cause is the silence of hosts, and each of them shows a sign of life elsewhere. */
-export function findCutOff({ cause, alike }: Incident, cluster: Cluster): CutOff | undefined {
+export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | undefined {
   const hosts: string[] = [...new Set(alike.flatMap(listSilent))]
   const signs = hosts.length > mostSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
   const [sign] = signs
@@ -67,16 +53,13 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
 }
 
 function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined {
-  const { directors, realServers, services, results, vips, index } = cluster
-  if ([...directors, ...realServers].some(each => each.name === name && each.agent.or(false)))
-    return { of: 'agent' }
-  const own = services.flatMap(({ servers }) =>
-    servers.filter(({ address }) => index.nameOf(address) === name),
-  )
-  if (own.some(({ answerSeconds }) => answerSeconds.or(undefined) !== undefined)) return { of: 'request' }
-  const answersPing = ({ host, metrics }: Cluster['results'][number]): boolean =>
-    host === name && metrics.some(({ label, value }) => label === 'rta' && value !== undefined)
-  if (results.some(answersPing)) return { of: 'ping' }
+  const { directors, realServers, services, vips, index } = cluster
+  const hosts = [...directors, ...realServers].filter(each => each.name === name)
+  if (hosts.some(({ agent }) => agent.or(false))) return { of: 'agent' }
+  const answersDirectly = ({ servers, findDirect }: Service): boolean =>
+    servers.some(each => index.nameOf(each.address) === name && findDirect(each)?.answers)
+  if (services.some(answersDirectly)) return { of: 'request' }
+  if (hosts.some(({ answersPing }) => answersPing.or(false))) return { of: 'ping' }
   const director: string | undefined = findPassingCheck(name, cluster)
   if (director !== undefined) return { of: 'health check', director }
   const others = directors.filter(each => each.name !== name)

@@ -4,35 +4,12 @@ import type { Service } from '../model/parts.ts'
 import { doClientsNotice, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/address-index.ts'
-import type { HealthCheck, PageRequest, Server } from '../wire/layout.ts'
-import type { Incident } from './incidents.ts'
+import type { ConfiguredServer, HealthCheck, PageRequest } from '../wire/layout.ts'
+import type { CheckGap, Disagreement, Fault } from './fault.ts'
 
-/** In what a health check differs from the request of a client. */
-export type CheckGap =
-  | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' | 'source address' }
-  | {
-      readonly of: 'address' | 'protocol' | 'port' | 'path' | 'timeout'
-      readonly check: string
-      readonly client: string
-    }
-  | { readonly of: 'Host name'; readonly check: string | undefined; readonly client: string | undefined }
-  | { readonly of: 'TLS'; readonly isUsed: boolean }
-
-/** A health check and a client get different results from the same real servers. */
-export interface Disagreement {
-  /** `blind`: clients fail, but keepalived uses the real servers. `wrong`: it has removed them, but they serve a client. */
-  readonly kind: 'blind' | 'wrong'
-  readonly service: Service
-  /** Their names. */
-  readonly servers: readonly string[]
-  readonly gaps: readonly CheckGap[]
-  /** Clients get a page with the right status, but with the wrong content. */
-  readonly isContent?: boolean
-}
-
-/** Compares the health checks of an incident with what the monitoring host has asked as a client. */
-export function findDisagreement(incident: Incident, cluster: Cluster): Disagreement | undefined {
-  const { cause, alike, consequences, uncertain } = incident
+/** Compares the health checks of a fault with what the monitoring host has asked as a client. */
+export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
+  const { cause, alike, consequences, uncertain } = fault
   if (cause.check === 'check_ipvs_drift') return findWrong(cause, cluster)
   const certain = [...alike, ...consequences].filter(each => !uncertain.has(each))
   // This health check sees the failure, but keepalived does not react.
@@ -50,7 +27,7 @@ function findBlind(symptom: Statement, cause: Statement, cluster: Cluster): Disa
   const { index, findVip } = cluster
   const [service] = symptom.services ?? []
   const [holder, ...others] = findVip(symptom.host).holders
-  const reason = String(symptom.values.reason)
+  const { reason } = symptom.values
   if (service === undefined || holder === undefined || others.length > 0) return undefined
   // No health check asks at the VIP, so none could see the wrong source of an answer.
   if (reason === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate')) return undefined
@@ -79,7 +56,7 @@ function findBlind(symptom: Statement, cause: Statement, cluster: Cluster): Disa
 }
 
 function findBlindSpot(
-  server: Server,
+  server: ConfiguredServer,
   service: Service,
   isConnected: boolean,
   isContent: boolean,
@@ -117,7 +94,8 @@ function findWrong(cause: Statement, cluster: Cluster): Disagreement | undefined
     const served = service.servers.flatMap(server => {
       const name = cluster.index.nameOf(server.address)
       if (used.has(server.address) || !server.weight || !servers?.has(name)) return []
-      const seconds = server.answerSeconds.or(undefined)
+      const direct = service.findDirect(server)
+      const seconds = direct?.answers ? direct.seconds : undefined
       const gaps = seconds === undefined ? [] : listGaps(server, service, seconds, cause)
       return gaps.length === 0 ? [] : { name, gaps }
     })
@@ -129,7 +107,12 @@ function findWrong(cause: Statement, cluster: Cluster): Disagreement | undefined
   return undefined
 }
 
-function listGaps(server: Server, service: Service, seconds: number, { values }: Statement): CheckGap[] {
+function listGaps(
+  server: ConfiguredServer,
+  service: Service,
+  seconds: number,
+  { values }: Statement,
+): CheckGap[] {
   const [check, ...others] = server.checks ?? []
   if (check === undefined || check.address === undefined || others.length > 0) return []
   const failure = String(values.failure)
@@ -151,7 +134,7 @@ function listGaps(server: Server, service: Service, seconds: number, { values }:
     : gaps
 }
 
-function comparePlace(check: HealthCheck, server: Server, service: Service): CheckGap[] {
+function comparePlace(check: HealthCheck, server: ConfiguredServer, service: Service): CheckGap[] {
   // A firewall mark keeps the port of the client.
   const port = server.port || service.port
   if (check.address !== server.address)

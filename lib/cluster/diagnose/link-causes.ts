@@ -17,8 +17,8 @@ export interface Link {
   readonly servers?: ReadonlySet<string>
 }
 
-/** A statement has a gap for each of its services or VIPs. It is explained if causes fill all of them. */
-export interface Gap {
+/** A statement needs a cause for each of its services or VIPs. It is explained if all of them have one. */
+export interface Need {
   readonly links: readonly Link[]
   /** Each of these real servers needs a cause, unless one cause concerns them all. */
   readonly servers: ReadonlySet<string>
@@ -35,7 +35,7 @@ const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'ga
 const mostFollowed = 5_000
 
 /** Finds the possible causes of each statement. */
-export function linkCauses(cluster: Cluster): Map<Statement, Gap[]> {
+export function linkCauses(cluster: Cluster): Map<Statement, Need[]> {
   const [statements, graph] = [cluster.problems, new Graph(cluster)]
   const located = new Map<string, Statement[]>()
   const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
@@ -54,7 +54,7 @@ export function linkCauses(cluster: Cluster): Map<Statement, Gap[]> {
   const findMisreadings = indexMisreadings(statements)
   const followed = new Map<string, number>()
 
-  const findGaps = (symptom: Statement): Gap[] => {
+  const findNeeds = (symptom: Statement): Need[] => {
     const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
@@ -77,7 +77,7 @@ export function linkCauses(cluster: Cluster): Map<Statement, Gap[]> {
       return { links: fitting, servers: listNeeded(symptom, subjects, cluster) }
     })
   }
-  return new Map(statements.map(each => [each, findGaps(each)]))
+  return new Map(statements.map(each => [each, findNeeds(each)]))
 }
 
 /** The server has answered, so only a way back that skips the director explains a wrong source address. */

@@ -1,6 +1,6 @@
 import type { Cluster } from '../model/cluster.ts'
 import { places, type Statement } from '../model/problem.ts'
-import { type Gap, type Link, linkCauses } from './link-causes.ts'
+import { type Link, linkCauses, type Need } from './link-causes.ts'
 
 /** Where a statement comes from. */
 interface Origin {
@@ -15,8 +15,8 @@ interface Origin {
 /** Follows each statement back to its causes. */
 export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
   const statements = cluster.problems
-  const gaps = linkCauses(cluster)
-  const gapsOf = (statement: Statement) => gaps.get(statement) ?? []
+  const needs = linkCauses(cluster)
+  const gapsOf = (statement: Statement) => needs.get(statement) ?? []
   // A possible cause only counts if no cause is certain.
   const certainties = new Map(
     statements.map(each => [
@@ -57,16 +57,16 @@ export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
 const isCertain = ({ certainty }: Link): boolean => certainty === 'certain'
 const isPossible = ({ certainty }: Link): boolean => certainty !== 'none'
 
-/** The links that fill all gaps; undefined if one stays open. */
-function fill(gaps: readonly Gap[], counts: (link: Link) => boolean): Link[] | undefined {
+/** The links that fill all needs; undefined if one stays open. */
+function fill(needs: readonly Need[], counts: (link: Link) => boolean): Link[] | undefined {
   const used: Link[][] = []
-  for (const gap of gaps) {
-    const links = gap.links.filter(counts)
+  for (const need of needs) {
+    const links = need.links.filter(counts)
     // If no packet gets as far as the real servers, their faults are not the cause.
     const whole = links.filter(({ servers }) => servers === undefined)
     const covered = () => new Set(links.flatMap(({ servers = [] }) => [...servers]))
-    if (links.length === 0 || (whole.length === 0 && !gap.servers.isSubsetOf(covered()))) return undefined
+    if (links.length === 0 || (whole.length === 0 && !need.servers.isSubsetOf(covered()))) return undefined
     used.push(whole.length > 0 ? whole : links)
   }
-  return gaps.length === 0 ? undefined : used.flat()
+  return needs.length === 0 ? undefined : used.flat()
 }

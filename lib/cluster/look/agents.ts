@@ -1,20 +1,19 @@
-import { say, thisHost } from '../../core/phrase.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { askNrpeVersion } from '../../probe/net/nrpe.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, findSince, secondsLeft } from '../agent/run-check.ts'
-import { toOwnReport } from '../agent/summarize.ts'
-import { report } from '../rules/cluster.ts'
 import { agentCommands, agentWords, joinCall } from '../site/agent-commands.ts'
 import type { Director } from '../site/directors.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import type { Site } from '../site/site.ts'
+import { listStates } from '../site/site-options.ts'
 import { findOwnPort } from '../site/ssh-login.ts'
 import type { Report, View } from '../wire/answer.ts'
 import { splitAnswers } from '../wire/envelope.ts'
+import type { Lapse } from '../wire/lapse.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
 import { hasRawOutputs, readAnswer } from '../wire/read-answer.ts'
 import type { MoreAnswers } from '../wire/write-answer.ts'
@@ -34,6 +33,8 @@ export interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
 export interface Heard {
   readonly reports: readonly Report[]
   readonly view?: View
+  /** Why it has no results. */
+  readonly lapse?: Lapse | undefined
 }
 
 export type Asking = Context & {
@@ -87,9 +88,9 @@ export async function askHost(agent: Agent, turn: number, asking: Asking): Promi
     })
   // Nobody waits for it if the agent is silent.
   local?.catch(() => undefined)
-  const { reports, view } = await replied
+  const { reports, view, lapse } = await replied
   const { reports: own = [], ...services } = (view && (await local)) ?? {}
-  return { reports: [...reports, ...own], view: view && { ...view, ...services } }
+  return { reports: [...reports, ...own], view: view && { ...view, ...services }, lapse }
 }
 
 export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
@@ -117,11 +118,11 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   // An NRPE without the command for the log must not cost the page its other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
     if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...asking, isForPage: false })
-  if (!run.ok) return reportSilence(host, run, asking)
+  if (!run.ok) return noteSilence(host, run, asking)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
     const { text = 'its answer contains no check', hint, actions = splitOlderHint(hint) } = problem ?? {}
-    return reportSilence(host, failure('missing', text, actions), asking)
+    return noteSilence(host, failure('missing', text, actions), asking)
   }
   // As in NTP: the agent has worked somewhere within our own wait.
   const ahead = (began + ended - asked - time) / 2
@@ -150,9 +151,19 @@ async function askAboutServices(
   if (!run.ok) return { reports: [], whyNoServices: run.text }
   const { reports, view, problem } = run.value
   const time = asking.deadline.today()
+  // Agents before 0.12.0 do not send the states of their call.
+  const states = [...listStates(asking.site, 'check_lvs_realserver')].map(([rule, state]) => ({
+    rule,
+    state,
+  }))
   if (view?.services !== undefined)
     return {
-      reports: reports.map(each => ({ ...each, host: director.name, time })),
+      reports: reports.map(each => ({
+        ...(states.length > 0 && { states }),
+        ...each,
+        host: director.name,
+        time,
+      })),
       services: view.services,
       ...(view.programs && { programs: view.programs }),
     }
@@ -200,8 +211,8 @@ async function isPortSilent(
   return !reply.ok && reply.kind === 'timeout' && reply.connection === undefined
 }
 
-function reportSilence(host: string, failure: Failure, { site, deadline }: Asking): Reply {
-  const text = say`${nameTransport(site)} gets no results from ${thisHost}: ${failure.text}`
-  const finding = report('agent-silent', text, { values: { reason: failure.text }, actions: failure.hint })
-  return { reports: [toOwnReport(host, finding, deadline.today())], more: {}, failure }
+function noteSilence(host: string, failure: Failure, { site }: Asking): Reply {
+  const { text: reason, hint: actions } = failure
+  const lapse: Lapse = { kind: 'silent agent', host, transport: nameTransport(site), reason, actions }
+  return { reports: [], lapse, more: {}, failure }
 }

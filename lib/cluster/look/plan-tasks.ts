@@ -1,5 +1,6 @@
 import { splitWords } from '../../core/shell-word.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { systemOf } from '../site/agent-system.ts'
 import { type Call, type Checks, commandOf } from '../site/call.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
@@ -9,7 +10,6 @@ import { formatSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
 import { type Asking, askHost, type Heard } from './agents.ts'
-import { correctHostCheck, isSilent } from './host-check.ts'
 
 type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
@@ -43,8 +43,8 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
     asking.once([words, look], async (): Promise<Checked> => {
       // The facts of thousands of connections must not stay in memory.
-      const { report, options } = await runCheck(words, asking, subject)
-      return { report: { ...report, time: asking.deadline.today() }, options }
+      const { report } = await runCheck(words, asking, subject)
+      return { report: { ...report, time: asking.deadline.today() } }
     })
   const runCall = (call: Call, about: About, look?: Turn) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
@@ -60,13 +60,14 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
     if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
     const pinged = runCall(ping, { host: name })
-    const silent = pinged.then(({ report }) => isSilent(report))
+    const silent = pinged.then(({ report }) =>
+      report.problems.some(({ rule }) => hasTrait(rule, 'silent host')),
+    )
     const family = systemOf(host.name, asking.site)
     const localCall = host.local && commandOf(host.local.call, checks)
     const agent = { ...host, name, family, calls, localCall, isSilent: silent }
-    const { reports, view } = await askHost(agent, look, asking)
-    const seen = view === undefined ? (await pinged).report : correctHostCheck(await pinged)
-    return { reports: seen === undefined ? reports : [...reports, { host: name, ...seen }], view }
+    const heard = await askHost(agent, look, asking)
+    return { ...heard, reports: [...heard.reports, { host: name, ...(await pinged).report }] }
   }
   const planned = plan.hosts.flatMap(host =>
     (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {

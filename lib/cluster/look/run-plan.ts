@@ -122,6 +122,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   return {
     layout,
     reports: heard.flatMap(({ reports }) => reports),
+    lapses: heard.flatMap(({ lapse }) => lapse ?? []),
     views,
     ...(neighbours && { neighbours }),
     ...(directors.length > 0 && {

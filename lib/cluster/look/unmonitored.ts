@@ -1,14 +1,11 @@
-import { fix, orElse } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
-import type { Finding } from '../../core/finding.ts'
-import { joinWords, withVerb } from '../../core/text.ts'
-import { report } from '../rules/cluster.ts'
 import { type Director, listVirtualServices } from '../site/directors.ts'
 import { listBoundPorts } from '../site/local-calls.ts'
 import type { Site } from '../site/site.ts'
+import type { Lapse } from '../wire/lapse.ts'
 
 /** A port that the directors serve on a VIP, although the site file lacks it. Somebody may have added it on only one of them. */
-export function reportUnmonitored(directors: readonly Director[], site: Site): Finding | undefined {
+export function findUnmonitored(directors: readonly Director[], site: Site): Lapse | undefined {
   const current: Director[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )
@@ -40,25 +37,8 @@ export function reportUnmonitored(directors: readonly Director[], site: Site): F
       return mayHold && test(new Set(description?.listening.map(each => each.port))) ? name : []
     })
   // A standby without any of the ports may start its proxy at the failover.
-  const [hosts, rest] = [
-    listHosts(open => open.has(port)),
-    listHosts(open => !open.has(port) && !open.isDisjointFrom(ports)),
-  ]
-  if (hosts.length === 0) return undefined
-  const more: string = others.length === 0 ? '' : `. The site file also lacks ${joinWords(others, 3)}`
-  const text: string =
-    rest.length === 0
-      ? `${withVerb(hosts, 'serves', 'serve', 3)} ${first}, but this port is not monitored`
-      : `only ${withVerb(hosts, 'serves', 'serve', 3)} ${first}, and this port is not monitored. After a failover to ${joinWords(rest, 3)}, its clients would be refused`
-  const line = (check: string): string => `"${first}": { check: ${check} }`
-  return report('port-not-monitored', text + more, {
-    about: { vips: vip === undefined ? [] : [vip] },
-    values: { port, directors: hosts.join(' ') },
-    actions: [
-      fix(
-        `${rest.length === 0 ? 'Add it' : `Serve it on ${joinWords(rest, 3)} too, and add it`} to services in the site file: ${line('tcp')}`,
-      ),
-      orElse(fix(`If clients do not use it, write ${line('none')}`)),
-    ],
-  })
+  const lacking: string[] = listHosts(open => !open.has(port) && !open.isDisjointFrom(ports))
+  const serving: string[] = listHosts(open => open.has(port))
+  if (serving.length === 0) return undefined
+  return { kind: 'unmonitored ports', ports: [first, ...others], serving, lacking }
 }

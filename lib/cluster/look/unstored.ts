@@ -1,8 +1,6 @@
 import { spellHint } from '../../core/action.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { toOwnReport } from '../agent/summarize.ts'
-import { report } from '../rules/cluster.ts'
 import type { Look } from '../wire/look.ts'
 
 /**
@@ -29,6 +27,5 @@ export async function watchStore(
   const text = `the monitoring host cannot store what it knows: ${reason}`
   if (!isService)
     return { ...look, notes: [...(look.notes ?? []), [text, spellHint(actions) ?? []].flat().join('. ')] }
-  const own = toOwnReport('', report('cannot-store', text, { actions }), look.ended)
-  return { ...look, reports: [...look.reports, own] }
+  return { ...look, lapses: [...(look.lapses ?? []), { kind: 'no store', reason, actions }] }
 }

@@ -73,7 +73,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources, new Set())
     const found: Found = { directors, plan, asking }
-    const compared = await checkConfiguration(found, silentPeers, gathered.reports)
+    const { reports: compared, lapses } = await checkConfiguration(found, silentPeers)
     refuseUnknownPreferences(directors, given.preference, '--preference')
     refuseUnknownScripts(directors, given['leader-script'], '--leader-script')
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
@@ -81,6 +81,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const look = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],
+      lapses: [...(gathered.lapses ?? []), ...lapses],
       origins: listOrigins(directors),
       states: options.state.length === 0 ? undefined : options.state,
       isOnlyConfiguration: options.configuration || undefined,
@@ -127,11 +128,9 @@ async function runRounds(survey: Survey, asking: Asking): Promise<Round> {
   return round
 }
 
-function isSilent(address: string, { layout, reports }: Gathered): boolean {
+function isSilent(address: string, { layout, lapses = [] }: Gathered): boolean {
   const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
-  return reports.some(
-    ({ host, problems }) => host === name && problems.some(({ rule }) => rule === 'agent-silent'),
-  )
+  return lapses.some(each => each.kind === 'silent agent' && each.host === name)
 }
 
 function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {

@@ -30,7 +30,7 @@ export function listCertificates(look: Look, chosen?: State): Certificate[] {
     if (certificates === undefined) return state === 'UNKNOWN' ? earlier : []
     const { vip, realServers } = certificates
     const limits = { ...certificates.limits, ...(chosen && { state: chosen }) }
-    const places: Place[] = [
+    const places: Sighting[] = [
       { chain: vip },
       ...realServers.map(({ address, chain }) => ({ host: index.nameOf(address), chain })),
       ...listOnDirectors(service, vip, look),
@@ -42,15 +42,15 @@ export function listCertificates(look: Look, chosen?: State): Certificate[] {
   })
 }
 
-type Place = Pick<Certificate, 'host' | 'chain'>
+type Sighting = Pick<Certificate, 'host' | 'chain'>
 
 function listOnDirectors(
   { key, scheduler }: VirtualService,
   ofVip: Chain | undefined,
   { layout, views, direct = [] }: Look,
-): Place[] {
+): Sighting[] {
   if (scheduler !== undefined) return []
-  return layout.directors.flatMap(({ name: host }): Place | Place[] => {
+  return layout.directors.flatMap(({ name: host }): Sighting | Sighting[] => {
     const end = direct.find(each => each.host === host && each.key === key)?.certificateEnd
     if (end !== undefined)
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
@@ -63,7 +63,10 @@ function listOnDirectors(
 
 /** The look as it would be if no certificate were about to expire. One that has expired stays a fault. */
 export function ignoreExpiring(look: Look): Look {
-  const forgiveReport = (each: Report): Report => ({ ...each, ...each.certificates?.withoutWarning })
+  const forgiveReport = (each: Report): Report => {
+    const rest = each.certificates?.withoutWarning
+    return rest === undefined ? each : { ...each, ...rest, observed: rest.observed }
+  }
   const forgiveAnswer = (each: DirectAnswer): DirectAnswer => {
     const { problem, ...well } = each
     const isWarning: boolean = problem?.rule === 'certificate-expires' && !problem.doesHurt

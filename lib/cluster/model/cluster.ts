@@ -1,40 +1,23 @@
-import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import type { Measured } from '../../core/prometheus.ts'
 import type { State } from '../../core/state.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
-import { describeFailure } from '../agent/summarize.ts'
 import { AddressIndex } from '../site/address-index.ts'
 import { listBackEnds } from '../site/back-ends.ts'
-import { emptyLayout } from '../site/layout.ts'
 import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
-import type { Look, Source } from '../wire/look.ts'
+import type { Look } from '../wire/look.ts'
 import { listCertificates } from './certificates.ts'
 import { listHosts } from './hosts.ts'
-import { excuseUnreached } from './out-of-reach.ts'
-import { followOwnServers } from './own-servers.ts'
+import { findLeaderships } from './leaderships.ts'
 import type { Parts, Service } from './parts.ts'
+import { correctLook, listProblems } from './passes.ts'
 import type { Statement } from './problem.ts'
-import { judgeAnnouncements } from './problems/announcements.ts'
-import { blameRefusedProxy, compareBackEnds } from './problems/back-ends.ts'
-import { findFilteredAdverts } from './problems/filtered-adverts.ts'
-import { joinFlapping } from './problems/flapping.ts'
-import { correctRoles } from './problems/floating-roles.ts'
-import { judgeGateways } from './problems/gateways.ts'
-import { addStandbys, findLeaderships, followLeaders, type Leadership } from './problems/leaders.ts'
-import { addLocalServices } from './problems/local-services.ts'
-import { judgeMovedAddresses } from './problems/moved-addresses.ts'
-import { listStatements } from './problems/statements.ts'
-import { addStoppers, blameOwnService } from './problems/stoppers.ts'
-import { isLeftToScript } from './problems/table-scripts.ts'
-import { compareTunnels } from './problems/tunnels.ts'
-import { addOwnership } from './problems/vip-ownership.ts'
+import { isOfFollower } from './problems/leaders.ts'
 import { makeServices } from './services.ts'
-import { makeSituation } from './situation.ts'
-import { joinTwinMarks } from './twin-marks.ts'
+import { addFollowers, makeSituation } from './situation.ts'
 import { indexVips, orderViews } from './vips.ts'
 
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
@@ -53,8 +36,6 @@ export interface Cluster
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
   /** The site file lists this service or its VIP under `failover-tested`. */
   readonly isVouched: (target: Service | string | undefined) => boolean
-  /** The scripts that only the leader of a database passes. */
-  readonly leaderships: readonly Leadership[]
   /** Where the simulation starts. */
   readonly situation: Situation
   /** No host was asked, so the situation is that to which the files lead. */
@@ -67,10 +48,7 @@ export interface Cluster
 
 /** @param states from --state */
 export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
-  const corrected = correctRoles(refuseTwins(taken))
-  const seen = excuseUnreached(joinTwinMarks(followOwnServers(corrected)), makeParts)
-  const leaderships = findLeaderships(seen)
-  const look = followLeaders(seen, leaderships)
+  const look: Look = correctLook(taken, makeParts)
   const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = look
   const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
   const parts = makeParts(look)
@@ -83,7 +61,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     age,
     failure: look.problem,
     problems,
-    results: reports,
+    results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),
     certificates: listCertificates(look, chosen.get('certificate-expires')),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
@@ -93,8 +71,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
       (typeof target === 'object' ? [toSiteKey(target.key), target.vip] : [target]).some(each =>
         vouched.has(each),
       ),
-    leaderships,
-    situation: addStandbys(makeSituation(parts, problems), leaderships),
+    situation: makeSituation(parts),
     isFilesOnly: false,
   }
 }
@@ -104,7 +81,8 @@ function makeParts(look: Look): Parts {
   const findVip = indexVips(look)
   const { directors, realServers } = listHosts(look, findVip)
   const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
-  const services = makeServices(look, { findDirector, findVip })
+  const leaderships = findLeaderships(look, directors)
+  const services = makeServices(look, { findDirector, findVip, leaderships })
   return {
     name: layout.name,
     isOneHost: layout.isOneHost === true,
@@ -114,53 +92,16 @@ function makeParts(look: Look): Parts {
     vips: layout.vips.map(findVip),
     services,
     instances: layout.instances ?? [],
+    leaderships,
     index: new AddressIndex({ ...layout, services }),
     findDirector,
     findVip,
   }
 }
 
-/** The problems of the checks, and those that only the whole cluster shows. */
-function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, State>): Statement[] {
-  if (look.problem !== undefined) {
-    const { text, actions = [] } = look.problem
-    const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
-    const data = { about: {}, clients: 'unknown', values: {}, actions } as const
-    return [{ rule: 'cluster-unreadable', state: 'UNKNOWN', text, ...data, ...place }]
-  }
-  const known = {
-    ...look,
-    reports: [
-      ...compareTunnels(look, parts),
-      ...findFilteredAdverts(look),
-      ...judgeAnnouncements(look, parts),
-      ...judgeGateways(parts),
-    ],
-  }
-  const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
-  const statements = listStatements(all, parts, states).filter(each => !isLeftToScript(each, parts))
-  const joined = joinFlapping(addOwnership(statements, parts), parts)
-  const explained = blameOwnService(addStoppers(joined, look.reports), parts).map(each =>
-    blameRefusedProxy(each, parts),
-  )
-  return compareBackEnds(addLocalServices(explained, look, parts, states), parts)
-}
-
-/** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
-function refuseTwins(look: Look): Look {
-  const { layout, began, ended, sources = [] } = look
-  const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
-  const keyOf = ({ description: each }: Source) =>
-    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
-  const [one, other] =
-    Map.groupBy(described, keyOf)
-      .values()
-      .find(({ length }) => length > 1) ?? []
-  if (one === undefined || other === undefined) return look
-  const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
-    fix('Name each director once, by its own address'),
-  ])
-  return { problem, layout: emptyLayout(layout.name), began, ended, reports: [], views: [] }
+/** The check only reports that its host is a follower. */
+function isUsual({ host, problems }: Report, parts: Parts): boolean {
+  return problems.length > 0 && problems.every(each => isOfFollower(each, host, parts))
 }
 
 /** Predictions need that. A look at one host has no configuration. */
@@ -177,7 +118,7 @@ export function assumeHealthyHosts(cluster: Cluster): Cluster {
   }))
   return {
     ...cluster,
-    situation: addStandbys(settle(directors).after, cluster.leaderships),
+    situation: addFollowers(settle(directors).after, cluster.leaderships),
     isFilesOnly: true,
   }
 }

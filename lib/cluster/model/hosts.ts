@@ -1,52 +1,54 @@
-import type { RuleId } from '../../core/rule.ts'
-import type { State } from '../../core/state.ts'
+import { type FailingTracker, joinObserved, type Observed } from '../../core/observed.ts'
 import { undescribed } from '../site/directors.ts'
-import type { Report, View } from '../wire/answer.ts'
+import type { Instance, Report, View } from '../wire/answer.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Look, Source } from '../wire/look.ts'
+import { listDrops } from './filtered-adverts.ts'
 import { Observation } from './observation.ts'
-import type { Host, Parts, RealServer } from './parts.ts'
+import type { ObservedInstance, Parts, RealServer } from './parts.ts'
 
 export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'directors' | 'realServers'> {
   const { layout, planned = [] } = look
   const reportsOf = Map.groupBy(look.reports, ({ host }) => host)
   const views = new Map(look.views.toReversed().map(each => [each.host, each]))
-  const makeHost = (named: NamedHost): Host => {
-    const [reports = [], view] = [reportsOf.get(named.name), views.get(named.name)]
+  const makeHost = (named: NamedHost): RealServer => {
+    const reports: readonly Report[] = reportsOf.get(named.name) ?? []
+    const view: View | undefined = views.get(named.name)
+    const { agentAnswers = view && true, answersPing } = joinFacts(reports)
     return {
       ...named,
       isPlanned: planned.includes(named.name),
       isUp: observeUp(view, reports),
-      agent: new Observation(has(reports, 'agent-silent') ? false : view && true, 'its agent was not asked'),
+      agent: new Observation(agentAnswers, 'its agent was not asked'),
+      answersPing: new Observation(answersPing, 'no ping has a result'),
       filterGrant: reports.find(({ filterGrant }) => filterGrant !== undefined)?.filterGrant,
       sockets: view?.services ?? [],
+      ...readRealServer(reports.flatMap(({ observed }) => observed ?? [])),
     }
   }
   const floating = (layout.floating ?? []).flatMap(({ address }) => findVip(address).holders)
   return {
     directors: layout.directors.map(each => ({
       ...makeHost(each),
-      ...readRealServer(reportsOf.get(each.name) ?? []),
       ...readConfiguration(each.name, look),
-      ...readDirector(views.get(each.name), reportsOf.get(each.name) ?? [], floating.includes(each.name)),
+      ...readDirector(
+        views.get(each.name),
+        reportsOf.get(each.name) ?? [],
+        floating.includes(each.name),
+        look,
+      ),
     })),
-    realServers: layout.realServers.map(each => ({
-      ...makeHost(each),
-      ...readRealServer(reportsOf.get(each.name) ?? []),
-    })),
+    realServers: layout.realServers.map(makeHost),
   }
+}
+
+function joinFacts(reports: readonly Report[]): Observed {
+  return joinObserved(reports.flatMap(({ observed }) => observed ?? []))
 }
 
 /** A host is down if neither its host check nor its agent gets an answer. */
 export function observeUp(view: View | undefined, reports: readonly Report[]): Observation {
-  const isUp = view ? true : has(reports, 'host-down') ? false : undefined
-  return new Observation(isUp, 'its agent has not answered')
-}
-
-function has(reports: readonly Report[], id: RuleId, state?: State): boolean {
-  return reports.some(({ problems }) =>
-    problems.some(each => each.rule === id && each.state === (state ?? each.state)),
-  )
+  return new Observation(view ? true : joinFacts(reports).isUp, 'its agent has not answered')
 }
 
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Look) {
@@ -64,27 +66,37 @@ function readConfiguration(name: string, { sources = [], origins = [], reports }
   }
 }
 
-function readDirector(view: View | undefined, reports: readonly Report[], holdsFloating: boolean) {
+function readDirector(
+  view: View | undefined,
+  reports: readonly Report[],
+  holdsFloating: boolean,
+  look: Look,
+) {
   const { instances, table, kernel, counters, history, clock = { ahead: 0, error: 0 } } = view ?? {}
+  const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
   const unsent = 'its agent has not sent it'
-  const isStopped =
-    instances?.some(({ role }) => role === 'stopped') || has(reports, 'keepalived-not-running')
-  const drift = reports.find(({ check }) => check === 'check_ipvs_drift')
+  const runs: boolean | undefined =
+    instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
+  const isUnheard: boolean = view !== undefined && listDrops(view, look.views).length > 0
   return {
-    keepalived: new Observation(instances && !isStopped, 'it has not reported its roles'),
+    keepalived: new Observation(runs, 'it has not reported its roles'),
     manager: view?.manager,
     programs: view?.programs ?? [],
-    instances: new Observation(instances, 'it has not reported its roles'),
+    instances: new Observation(
+      instances?.map(each => markFollower(each, failing, look.leaderScripts ?? [])),
+      'it has not reported its roles',
+    ),
+    failing,
+    stuck,
+    lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,
     isActive:
       holdsFloating || instances?.length === 0 || instances?.some(({ held }) => held.length > 0) === true,
     table: new Observation(table && new Map(table.map(row => [row.key, row])), unsent),
-    hasConnections:
-      kernel?.services !== undefined ||
-      (drift !== undefined && addMetric([drift], 'active_connections') !== undefined),
+    hasConnections: kernel?.services !== undefined || facts.countsConnections === true,
     kernel: new Observation(kernel, unsent),
     links: view?.links,
     counters: new Observation(counters, unsent),
-    lacksSyncDaemon: has(reports, 'sync-daemon-missing', 'WARNING'),
+    lacksSyncDaemon: facts.lacksSyncDaemon === true,
     shares: reports.flatMap(({ shares = [] }) => shares),
     whyNoServices: view?.whyNoServices,
     history: new Observation(history, unsent),
@@ -93,43 +105,47 @@ function readDirector(view: View | undefined, reports: readonly Report[], holdsF
   }
 }
 
+function markFollower(
+  instance: Instance,
+  failing: readonly FailingTracker[],
+  leaderScripts: readonly string[],
+): ObservedInstance {
+  if (instance.role !== 'FAULT') return instance
+  const reasons: string[] = [
+    ...(instance.standing?.trackers ?? []).filter(({ state }) => state === 'fails'),
+    ...failing.filter(({ instances }) => instances.includes(instance.name)),
+  ].map(({ name }) => name)
+  const isFollower: boolean = reasons.length > 0 && reasons.every(name => leaderScripts.includes(name))
+  return isFollower ? { ...instance, isFollower } : instance
+}
+
+/** What an instance means for the cluster: a follower is a standby, although keepalived calls its state FAULT. */
+export function findRole({ role, isFollower }: ObservedInstance): Instance['role'] {
+  return isFollower ? 'BACKUP' : role
+}
+
 /** The agent of a real server checks each VIP in a call of its own. */
 function readRealServer(
-  all: readonly Report[],
+  all: readonly Observed[],
 ): Pick<RealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
-  const reports = all.filter(({ check }) => check === 'check_lvs_realserver')
-  const [services, listening, needed, bound] = ['services', 'services_listening', 'vips', 'vips_bound'].map(
-    label => addMetric(reports, label),
-  )
-  const gateways: number | undefined = addMetric(reports, 'gateway_is_vip')
-  const binding =
-    !needed || bound === undefined
-      ? undefined
-      : bound === 0
-        ? 'removed'
-        : bound < needed
-          ? 'partly removed'
-          : 'bound'
+  const holdsOnce = (fact: 'listens' | 'usesGatewayVip'): Observation => {
+    const known: boolean[] = all.flatMap(each => each[fact] ?? [])
+    return new Observation(known.length === 0 ? undefined : known.includes(true), 'no agent has reported it')
+  }
+  const vips = all.flatMap(each => each.vips ?? [])
   return {
-    listens: new Observation(
-      services && listening !== undefined ? listening > 0 : undefined,
-      'no agent has reported it',
-    ),
-    usesGatewayVip: new Observation(
-      gateways === undefined ? undefined : gateways > 0,
-      'no agent has reported it',
-    ),
-    binding: new Observation(binding, 'no agent has reported them'),
-    ...(addMetric(reports, 'vips_not_on_lo') && { hasVipsElsewhere: true }),
+    listens: holdsOnce('listens'),
+    usesGatewayVip: holdsOnce('usesGatewayVip'),
+    binding: new Observation(findBinding(vips), 'no agent has reported them'),
+    ...(vips.some(({ elsewhere }) => elsewhere > 0) && { hasVipsElsewhere: true }),
   }
 }
 
-/** undefined if no report has this metric, or if one could not measure it. */
-function addMetric(reports: readonly Report[], label: string): number | undefined {
-  const values = reports.flatMap(({ metrics }) =>
-    metrics.filter(each => each.label === label).map(({ value }) => value),
-  )
-  return values.length === 0 || values.includes(undefined)
-    ? undefined
-    : values.reduce((sum = 0, each = 0) => sum + each)
+function findBinding(
+  vips: readonly NonNullable<Observed['vips']>[],
+): 'bound' | 'partly removed' | 'removed' | undefined {
+  if (vips.every(({ needed }) => needed === 0) || vips.some(({ bound }) => bound === undefined))
+    return undefined
+  if (vips.every(({ bound }) => bound === 0)) return 'removed'
+  return vips.every(({ needed, bound }) => bound === needed) ? 'bound' : 'partly removed'
 }

@@ -66,7 +66,7 @@ export function excuseUnreached(look: Look, makeParts: (look: Look) => Parts): L
   const isExcused = (address: string): boolean => excused.has(parts.index.nameOf(address))
   const reports = look.reports.flatMap((report): Report | [] => {
     if (report.check === 'check_vip_service') return dropDirectRequests(report, isExcused)
-    const isOfSilence = report.problems.some(each => isSilence(each) || each.rule === 'agent-silent')
+    const isOfSilence = report.problems.some(isSilence) || report.observed?.agentAnswers === false
     return excused.has(report.host) && isOfSilence ? [] : report
   })
   const own = { check: 'check_lvs_cluster', target: '', state: 'OK', problems: [], metrics: [] } as const
@@ -182,5 +182,10 @@ function dropDirectRequests(report: Report, isExcused: (address: string) => bool
       values.isConnected !== true && ['no-answer', 'unreachable'].includes(`${values.reason}`)
     return rule === 'cannot-ask' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
   })
-  return { ...report, problems, state: worst(['OK', ...problems.map(({ state }) => state)]) }
+  const requests = report.observed?.requests?.map(each => ({
+    ...each,
+    servers: each.servers.filter(({ address, answers }) => answers || !isExcused(address)),
+  }))
+  const state = worst(['OK', ...problems.map(each => each.state)])
+  return { ...report, problems, state, observed: { ...report.observed, requests } }
 }

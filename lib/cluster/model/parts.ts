@@ -1,5 +1,6 @@
 /** The parts of a cluster, each with what is configured and what was observed. */
 
+import type { DirectResult, FailingTracker } from '../../core/observed.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
@@ -8,9 +9,9 @@ import type { Counters, History, Instance, LocalService, SentProblem, View } fro
 import type { Description } from '../wire/description/description.ts'
 import type {
   ConfiguredInstance,
+  ConfiguredServer,
   FloatingAddress,
   NamedHost,
-  Server,
   VirtualService,
 } from '../wire/layout.ts'
 import type { DirectAnswer, Origin, Source } from '../wire/look.ts'
@@ -28,6 +29,8 @@ export interface Parts {
   readonly services: readonly Service[]
   /** Those of all directors, as they are configured. */
   readonly instances: readonly ConfiguredInstance[]
+  /** The scripts that only the leader of a database passes. */
+  readonly leaderships: readonly Leadership[]
   readonly index: AddressIndex<Service>
   readonly findDirector: (name: string | undefined) => Director | undefined
   /** It takes any address: a director may have more VIPs than the monitoring host knows. */
@@ -39,6 +42,7 @@ export interface Host extends NamedHost {
   readonly isUp: Observation
   /** Its agent has sent results. Unknown if nobody has asked it. */
   readonly agent: Observation
+  readonly answersPing: Observation
   /** Its agent could not read the packet filter. This command helps; it is empty if none does. */
   readonly filterGrant: string | undefined
   /** The services that it serves on a VIP of its own keepalived. */
@@ -70,7 +74,12 @@ export interface Director
   /** keepalived runs. */
   readonly keepalived: Observation
   /** Each with its role and its trackers. */
-  readonly instances: Observation<readonly Instance[]>
+  readonly instances: Observation<readonly ObservedInstance[]>
+  readonly failing: readonly FailingTracker[]
+  /** The instances that cannot become MASTER until keepalived restarts. */
+  readonly stuck: readonly string[]
+  /** Its packet filter drops VRRP adverts in these directions. */
+  readonly lostAdverts: readonly ('in' | 'out')[]
   /** Those that serve its VIPs, each with its back ends. */
   readonly programs: NonNullable<View['programs']>
   /** It has a VIP, or it does not use VRRP. */
@@ -90,6 +99,11 @@ export interface Director
   readonly clock: { readonly ahead: number; readonly error: number }
 }
 
+export interface ObservedInstance extends Instance {
+  /** It is in the FAULT state only because the database of its director is not the leader. */
+  readonly isFollower?: boolean
+}
+
 export interface Vip {
   readonly address: string
   /** undefined unless a script moves it. */
@@ -106,10 +120,8 @@ export interface Vip {
 }
 
 export interface Service extends VirtualService {
-  readonly servers: readonly (Server & {
-    /** The seconds in which it has answered a direct request. */
-    readonly answerSeconds: Observation<number>
-  })[]
+  /** The result of a request to one of its real servers, if there is one. */
+  readonly findDirect: (server: Pick<ConfiguredServer, 'address' | 'port'>) => DirectResult | undefined
   /** The names of its back ends, on all directors. */
   readonly backEnds: readonly string[]
   /** A check has asked it through its VIP. After a datagram that needs no answer, it may be up or down. */
@@ -124,4 +136,20 @@ export interface Service extends VirtualService {
   readonly responseSeconds: number | undefined
   /** When the first certificate of its chains expires, in milliseconds since the epoch. */
   readonly certificateEnd: number | undefined
+}
+
+export interface Leadership {
+  readonly script: string
+  /** The directors that track it, and whose host is not down. */
+  readonly members: readonly Candidate[]
+}
+
+export interface Candidate {
+  readonly host: string
+  /** The names of its instances that follow the script. */
+  readonly instances: readonly string[]
+  readonly vips: readonly string[]
+  readonly isHolder: boolean
+  /** Unknown too if keepalived does not run the script. */
+  readonly role: 'leader' | 'follower' | 'unknown'
 }

@@ -1,16 +1,18 @@
 import type { Action } from '../../core/action.ts'
-import type { About, Values } from '../../core/finding.ts'
+import type { About } from '../../core/finding.ts'
 import type { Phrase } from '../../core/phrase.ts'
 import type { Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
+import type { KnownValues } from '../../core/values.ts'
+import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
 import type { Subjects } from '../site/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Parts, Service } from './parts.ts'
 
 /** Something that is wrong, or that would be after an event. Faults, weaknesses and the concerns of predictions are all this record. */
-export interface Problem<Text extends Phrase = string> {
+export interface Problem<Text extends Phrase = string, Own = ConcernValues> {
   /** A stable id: `service-down`, `vip-would-stay`. */
-  readonly rule: string
+  readonly rule: RuleId | ConcernId
   /** Of a prediction, OK is advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. */
   readonly state: State
   /** Of a prediction, it follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
@@ -18,7 +20,7 @@ export interface Problem<Text extends Phrase = string> {
   /** Follows "because:". */
   readonly because?: string
   readonly about: About
-  readonly values?: Values
+  readonly values?: Own
   readonly actions: readonly Action[]
   /** The line to change: `lvs1:/etc/keepalived/keepalived.conf:14`. */
   readonly location?: string
@@ -28,14 +30,14 @@ export interface Problem<Text extends Phrase = string> {
 
 /** A problem that a check has found, with its place in the cluster. */
 export interface Statement
-  extends Problem<Phrase>,
+  extends Problem<Phrase, KnownValues>,
     Subjects<Service>,
     Links,
     Pick<Report, 'host' | 'check' | 'peer'> {
   readonly rule: RuleId
   readonly variant?: string
   readonly clients: Impact
-  readonly values: Values
+  readonly values: KnownValues
   readonly place: Place
 }
 

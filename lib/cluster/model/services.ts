@@ -1,12 +1,13 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
+import type { DirectResult, RequestResult } from '../../core/observed.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { AddressIndex } from '../site/address-index.ts'
-import type { Report } from '../wire/answer.ts'
-import type { Server } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { ConfiguredServer } from '../wire/layout.ts'
+import type { DirectAnswer, Look } from '../wire/look.ts'
+import { isFollowerOf } from './leaderships.ts'
 import { Observation } from './observation.ts'
 import type { Parts, Service } from './parts.ts'
 
-type Finders = Pick<Parts, 'findDirector' | 'findVip'>
+type Finders = Pick<Parts, 'findDirector' | 'findVip' | 'leaderships'>
 
 export function makeServices({ layout, reports, views, direct = [] }: Look, finders: Finders): Service[] {
   const index = new AddressIndex(layout)
@@ -23,53 +24,39 @@ export function makeServices({ layout, reports, views, direct = [] }: Look, find
       for (const { name } of servers) backEnds.getOrInsertComputed(key, () => new Set()).add(name)
   return layout.services.map(configured => {
     const own = requests.get(configured) ?? []
-    const asked = own.filter(each => !isUnconfirmed(each))
+    const results: RequestResult[] = own.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }])
+    const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
+    const isRefusal = ({ host, problem }: DirectAnswer): boolean =>
+      hasTrait(problem?.rule, 'answered') && isFollowerOf(configured.vip ?? '', host, finders.leaderships)
     const ends = own.flatMap(({ certificateEnd }) => certificateEnd ?? [])
     const service: Service = {
       ...configured,
-      servers: configured.servers.map(server => ({
-        ...server,
-        answerSeconds: new Observation(
-          own.map(each => findAnswerTime(each, server)).find(each => each !== undefined),
-          'no direct request has succeeded',
-        ),
-      })),
+      findDirect: server => findDirect(results, server),
       backEnds: [...(backEnds.get(configured.key) ?? [])].toSorted(),
       test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
       answers: new Observation(judgeRequests(asked), 'no request through its VIP has a result'),
       answersOn: host => findAnswerOn(host, service, finders),
-      direct: answers.get(configured.key) ?? [],
-      responseSeconds: own.flatMap(
-        ({ metrics }) => metrics.find(({ label }) => label === 'time')?.value ?? [],
-      )[0],
+      direct: answers.get(configured.key)?.filter(each => !isRefusal(each)) ?? [],
+      responseSeconds: results.flatMap(({ seconds }) => seconds ?? [])[0],
       certificateEnd: ends.length === 0 ? undefined : Math.min(...ends),
     }
     return service
   })
 }
 
-/** A datagram was not refused, but not answered either. Only --no-reply-needed is OK without a response time. */
-export function isUnconfirmed({ protocol, state, metrics }: Report): boolean {
-  const isUntimed = metrics.some(({ label, value }) => label === 'time' && value === undefined)
-  return protocol === 'UDP' && state === 'OK' && isUntimed
+function judgeRequests(asked: readonly RequestResult[]): boolean | undefined {
+  if (asked.some(({ answers }) => answers === false)) return false
+  return (asked.length > 0 && asked.every(({ answers }) => answers)) || undefined
 }
 
-function judgeRequests(asked: readonly Report[]): boolean | undefined {
-  const problems = asked.flatMap(each => each.problems).filter(({ rule }) => rule !== 'realserver-failed')
-  if (problems.length === 0) return asked.length > 0 || undefined
-  return problems.every(({ state }) => state === 'UNKNOWN') ? undefined : false
-}
-
-/** The seconds in which a real server has answered a direct request; undefined unless this has succeeded. */
-function findAnswerTime({ problems, metrics }: Report, { address, port }: Server): number | undefined {
-  const isOfOthers = problems.every(
-    ({ rule, about, values }) =>
-      (rule === 'realserver-failed' || rule === 'vip-failed') &&
-      values?.doubtful === undefined &&
-      about?.realServers?.includes(address) !== true,
-  )
-  const label = `${formatEndpoint(address, port)}_time`
-  return isOfOthers ? metrics.find(each => each.label === label)?.value : undefined
+function findDirect(
+  results: readonly RequestResult[],
+  { address, port }: Pick<ConfiguredServer, 'address' | 'port'>,
+): DirectResult | undefined {
+  const own = results
+    .flatMap(({ servers }) => servers)
+    .filter(each => each.address === address && (port === 0 || (each.port ?? port) === port))
+  return own.find(({ answers }) => !answers) ?? own[0]
 }
 
 /** A program may treat its own address differently from the VIP. So an error of a standby only counts if the holder lacks it, or if the VIP fails too. */

@@ -1,28 +1,32 @@
 /** Turns what the agents have answered into the situation from which the model starts. */
 
 import type { InstanceState, Director as Simulated, Situation, Tracked } from '../../simulation/situation.ts'
+import { play } from '../../simulation/vrrp/play.ts'
 import type { Instance, TrackerState } from '../wire/answer.ts'
-import type { Director, Parts } from './parts.ts'
-import type { Statement } from './problem.ts'
+import { findRole } from './hosts.ts'
+import { listFollowers } from './leaderships.ts'
+import type { Director, Leadership, ObservedInstance, Parts } from './parts.ts'
 
-export function makeSituation(parts: Parts, problems: readonly Statement[]): Situation {
-  return { directors: parts.directors.map(each => readDirector(each, parts, problems)) }
+export function makeSituation(parts: Parts): Situation {
+  return addFollowers(
+    { directors: parts.directors.map(each => readDirector(each, parts)) },
+    parts.leaderships,
+  )
 }
 
-function readDirector(director: Director, parts: Parts, problems: readonly Statement[]): Simulated {
+function readDirector(director: Director, parts: Parts): Simulated {
   const { name, model, description, keepalived, isUp } = director
-  const own = problems.filter(({ host }) => host === name)
   const instances = director.instances.or([])
   const runs = keepalived.or(undefined)
   const table = director.table.or(undefined)
-  const failing = listFailing(instances, own)
-  const deafTo = listUnheard(name, parts, problems)
+  const failing = listFailing(director)
+  const deafTo = listUnheard(director, parts)
   return {
     name,
     model,
     addresses: description?.addresses ?? [],
     keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
-    instances: Object.fromEntries(instances.flatMap(each => readInstance(each, own))),
+    instances: Object.fromEntries(instances.flatMap(each => readInstance(each, director))),
     failing,
     unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnlogged(each)))).filter(
       tracker => !failing.some(each => each.name === tracker.name),
@@ -34,41 +38,34 @@ function readDirector(director: Director, parts: Parts, problems: readonly State
   }
 }
 
-function readInstance(
-  { name, role, standing }: Instance,
-  own: readonly Statement[],
-): [string, InstanceState][] {
+function readInstance({ name, role, standing }: Instance, { stuck }: Director): [string, InstanceState][] {
   if (role === 'stopped' || role === 'unknown') return []
   // If a script has failed since the start, the log does not mention the FAULT state.
   const isBarred =
-    standing?.trackers.some(each => each.state === 'fails' && each.weight === 0) ||
-    own.some(({ rule, instances }) => rule === 'instance-stuck' && instances?.has(name))
+    standing?.trackers.some(each => each.state === 'fails' && each.weight === 0) || stuck.includes(name)
   return [
     [name, { role: role === 'BACKUP' && isBarred ? 'FAULT' : role, priority: standing?.effectivePriority }],
   ]
 }
 
-function listFailing(instances: readonly Instance[], own: readonly Statement[]): Tracked[] {
-  const logged = instances.flatMap(
-    ({ standing }) => standing?.trackers.filter(each => each.state === 'fails') ?? [],
-  )
-  const reported = own.flatMap(({ rule, about: { trackers = [], interfaces = [] } }): Tracked[] => {
-    if (rule === 'interface-down') return interfaces.map(name => ({ kind: 'interface', name }))
-    return rule === 'script-failed' || rule === 'no-takeover'
-      ? trackers.map(name => ({ kind: 'script', name }))
-      : []
-  })
-  return keepDistinct([...logged, ...reported])
+function listFailing({ instances, failing }: Director): Tracked[] {
+  const logged = instances
+    .or([])
+    .flatMap(({ standing }) => standing?.trackers.filter(each => each.state === 'fails') ?? [])
+  return keepDistinct([...logged, ...failing])
 }
 
 /**
  * The trackers of which the log shows neither a success nor a failure. After a failure without weight, the instance would not be
  * MASTER. The check reads the state of an interface from the kernel.
  */
-export function listUnlogged({ role, standing }: Instance): TrackerState[] {
-  return (standing?.trackers ?? []).filter(
+export function listUnlogged(instance: ObservedInstance): TrackerState[] {
+  return (instance.standing?.trackers ?? []).filter(
     ({ state, kind, weight, ignoredFor }) =>
-      state === 'unknown' && kind !== 'interface' && !ignoredFor && (weight !== 0 || role === 'BACKUP'),
+      state === 'unknown' &&
+      kind !== 'interface' &&
+      !ignoredFor &&
+      (weight !== 0 || findRole(instance) === 'BACKUP'),
   )
 }
 
@@ -77,16 +74,27 @@ function keepDistinct(trackers: readonly Tracked[]): Tracked[] {
 }
 
 /** The directors whose adverts a packet filter keeps from this one. */
-function listUnheard(name: string, { directors }: Parts, problems: readonly Statement[]): string[] {
-  const others = directors.flatMap(each => (each.name === name ? [] : each.name))
-  // The report does not name the sender, so only a pair is certain.
-  if (others.length !== 1) return []
-  const isLost = problems
-    .filter(filtersAdverts)
-    .some(({ host, values }) => values.direction === (host === name ? 'in' : 'out'))
-  return isLost ? others : []
+function listUnheard(director: Director, { directors }: Parts): string[] {
+  const [other, third] = directors.filter(each => each !== director)
+  // The fact does not name the sender, so only a pair is certain.
+  if (other === undefined || third !== undefined) return []
+  return director.lostAdverts.includes('in') || other.lostAdverts.includes('out') ? [other.name] : []
 }
 
-export function filtersAdverts({ rule, variant }: Statement): boolean {
-  return variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses')
+/** A leader script fails on each director that is not MASTER, unless it is known to pass there. Files and old logs do not show that. */
+export function addFollowers(situation: Situation, leaderships: readonly Leadership[]): Situation {
+  let result: Situation = situation
+  for (const { script, members } of leaderships) {
+    for (const { name: director, model, instances, failing, keepalived } of situation.directors) {
+      const own = listFollowers(model, script)
+      const isStandby =
+        keepalived === 'running' &&
+        own.length > 0 &&
+        own.every(({ name }) => instances[name]?.role !== 'MASTER') &&
+        !members.some(({ host, role }) => host === director && role === 'leader')
+      if (isStandby && !failing.some(({ name }) => name === script))
+        result = play(result, { kind: 'fails', director, tracker: { kind: 'script', name: script } }).after
+    }
+  }
+  return result
 }

@@ -1,4 +1,4 @@
-import type { Instance, View } from '../wire/answer.ts'
+import type { View } from '../wire/answer.ts'
 import { listSightings, type Sighting } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
@@ -75,12 +75,4 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
 /** The directors that have one of the VIPs. */
 export function listHolders({ directors, vips }: Parts): string[] {
   return directors.map(({ name }) => name).filter(name => vips.some(({ holders }) => holders.includes(name)))
-}
-
-/** The same instance on two directors. Its name may differ, but not its VIPs. */
-export function arePartners(one: Instance, other: Instance): boolean {
-  const vips = new Set([...one.held, ...one.notHeld])
-  return vips.size === 0
-    ? one.name === other.name
-    : [...other.held, ...other.notHeld].some(vip => vips.has(vip))
 }

@@ -9,7 +9,7 @@ import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
 import type { Director } from '../model/parts.ts'
 import type { Problem, Statement } from '../model/problem.ts'
-import { filtersAdverts } from '../model/situation.ts'
+import type { ReasonId } from '../rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
 import { cannotPredict } from './words.ts'
 
@@ -71,7 +71,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
 /** What leaves every prediction for this cluster in doubt. */
 export function listGeneralDoubts(cluster: Cluster): Problem[] {
   const { directors, problems, isFilesOnly } = cluster
-  const doubt = (director: string, reason: string, because: string, actions: readonly Action[] = []) =>
+  const doubt = (director: string, reason: ReasonId, because: string, actions: readonly Action[] = []) =>
     cannotPredict(because, actions, { values: { reason, director } })
   const fromProblem = (each: Statement) =>
     doubt(each.host, each.rule, describeStatement(each, cluster, 'short'), each.actions)
@@ -115,4 +115,8 @@ export function describeSilence(host: string, silence: Director['silence']): str
 function contradictsRoles({ rule, place, state, breaks = [] }: Statement): boolean {
   if (place !== 'director' || state !== 'CRITICAL') return false
   return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
+}
+
+function filtersAdverts({ rule, variant }: Statement): boolean {
+  return variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses')
 }

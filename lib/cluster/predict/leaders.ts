@@ -6,8 +6,8 @@ import { joinWords } from '../../core/text.ts'
 import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
+import { listFollowers } from '../model/leaderships.ts'
 import type { Problem } from '../model/problem.ts'
-import { listFollowers } from '../model/problems/leaders.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 
 function fails({ failing }: Director, script: string): boolean {

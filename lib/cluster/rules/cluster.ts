@@ -1,5 +1,6 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import { declareValues } from '../../core/values.ts'
 
 /** What check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
 export const clusterRules = {
@@ -48,6 +49,7 @@ export const clusterRules = {
   },
   'not-enabled': {
     state: 'WARNING',
+    values: declareValues<{ unit?: string }>(),
     when: 'keepalived or a program that serves a VIP runs on a director, but its unit is not enabled',
     breaks: [],
     traits: ['of monitoring'],

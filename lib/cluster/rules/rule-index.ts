@@ -6,10 +6,11 @@ import { realServerRules } from '../../checks/lvs-realserver/rules.ts'
 import { conflictRules } from '../../checks/vip-conflict/rules.ts'
 import { pingRules } from '../../checks/vip-ping/rules.ts'
 import { serviceRules } from '../../checks/vip-service/rules.ts'
-import type { Links, Rule, Rules, Trait } from '../../core/rule.ts'
+import type { Links, Rule, RuleId, Rules, Trait } from '../../core/rule.ts'
 import type { ConfigRule } from '../../parsers/keepalived/config-rule.ts'
 import { parserRules } from '../../parsers/keepalived/rules.ts'
 import { clusterRules } from './cluster.ts'
+import type { ConcernId } from './concerns.ts'
 import { failoverRules } from './failover.ts'
 
 const tables = {
@@ -57,7 +58,7 @@ export function isMisreading(check: string, rule: string): boolean {
 const traits = new Map<Trait, ReadonlySet<string>>()
 
 /** Checks may share an id, and a problem may name the rule of another one as its reason. So this asks all tables. */
-export function hasTrait(id: unknown, trait: Trait): boolean {
+export function hasTrait(id: RuleId | ConcernId | undefined, trait: Trait): boolean {
   const listIds = () =>
     Object.values<Rules>(tables).flatMap(table =>
       Object.keys(table).filter(each => table[each]?.traits?.includes(trait)),

@@ -1,5 +1,6 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
-import type { About, Values } from '../../core/finding.ts'
+import type { About } from '../../core/finding.ts'
+import type { Values } from '../../core/values.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 

@@ -1,7 +1,7 @@
 import { formatService } from '../../core/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import type { ConfiguredInstance, Layout, Server, VirtualService } from '../wire/layout.ts'
+import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '../wire/layout.ts'
 
 const serviceLimit = 20_000
 
@@ -30,7 +30,10 @@ export function listServices(models: readonly Pick<DescribedModel, 'virtualServe
   return [...found.values()]
 }
 
-function listServers({ realServers, sorryServer: sorry }: DescribedVirtualServer, usual: number): Server[] {
+function listServers(
+  { realServers, sorryServer: sorry }: DescribedVirtualServer,
+  usual: number,
+): ConfiguredServer[] {
   const servers = realServers.map(({ address, port = usual, method, weight }) => ({
     address,
     port,

@@ -5,6 +5,7 @@ import { type Finding, state } from '../../core/finding.ts'
 import { mentionGaps } from '../../core/gap.ts'
 import { type State, severity } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
+import { forReaders } from '../../core/values.ts'
 import { dayMs } from '../model/certificates.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { writeCommandLine } from '../site/command-line.ts'
@@ -91,7 +92,7 @@ function reportExpiring(own: readonly RatedCertificate[], cluster: Cluster): Exp
     rule: 'certificate-expires',
     about: { services: [worst.service] },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',
-    values: { daysLeft: Math.floor(worst.days) },
+    values: forReaders({ daysLeft: Math.floor(worst.days) }),
   }
   return { finding: { ...finding, text }, action }
 }

@@ -9,7 +9,7 @@ import type { ClusterOptions } from '../site/options.ts'
 import { noteAge } from '../site/sharing.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
-import { type Cause, type Story, tellStory } from './story.ts'
+import { type Story, type ToldFault, tellStory } from './story.ts'
 import { usualRoom } from './words/first-line.ts'
 import { describeUntested, listTestedStandbys } from './words/local-services.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
@@ -62,7 +62,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
 }
 
 function reportCause(
-  { cause, about, state: level, clients, sentence, lines, steps, consequences }: Cause,
+  { cause, about, state: level, clients, sentence, lines, steps, consequences }: ToldFault,
   { cluster }: Story,
 ): Finding {
   const listed = consequences

@@ -2,6 +2,7 @@ import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import type { Level } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
+import { forReaders } from '../../core/values.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Outlook, Weakness } from '../predict/outlook/outlook.ts'
 import { playFailures } from '../predict/outlook/play.ts'
@@ -48,7 +49,7 @@ function reportWeakness(weakness: Weakness, command: string): Finding {
     rule,
     about,
     clients: level === 'UNKNOWN' ? 'unknown' : 'nothing yet',
-    values: { ...values, forecast, condition: conditions[0], failures, place },
+    values: forReaders({ ...values, forecast, condition: conditions[0], failures, place }),
   }
 }
 

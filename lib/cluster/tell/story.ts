@@ -1,16 +1,20 @@
 import { type About, aboutAll } from '../../core/finding.ts'
 import { type Folded, longestFirstLine } from '../../core/fold.ts'
 import type { NonEmpty } from '../../core/group-alike.ts'
+import type { Phrase } from '../../core/phrase.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
+import type { KnownValues } from '../../core/values.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
 import { isDoubt, listAsked } from '../diagnose/clients.ts'
-import { type Fault, findFaults } from '../diagnose/diagnose.ts'
-import { isGuess, isUnexplained } from '../diagnose/incidents.ts'
+import { findFaults } from '../diagnose/diagnose.ts'
+import type { Fault } from '../diagnose/fault.ts'
+import { isGuess, isUnexplained } from '../diagnose/group-faults.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
+import type { ConcernValues } from '../rules/concerns.ts'
 import { describeHarms, describeServed } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
@@ -30,9 +34,9 @@ export interface Story {
   readonly state: State
   /** The first cause, or a description of the healthy cluster. */
   readonly sentence: string
-  readonly causes: readonly Cause[]
+  readonly causes: readonly ToldFault[]
   /** What follows from planned work. It does not change the state. */
-  readonly planned: readonly Cause[]
+  readonly planned: readonly ToldFault[]
   /** The number of checks that are not OK. */
   readonly alarms: number
   /** What else the reader should know, each a sentence. */
@@ -45,7 +49,7 @@ export interface Story {
 
 /** What a reader is told about one problem, whether it was found or predicted. */
 export interface Account {
-  readonly cause: Pick<Problem, 'rule' | 'about' | 'values'>
+  readonly cause: Pick<Problem<Phrase, KnownValues | ConcernValues>, 'rule' | 'about' | 'values'>
   /** With its consequences. */
   readonly state: State
   readonly clients: Impact
@@ -59,7 +63,7 @@ export interface Account {
 }
 
 /** The account of a fault. */
-export interface Cause extends Fault, Omit<Account, 'cause'> {
+export interface ToldFault extends Fault, Omit<Account, 'cause'> {
   /** The first line: who is affected, then the cause. */
   readonly sentence: string
   /** The sentences that follow it. */
@@ -106,7 +110,7 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
 }
 
 /** @param served the sentence about clients if none is hurt */
-export function explain(fault: Fault, cluster: Cluster, served?: string): Cause {
+export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFault {
   const { alike, consequences, uncertain, stay, disagreement, harms } = fault
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
@@ -180,7 +184,7 @@ function describeWell(cluster: Cluster, faults: readonly Fault[]): string | unde
   return isWell ? describeServed(cluster, faults[0]?.state === 'CRITICAL') : undefined
 }
 
-function describePlanned({ planned: hosts }: Cluster, planned: readonly Cause[]): string[] {
+function describePlanned({ planned: hosts }: Cluster, planned: readonly ToldFault[]): string[] {
   const lines = planned.slice(0, mostPlanned).map(({ sentence }) => `planned: ${sentence}`)
   if (planned.length > mostPlanned)
     lines.push(`planned: ${count(planned.length - mostPlanned, 'more fault')}`)

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { type Readiness, socketStates } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import type { About } from '../../core/finding.ts'
 import { type Phrase, type Placeholder, spell } from '../../core/phrase.ts'
+import type { KnownValues } from '../../core/values.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
 import {
   type Candidate,
@@ -18,6 +19,7 @@ import type { Link, TableRow } from '../../simulation/situation.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
 import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
+import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
 import { sentTunnel, tunnelEnds } from './tunnels.ts'
 
@@ -45,7 +47,7 @@ const about = z.object({
 
 const values = z
   .record(id, z.union([text, measured, z.boolean()]).optional())
-  .refine(each => Object.keys(each).length <= 30)
+  .refine(each => Object.keys(each).length <= 30) as z.ZodType<KnownValues>
 
 export const problemSchema = z.object({
   rule: field.rule,
@@ -77,6 +79,10 @@ export const sentReport = z
     state,
     /** Its statements that are not OK. */
     problems: z.array(problemSchema).max(50),
+    /** Absent before 0.12.0: older-facts.ts infers it. */
+    observed: observedSchema.optional().catch(undefined),
+    /** The states that its call gives to rules. */
+    states: field.states.optional().catch(undefined),
     metrics: z.array(
       z.object({
         label: name,
@@ -116,7 +122,9 @@ export const reportSchema = sentReport.safeExtend({
       vip: chainSchema.optional(),
       realServers: z.array(z.object({ address: name, chain: chainSchema.optional() })),
       /** Its result if only an expired certificate counted. Absent while none is about to expire. */
-      withoutWarning: z.object({ state, problems: z.array(problemSchema).max(50) }).optional(),
+      withoutWarning: z
+        .object({ state, problems: z.array(problemSchema).max(50), observed: observedSchema.optional() })
+        .optional(),
     })
     .optional(),
 })

@@ -22,6 +22,8 @@ export const id = z
 /** A later version may have ids that this one lacks. */
 export const rule = id as z.ZodType<RuleId>
 export const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])
+/** From --state. */
+export const states = z.array(z.object({ rule: id, state })).max(1_000)
 export const flag = z.literal(true).optional()
 export const amount = z.number().min(0)
 export const port = z.int().min(0).max(65_535)

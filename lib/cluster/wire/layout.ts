@@ -33,7 +33,7 @@ const server = z.object({
   /** undefined if they are unknown, or differ between the directors. */
   checks: z.array(healthCheck).optional(),
 })
-export type Server = TypeOf<typeof server>
+export type ConfiguredServer = TypeOf<typeof server>
 
 const service = z.object({
   /** As formatService() writes it. */

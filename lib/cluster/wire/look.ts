@@ -3,7 +3,8 @@ import { configurationSchema } from '../../parsers/keepalived/configuration.ts'
 import { problemSchema, reportSchema, viewSchema } from './answer.ts'
 import { type Certificate, certificateEnd } from './certificate.ts'
 import { descriptionSchema } from './description/description.ts'
-import { actions, flag, id, name, names, port, rule, state, type TypeOf, text, time } from './fields.ts'
+import { actions, flag, name, names, port, rule, states, type TypeOf, text, time } from './fields.ts'
+import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
 
 const source = z.object({
@@ -80,6 +81,8 @@ export const lookSchema = z.object({
   began: time,
   ended: time,
   reports: z.array(reportSchema),
+  /** Before 0.12.0, they were among the reports. */
+  lapses: z.array(lapseSchema).optional(),
   /** One for each host that has answered. */
   views: z.array(viewSchema),
   /** What the directors answer if they get the request to a VIP themselves. */
@@ -93,7 +96,7 @@ export const lookSchema = z.object({
   /** One for each director. */
   origins: z.array(origin).optional(),
   /** From --state, or from the same option in the site file. */
-  states: z.array(z.object({ rule: id, state })).optional(),
+  states: states.optional(),
   /** Advice about the site file. */
   notes: z.array(text).optional(),
   /** With --configuration: no host and no service was checked. */

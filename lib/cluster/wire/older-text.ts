@@ -28,6 +28,7 @@ const unquoted: ReadonlySet<string> = new Set([
   'kernel',
   'counters',
   'about',
+  'observed',
 ])
 
 export function isOlder(version: unknown): boolean {

@@ -10,10 +10,10 @@ export const answerSchema = lookSchema.pick({ problem: true, began: true, ended:
   reports: z.array(sentReport).max(2_000),
   view: sentView.optional(),
 })
-export type Answer = TypeOf<typeof answerSchema>
+export type AgentAnswer = TypeOf<typeof answerSchema>
 
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
-export function readAnswer(output: string): Answer | undefined {
+export function readAnswer(output: string): AgentAnswer | undefined {
   const sent = readEnvelope(output)
   if (!sent?.ok) return undefined
   const { data } = answerSchema.safeParse(sent.value)
@@ -21,7 +21,7 @@ export function readAnswer(output: string): Answer | undefined {
 }
 
 /** The outputs of its checks may still quote another program, so they must not be stored. */
-export function hasRawOutputs(output: string, { reports }: Answer): boolean {
+export function hasRawOutputs(output: string, { reports }: AgentAnswer): boolean {
   if (!reports.some(({ problems }) => problems.some(({ values }) => values?.error !== undefined)))
     return false
   const sent = readEnvelope(output)

@@ -24,7 +24,7 @@ import { type Asking, takeLooks } from './answer.ts'
 import { loadLooks, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
-import { type Answer, makeAnswer } from './output/status.ts'
+import { makeAnswer, type StatusResult } from './output/status.ts'
 import { renderAnswer } from './output/text.ts'
 import { makeBoard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
@@ -146,7 +146,7 @@ async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook;
   return { looks: read.value, failure: replaceFile(path, text, 'private') }
 }
 
-function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: Program): string {
+function render(answer: StatusResult, { output, verbose }: StatusOptions, { colour }: Program): string {
   const { worst, others } = answer
   if (output === 'json') return renderStatusJson(worst, others)
   if (output === 'prometheus') return renderStatusMetrics(worst, others)
@@ -154,7 +154,7 @@ function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: 
 }
 
 /** Returns a function that renders the page of each run, with charts of the runs before it. */
-function startPages({ every, timeout }: StatusOptions): (answer: Answer, since?: number) => string {
+function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, since?: number) => string {
   let runs: Runs = new Map()
   return ({ worst, others = [] }, since) => {
     const boards = [makeBoard(worst, since), ...others.map(each => makeBoard(each, since))] as const

@@ -7,7 +7,7 @@ import {
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import { expandWords } from '../../cluster/site/typed-words.ts'
-import { askWhatIf, type Forecast, predictFromLook } from '../../cluster/what-if.ts'
+import { askWhatIf, type Predicted, predictFromLook } from '../../cluster/what-if.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
 import { exitCodes } from '../../core/state.ts'
@@ -72,7 +72,7 @@ async function ask(
   saved: SavedLook | undefined,
   signal: AbortSignal,
   program: Program,
-): Promise<Forecast> {
+): Promise<Predicted> {
   if (saved?.others?.length)
     refuseSeveral(
       values.at === undefined ? 'the file' : 'the history',

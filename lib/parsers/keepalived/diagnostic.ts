@@ -1,7 +1,8 @@
 import type { Action } from '../../core/action.ts'
-import type { About, Values } from '../../core/finding.ts'
+import type { About } from '../../core/finding.ts'
 import type { Mark } from '../../core/mark.ts'
 import type { Phrase } from '../../core/phrase.ts'
+import type { Values } from '../../core/values.ts'
 import type { ParserRule } from './rules.ts'
 
 /** A problem in a configuration. The check that reports it decides its state. */

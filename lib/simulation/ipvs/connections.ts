@@ -3,12 +3,12 @@ import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { Director } from '../situation.ts'
 import type { ServiceCourse } from './course.ts'
 import { fingerprintLength, type Load, type Sample } from './kernel.ts'
-import { countOpen, type Member, type Pool } from './pool.ts'
+import { countOpen, type Member, type SimulatedPool } from './pool.ts'
 
 /** A virtual server on one of the two directors of a failover. */
 export interface Side {
   readonly director: Director
-  readonly pool: Pool
+  readonly pool: SimulatedPool
 }
 
 type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
@@ -89,7 +89,7 @@ function compareCounters(
 }
 
 /** The real server depends only on the addresses in the packet. */
-function isHashed({ scheduler, members }: Pool): boolean {
+function isHashed({ scheduler, members }: SimulatedPool): boolean {
   return (
     findScheduler(scheduler).hashes !== undefined ||
     members.filter(each => each.weight !== undefined).length === 1
@@ -97,8 +97,8 @@ function isHashed({ scheduler, members }: Pool): boolean {
 }
 
 /** Schedulers with a hash fill their buckets in the order of the kernel's list. */
-function choosesAlike(one: Pool, other: Pool): boolean {
-  const describe = ({ scheduler, block, members }: Pool) =>
+function choosesAlike(one: SimulatedPool, other: SimulatedPool): boolean {
+  const describe = ({ scheduler, block, members }: SimulatedPool) =>
     [
       scheduler,
       block.flags.toSorted(),

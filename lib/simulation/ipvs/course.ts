@@ -15,7 +15,7 @@ export interface ServiceCourse {
   readonly outcome: Outcome
   /** The outcome before the event. Absent if no director had its clients. */
   readonly was?: Outcome
-  readonly cause?: Cause
+  readonly cause?: OutcomeReason
   /** Real servers that get clients although they are dead or drained: until `noticed`, or else for good. */
   readonly wrong?: readonly string[]
   /** How long some new clients fail, until a health check notices. */
@@ -53,7 +53,7 @@ export type Outcome =
   | 'missing'
   | 'unknown'
 
-export type Cause =
+export type OutcomeReason =
   /** Of `some refused`: a hash meets weight 0, or real servers are full. `hash` may also explain `unknown` and `sorry server`. */
   | 'hash'
   | 'threshold'

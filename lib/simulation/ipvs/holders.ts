@@ -1,6 +1,6 @@
 import type { Director, Situation } from '../situation.ts'
 import { countEntries } from './outcome.ts'
-import { type Pool, poolsOf } from './pool.ts'
+import { poolsOf, type SimulatedPool } from './pool.ts'
 import { translateKey } from './twins.ts'
 
 /**
@@ -12,7 +12,7 @@ export type Leaders = ReadonlyMap<string, string>
 /** A virtual server on one director. */
 export interface Placed {
   readonly director: Director
-  readonly pool: Pool
+  readonly pool: SimulatedPool
   /** This director has its clients. */
   readonly isActive: boolean
 }

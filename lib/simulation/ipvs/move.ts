@@ -5,7 +5,7 @@ import type { ServiceCourse } from './course.ts'
 import { gatewaysOf } from './gateways.ts'
 import type { Leaders } from './holders.ts'
 import { serve } from './outcome.ts'
-import { countOpen, type Pool, poolsOf } from './pool.ts'
+import { countOpen, poolsOf, type SimulatedPool } from './pool.ts'
 import { takeOver } from './take-over.ts'
 import { translateKey } from './twins.ts'
 
@@ -132,7 +132,7 @@ function findGateway(
 }
 
 function cutOff(
-  pool: Pool,
+  pool: SimulatedPool,
   director: string,
   gateway: ServiceCourse['gateway'],
   moved: ServiceCourse | undefined,

@@ -1,17 +1,17 @@
 import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from './course.ts'
-import { addressesOf, countOpen, isServing, type Member, type Pool } from './pool.ts'
+import { addressesOf, countOpen, isServing, type Member, type SimulatedPool } from './pool.ts'
 
 type Result = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
 
-const known = new WeakMap<Pool, Result>()
+const known = new WeakMap<SimulatedPool, Result>()
 
 /** What new clients get from a virtual server. */
-export function serve(pool: Pool): Result {
+export function serve(pool: SimulatedPool): Result {
   return known.getOrInsertComputed(pool, schedule)
 }
 
-function schedule(pool: Pool): Result {
+function schedule(pool: SimulatedPool): Result {
   if (pool.isMissing) return { after: [], outcome: 'missing' }
   const serving = pool.members.filter(isServing)
   const after = addressesOf(serving)
@@ -23,12 +23,12 @@ function schedule(pool: Pool): Result {
 }
 
 /** Its scheduler refuses the clients whose hash leads to a real server that is full or has weight 0. */
-export function lacksFallback({ scheduler, block }: Pool): boolean {
+export function lacksFallback({ scheduler, block }: SimulatedPool): boolean {
   const { hashes, fallback = '' } = findScheduler(scheduler)
   return hashes !== undefined && !block.flags.includes(fallback)
 }
 
-function findRefusal(pool: Pool): 'some refused' | 'unknown' | undefined {
+function findRefusal(pool: SimulatedPool): 'some refused' | 'unknown' | undefined {
   if (!lacksFallback(pool)) return undefined
   const { hashes, skipsUnused } = findScheduler(pool.scheduler)
   const idle = pool.members.filter(
@@ -43,7 +43,7 @@ function findRefusal(pool: Pool): 'some refused' | 'unknown' | undefined {
 }
 
 /** Whether the present connections of `load` would fill the real servers of `pool`, so that the kernel refuses clients. */
-export function isOverloaded(pool: Pool, load: Pool): boolean {
+export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean {
   const serving = pool.members.filter(isServing)
   if (serving.length === 0) return false
   const { hashes, isLimitedByWeight } = findScheduler(pool.scheduler)
@@ -58,7 +58,7 @@ export function isOverloaded(pool: Pool, load: Pool): boolean {
   return serving.some(each => entries * shareOf(each) >= limitOf(each))
 }
 
-export function countEntries({ members }: Pool): number {
+export function countEntries({ members }: SimulatedPool): number {
   return members.reduce((sum, { entries }) => sum + entries, 0)
 }
 
@@ -67,9 +67,9 @@ export function countEntries({ members }: Pool): number {
  * @returns `quorum` if this loses it
  */
 export function failChecks(
-  pool: Pool,
+  pool: SimulatedPool,
   isFailing: (member: Member) => boolean,
-): { readonly pool: Pool; readonly quorum?: ServiceCourse['quorum'] } {
+): { readonly pool: SimulatedPool; readonly quorum?: ServiceCourse['quorum'] } {
   const withdraw = (member: Member): Member => ({
     ...member,
     hadWeight: isServing(member) || member.hadWeight,

@@ -9,7 +9,7 @@ import type { Director, TableRow } from '../situation.ts'
 import type { Load } from './kernel.ts'
 
 /** A virtual server as one director has it: its configuration, joined with its table. */
-export interface Pool {
+export interface SimulatedPool {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
@@ -37,7 +37,7 @@ export interface Member {
   readonly open?: number
 }
 
-export type Pools = ReadonlyMap<string, Pool>
+export type Pools = ReadonlyMap<string, SimulatedPool>
 
 /** A short line can configure a huge range of addresses, each with all real servers. */
 const mostPools = 20_000
@@ -61,7 +61,7 @@ function makePools(
 ): Pools {
   const rows = new Map(table?.map(row => [row.key, row]))
   const loadOf = new Map(loads?.map(load => [load.key, load]))
-  const pools = new Map<string, Pool>()
+  const pools = new Map<string, SimulatedPool>()
   let members = 0
   for (const block of model.virtualServers) {
     for (const service of servicesOf(block)) {
@@ -152,7 +152,7 @@ function joinRow(
 }
 
 /** IPVS keeps an entry for each port of a UDP client, unless it schedules each datagram on its own. */
-export function hasFlows({ key, vip, block }: Pool): boolean {
+export function hasFlows({ key, vip, block }: SimulatedPool): boolean {
   return !block.onePacket && (vip === undefined ? block.protocol === 'UDP' : key.startsWith('UDP'))
 }
 
@@ -167,7 +167,7 @@ export function isServing({ weight = 0 }: Member): boolean {
 }
 
 /** Its health check fails: keepalived has removed it, or has set its weight to 0. */
-export function isDown({ real, weight }: Member, pool: Pool): boolean {
+export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
   if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
   // The sorry server replaces healthy real servers too.
   if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))

@@ -2,7 +2,15 @@ import type { Seconds } from '../situation.ts'
 import { countLosses, type Side } from './connections.ts'
 import type { ServiceCourse } from './course.ts'
 import { failChecks, isOverloaded, serve } from './outcome.ts'
-import { addressesOf, countOpen, isDown, isServing, type Member, type Pool, poolsOf } from './pool.ts'
+import {
+  addressesOf,
+  countOpen,
+  isDown,
+  isServing,
+  type Member,
+  poolsOf,
+  type SimulatedPool,
+} from './pool.ts'
 import { timeToAdmit, timeToNotice } from './timing.ts'
 
 type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
@@ -34,10 +42,10 @@ export function takeOver(old: Side | undefined, next: Side, started: Seconds | u
   }
 }
 
-type First = { readonly pool: Pool } & Pick<ServiceCourse, 'wrong' | 'noticed' | 'cause' | 'quorum'>
+type First = { readonly pool: SimulatedPool } & Pick<ServiceCourse, 'wrong' | 'noticed' | 'cause' | 'quorum'>
 
 /** The director runs its own health checks, so its table counts. But it does not know that somebody has drained a real server. */
-function compare(old: Pool | undefined, pool: Pool): First {
+function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
   const isDrained = (member: Member) =>
     old !== undefined && member.real !== undefined && member.weight === 0 && !isDown(member, old)
   const drained = new Set(addressesOf(old?.members.filter(isDrained) ?? []))
@@ -47,7 +55,7 @@ function compare(old: Pool | undefined, pool: Pool): First {
 }
 
 /** The health checks of the director have not run yet. They will find what those of the other director have found. */
-function beginChecks(old: Pool | undefined, next: Side, started: Seconds | undefined): First {
+function beginChecks(old: SimulatedPool | undefined, next: Side, started: Seconds | undefined): First {
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
   const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))

@@ -3,7 +3,14 @@ import type {
   DescribedRealServer,
   DescribedVirtualServer,
 } from '../../parsers/keepalived/configuration.ts'
-import { idleWeightOfSorry, isDown, isServing, type Member, type Pool, poolsOf } from '../ipvs/pool.ts'
+import {
+  idleWeightOfSorry,
+  isDown,
+  isServing,
+  type Member,
+  poolsOf,
+  type SimulatedPool,
+} from '../ipvs/pool.ts'
 import type { Director } from '../situation.ts'
 import { type Former, planServer, type ServerPlan } from './servers.ts'
 
@@ -13,8 +20,8 @@ export interface ServicePlan {
   /** Absent for a firewall mark. */
   readonly vip?: string
   /** Absent: the file lacks it. */
-  readonly before?: Pool
-  readonly after?: Pool
+  readonly before?: SimulatedPool
+  readonly after?: SimulatedPool
   /** Both files have it, but in blocks that keepalived does not take for the same. */
   readonly isRemade?: boolean
   readonly servers: readonly ServerPlan[]
@@ -61,7 +68,11 @@ function identifyBlocks({ virtualServers }: DescribedModel): ReadonlyMap<Describ
   )
 }
 
-function planService(configured: Pool, before: Pool | undefined, isKnown: boolean): ServicePlan {
+function planService(
+  configured: SimulatedPool,
+  before: SimulatedPool | undefined,
+  isKnown: boolean,
+): ServicePlan {
   const { key, vip, block } = configured
   const keyOf = ({ address, port }: DescribedRealServer) =>
     `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
@@ -103,7 +114,7 @@ function planService(configured: Pool, before: Pool | undefined, isKnown: boolea
   }
 }
 
-function listFormers(pool: Pool | undefined): Former[] {
+function listFormers(pool: SimulatedPool | undefined): Former[] {
   if (pool === undefined) return []
   const isReplaced = isReplacedBySorry(pool)
   // With a quorum of 1, only the death of all real servers calls the sorry server.
@@ -116,11 +127,11 @@ function listFormers(pool: Pool | undefined): Former[] {
   })
 }
 
-export function isReplacedBySorry({ members }: Pool): boolean {
+export function isReplacedBySorry({ members }: SimulatedPool): boolean {
   return members.some(each => each.isSorry && isServing(each))
 }
 
-function hasQuorum(pool: Pool): boolean {
+function hasQuorum(pool: SimulatedPool): boolean {
   const { quorum, hysteresis } = pool.block
   const alive = pool.members.filter(each => each.real !== undefined && !isDown(each, pool))
   const weight = alive.reduce((sum, { real }) => sum + (real?.weight ?? 0), 0)
@@ -130,7 +141,7 @@ function hasQuorum(pool: Pool): boolean {
 /** The table and the connections of a director after a reload. */
 export function applyServices(
   { table, kernel }: Pick<Director, 'table' | 'kernel'>,
-  pools: readonly Pool[],
+  pools: readonly SimulatedPool[],
 ): Pick<Director, 'table' | 'kernel'> {
   if (table === undefined) return { table, kernel }
   const present = pools.flatMap(pool =>

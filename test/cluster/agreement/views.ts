@@ -1,12 +1,11 @@
+import { askReload } from '../../../lib/cluster/ask-reload.ts'
 import { type Cluster, hasConfiguration } from '../../../lib/cluster/model/cluster.ts'
 import { addDirectors } from '../../../lib/cluster/predict/assess.ts'
 import { predictFailures } from '../../../lib/cluster/predict/failures.ts'
 import { addReturn, predictReboot, predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
-import { predictReload } from '../../../lib/cluster/predict/reload/predict.ts'
 import { predictServerStop } from '../../../lib/cluster/predict/services/real-server.ts'
-import type { ClusterOptions } from '../../../lib/cluster/site/options.ts'
-import { clusterOptions } from '../../../lib/cluster/site/options.ts'
+import { type ClusterOptions, clusterOptions } from '../../../lib/cluster/site/options.ts'
 import { judgeCluster } from '../../../lib/cluster/tell/cluster-check.ts'
 import { judgeFailover } from '../../../lib/cluster/tell/failover-check.ts'
 import type { ClusterSample } from '../../../lib/cluster/tell/metrics/families.ts'
@@ -115,7 +114,7 @@ export class Views {
       const ofDirectors = cluster.directors.map(async ({ name: host, copy }) => [
         predictStop(cluster, host),
         predictReboot(cluster, host, restored),
-        ...(copy === undefined ? await predictReload(cluster, [{ host }], context) : []),
+        ...(copy === undefined ? await askReload(cluster, [{ host }], context) : []),
       ])
       return [
         ...stops,

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { askReload } from '../../../lib/cluster/ask-reload.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { predictReload } from '../../../lib/cluster/predict/reload/predict.ts'
 import { predictServerStop } from '../../../lib/cluster/predict/services/real-server.ts'
 import { findVerdict } from '../../../lib/commands/what-if/output/verdict.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
@@ -53,7 +53,7 @@ async function predictBoth(observed: Observed, change: Change): Promise<Predicti
   try {
     const requests = directors.map(host => ({ host, file: join(folder, `${host}.conf`) }))
     for (const { host, file } of requests) writeFileSync(file, change(directorConfig(host)))
-    return await predictReload(observed, requests, { probes: world, deadline })
+    return await askReload(observed, requests, { probes: world, deadline })
   } finally {
     deadline.stop()
     rmSync(folder, { recursive: true })

@@ -1,5 +1,5 @@
 import type { Statement } from '../../../lib/cluster/model/problem.ts'
-import type { Cause } from '../../../lib/cluster/tell/story.ts'
+import type { ToldFault } from '../../../lib/cluster/tell/story.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/commands/status/output/text.ts'
@@ -31,7 +31,7 @@ export function expectationOf(fault: Fault): {
 }
 
 /** True if the sentence of a cause names the rule and the host of a fault, as the cause or as its main consequence. */
-function names({ alike, headline }: Cause, fault: Fault): boolean {
+function names({ alike, headline }: ToldFault, fault: Fault): boolean {
   const { rules, on } = expectationOf(fault)
   const isIt = ({ rule, host }: Statement) => rules.includes(rule) && (on === undefined || host === on)
   return [...alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
@@ -40,7 +40,7 @@ function names({ alike, headline }: Cause, fault: Fault): boolean {
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */
 export function findMismatch(faults: readonly Fault[], facts: Look): string | undefined {
   const others = faults.flatMap(({ besides = [] }) => besides)
-  const isOwn = (cause: Cause) => faults.some(fault => names(cause, fault))
+  const isOwn = (cause: ToldFault) => faults.some(fault => names(cause, fault))
   const causes = diagnose(facts).causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))
   const found = new Set(faults.flatMap(fault => causes.find(cause => names(cause, fault)) ?? []))
   if (found.size === faults.length && causes.length === faults.length) return undefined

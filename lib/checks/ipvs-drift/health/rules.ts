@@ -1,9 +1,22 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
+
+/** What the repeated health checks have shown. */
+export type HealthValues = {
+  readonly failure?: string
+  readonly httpStatus?: string
+  readonly checkDiffers?: string
+  readonly passing?: number
+  readonly reachedByOtherDirector?: number
+  readonly missing?: number
+  readonly weightless?: number
+}
 
 /** Real servers whose health checks fail. */
 export const healthRules = {
   'failed-server-used': {
     state: 'CRITICAL',
+    values: declareValues<HealthValues & { isOnce?: boolean; neededTimeout?: number; seconds?: number }>(),
     cases: {
       'after one wrong answer': 'WARNING',
       'after one late answer': 'advice',
@@ -17,12 +30,14 @@ export const healthRules = {
   },
   'real-server-missing': {
     state: 'range',
+    values: declareValues<HealthValues & { configured?: number; up?: number }>(),
     shows: 'member',
     explains: ['realserver-failed'],
     when: 'a real server is configured but missing from the IPVS table: its health check failed, or somebody removed it',
   },
   'real-server-inhibited': {
     state: 'range',
+    values: declareValues<HealthValues & { configured?: number; up?: number }>(),
     shows: 'member',
     explains: ['realserver-failed'],
     when: 'a health check has set the weight of a real server to 0',

@@ -1,4 +1,6 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
+import type { HealthValues } from '../health/rules.ts'
 
 /** How the other checks see real servers that are down. */
 const serversDown = [
@@ -20,6 +22,7 @@ export const outageRules = {
   },
   'no-real-server': {
     state: 'CRITICAL',
+    values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     clients: 'all fail',
     shows: 'pool',
     breaks: ['forwarding'],
@@ -29,6 +32,7 @@ export const outageRules = {
   },
   'sorry-server-active': {
     state: 'CRITICAL',
+    values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     clients: 'all fail',
     shows: 'pool',
     breaks: ['choice'],
@@ -37,6 +41,7 @@ export const outageRules = {
   },
   'quorum-lost': {
     state: 'CRITICAL',
+    values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     shows: 'pool',
     breaks: ['choice'],
     explains: serversDown,

@@ -1,5 +1,6 @@
 import type { Phrase } from '../../../core/phrase.ts'
 import type { Rule } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
 
@@ -10,6 +11,7 @@ const runsNoScript =
 export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'missing',
@@ -18,6 +20,7 @@ export const hostRules = {
   },
   'script-not-executable': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'not executable',
@@ -26,6 +29,7 @@ export const hostRules = {
   },
   'script-linked-folder': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
@@ -33,6 +37,7 @@ export const hostRules = {
   },
   'script-needs-path': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'not executable',
@@ -42,6 +47,7 @@ export const hostRules = {
   },
   'script-interpreter': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'cannot start',
@@ -50,6 +56,7 @@ export const hostRules = {
   },
   'script-wrong-name': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     when: 'a checking script is a link to a program that acts by its name, as pidof on Debian: keepalived before 2.3.0 runs it under the wrong name',
     silence: 'keepalived follows the link without a message. The same command works in a shell.',
@@ -81,11 +88,13 @@ export const hostRules = {
   },
   'script-stops-keepalived': {
     state: 'advice',
+    values: declareValues<{ script?: string }>(),
     when: 'a tracked script stops keepalived: the director does not come back by itself',
     silence: 'keepalived does not look into scripts.',
   },
   'script-insecure': {
     state: 'WARNING',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     refusal: 'unsafe',
@@ -94,6 +103,7 @@ export const hostRules = {
   },
   'script-security': {
     state: 'WARNING',
+    values: declareValues<{ script?: string }>(),
     breaks: [],
     when: 'keepalived runs a script as root, but a user other than root can change it or a folder above it, and enable_script_security is not set',
     reads: ['keepalived.conf', 'accounts'],
@@ -111,6 +121,7 @@ export const hostRules = {
   },
   'script-user-missing': {
     state: 'CRITICAL',
+    values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script cannot run'],
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',

@@ -1,10 +1,23 @@
 import type { Links, Rules } from '../../../core/rule.ts'
 import type { Level } from '../../../core/state.ts'
+import { declareValues } from '../../../core/values.ts'
+
+interface DifferenceValues {
+  readonly setting?: string
+  /** The director that lacks it. */
+  readonly missingFrom?: string
+  readonly own?: string | number
+  readonly peer?: string | number
+  readonly key?: number
+  readonly source?: string
+  readonly vip?: string
+}
 
 const differing = <S extends Level>(state: S, when: string, links: Links = { breaks: [] }) =>
   ({
     state,
     ...links,
+    values: declareValues<DifferenceValues>(),
     when,
     silence: 'keepalived knows the configuration of one director only.',
     reads: ['keepalived.conf', 'peer and backups'],

@@ -1,11 +1,13 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** Whether keepalived is running, once, and with this file. */
 export const daemonRules = {
   'keepalived-not-running': {
     state: 'CRITICAL',
+    values: declareValues<{ ending?: 'stopped' | 'unclean'; seconds?: number; pidFile?: string }>(),
     shows: 'keepalived',
     traits: ['absence', 'cannot take over'],
     when: 'keepalived is not running: neither its pid files nor the processes of this host show it',

@@ -12,10 +12,16 @@ import type { RemoteFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** The verdict of a host check: any answer shows that the host is up, even a refused connection. */
-export function judgeRemote(
-  facts: RemoteFacts,
-  { hostname: host = 'the director' }: DirectorOptions,
-): Finding {
+export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: DirectorOptions): Finding {
+  const finding: Finding = judgeHost(facts, hostname)
+  const answersPing = facts.ping.ok ? facts.ping.value.received > 0 : undefined
+  const isUnresolved: boolean = [facts.ping, facts.connection].every(
+    each => each === undefined || (!each.ok && each.kind === 'unresolved'),
+  )
+  return { ...finding, observed: { ...finding.observed, answersPing, isUnresolved } }
+}
+
+function judgeHost(facts: RemoteFacts, host: string): Finding {
   const { ping, connection, port, firstHop } = facts
   const metrics = metricsOf(facts)
   const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
@@ -51,7 +57,7 @@ export function judgeRemote(
       look('From a host of its network, run', ask),
       look('Check its console and its power'),
     ].map(elsewhere)
-    return report('host-down', text, { ...silence, actions })
+    return report('host-down', text, { ...silence, actions, observed: { isUp: false } })
   }
   const problems = [
     ...(answersPing || (!ping.ok && !isPeersFault(ping.kind))

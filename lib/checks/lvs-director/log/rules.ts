@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Links, Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {
   return Object.fromEntries(ids.map(id => [id, links]))
@@ -81,12 +82,21 @@ export const logRules = {
   },
   'log-errors': {
     state: 'range',
+    values: declareValues<{
+      logged?: string
+      lasts?: string
+      seconds?: number
+      sender?: string
+      subject?: string
+      times?: number
+    }>(),
     variants: troubleLinks,
     when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are; a mail that keepalived cannot send is advice',
     reads: ['journal', 'log file', 'kernel log'],
   },
   flapping: {
     state: 'range',
+    values: declareValues<{ instance?: string; changes?: number; window?: string; cause?: string }>(),
     shows: 'roles',
     breaks: [],
     explains: [
@@ -101,6 +111,13 @@ export const logRules = {
   },
   'priority-lowered': {
     state: 'WARNING',
+    values: declareValues<{
+      kind?: string
+      tracker?: string
+      priority?: number
+      expected?: number
+      seconds?: number
+    }>(),
     shows: 'tracker',
     when: 'a tracked process, file, interface or BFD session with a weight has lowered the priority of an instance',
     reads: ['journal', 'log file', 'keepalived.conf'],

@@ -1,6 +1,16 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
+import type { VrrpState } from '../../../parsers/log/event.ts'
 import { softerCases } from '../softer-cases.ts'
+
+interface ScriptValues {
+  readonly seconds?: number
+  readonly isFault?: boolean
+  readonly logged?: string
+  readonly program?: string
+  readonly holder?: 'nobody' | 'this host' | 'another host'
+}
 
 /** Instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
@@ -57,6 +67,7 @@ export const rolesRules = {
   },
   'vip-bound-on-backup': {
     state: 'CRITICAL',
+    values: declareValues<{ role?: VrrpState; interface?: string; seconds?: number }>(),
     clients: 'unknown',
     breaks: ['sole holder', 'health check'],
     explains: ['real-server-unroutable'],
@@ -84,6 +95,7 @@ export const rolesRules = {
   },
   'no-takeover': {
     state: 'CRITICAL',
+    values: declareValues<ScriptValues>(),
     clients: 'all fail',
     shows: 'tracker',
     when: 'a tracked script fails here, but no other director has taken over: either the VIPs are still here, or they do not answer',
@@ -91,6 +103,7 @@ export const rolesRules = {
   },
   'script-failed': {
     state: 'WARNING',
+    values: declareValues<ScriptValues>(),
     shows: 'tracker',
     when: 'a tracked script has failed and not succeeded since',
     reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping', 'processes', 'systemctl show'],

@@ -11,6 +11,12 @@ import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
 /** The verdict on a real server as the monitoring host sees it. */
 export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
+  const { answer } = facts.ping ?? {}
+  const answersPing = answer?.ok ? answer.value.received > 0 : undefined
+  return { ...judgeHost(facts, options), observed: { answersPing } }
+}
+
+function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {
   const { hostname = '' } = options
   const address = parseAddress(hostname)?.text
   const about = { host: address ?? hostname, realServers: address === undefined ? undefined : [address] }

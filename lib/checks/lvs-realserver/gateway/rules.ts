@@ -1,9 +1,17 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 export const gatewayRules = {
   gateway: {
     state: 'WARNING',
+    values: declareValues<{
+      gateway?: string
+      interface?: string
+      client?: string
+      family?: number
+      mac?: string
+    }>(),
     clients: 'some fail',
     breaks: ['gateway', 'reach'],
     when: 'NAT without SNAT: no route leads the answers to the director, or the route does not follow a failover',

@@ -47,7 +47,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
       .filter(each => !isExcused(each))
       .map(reportAsStandby),
     ...(facts.programs ?? []).flatMap(each => judgeProgram(each, new Set(held.map(({ key }) => key)))),
-    ...unknown.map(each => ({ ...each, values: { role: 'unknown' } })),
+    ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
     ...judgeUnseen(services, facts),
   ]
   const extras = { details: [describePacketFilter(firewall)] }

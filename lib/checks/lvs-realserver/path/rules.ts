@@ -1,11 +1,26 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { conntrackLimits } from '../../kernel/limits.ts'
 import { kernelRules } from '../../kernel/rules.ts'
+
+interface WayValues {
+  readonly cause?: string
+  readonly address?: string
+  readonly client?: string
+  readonly clients?: number
+  readonly dropped?: number
+  readonly family?: number
+  readonly gateway?: string
+  readonly interface?: string
+  readonly leavesBy?: string
+  readonly rpFilter?: number
+}
 
 export const pathRules = {
   'rp-filter': {
     state: 'CRITICAL',
+    values: declareValues<WayValues>(),
     cases: { 'for a few clients': 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -22,6 +37,7 @@ export const pathRules = {
   },
   'no-route-back': {
     state: 'CRITICAL',
+    values: declareValues<WayValues>(),
     cases: { 'for a few clients': 'WARNING', 'behind this host': 'WARNING' },
     clients: 'some fail',
     breaks: ['host'],

@@ -7,6 +7,7 @@ import { say, thisHost } from '../../../core/phrase.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import type { Values } from '../../../core/values.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
 import { locateFailure } from '../../../parsers/proxy/haproxy-state.ts'
 import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
@@ -205,7 +206,7 @@ function judgeEmpty(
 }
 
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
-  const describe = (about: About, values: Finding['values']) => ({
+  const describe = (about: About, values: Values) => ({
     about,
     clients: about.services?.some(key => held.has(key)) ? undefined : ('nothing yet' as const),
     values: { role: 'proxy', ...values },

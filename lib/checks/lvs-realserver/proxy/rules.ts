@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 /** The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does. */
 const breaks = ['program', 'choice'] as const
@@ -8,6 +9,13 @@ const reads = ['proxy', 'proxy state'] as const
 export const proxyRules = {
   'back-end-down': {
     state: 'WARNING',
+    values: declareValues<{
+      role?: 'proxy' | 'standby'
+      cause?: string
+      seconds?: number
+      pool?: string
+      isHeld?: boolean
+    }>(),
     shows: 'member',
     breaks: [],
     variants: { 'gets-clients': { shows: 'member', breaks } },
@@ -17,6 +25,13 @@ export const proxyRules = {
   },
   'no-back-end': {
     state: 'CRITICAL',
+    values: declareValues<{
+      role?: 'proxy' | 'standby'
+      cause?: string
+      seconds?: number
+      pool?: string
+      isHeld?: boolean
+    }>(),
     cases: { 'on a standby, or beside other pools': 'WARNING' },
     clients: 'all fail',
     shows: 'member',

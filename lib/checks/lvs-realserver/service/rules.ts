@@ -1,9 +1,11 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 export const serviceRules = {
   'service-down': {
     state: 'CRITICAL',
+    values: declareValues<{ ports?: string; unit?: string; error?: string; checksPass?: boolean }>(),
     cases: { 'if unread rules may redirect it': 'UNKNOWN' },
     breaks: ['program'],
     traits: ['absence', 'no socket', 'of program'],
@@ -12,6 +14,7 @@ export const serviceRules = {
   },
   'not-accepted': {
     state: 'WARNING',
+    values: declareValues<{ ports?: string; waiting?: number; dropped?: number }>(),
     clients: 'slow',
     breaks: ['program'],
     traits: ['of program'],

@@ -1,4 +1,16 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
+
+interface DuplicateValues {
+  readonly address?: string
+  readonly interface?: string
+  readonly macs?: string
+  readonly senders?: string
+  readonly vrid?: number
+  readonly requests?: number
+  readonly dadFailed?: boolean
+  readonly isRealServer?: boolean
+}
 
 const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbour'] as const
 
@@ -14,6 +26,7 @@ export const answerRules = {
   },
   'split-brain': {
     state: 'CRITICAL',
+    values: declareValues<DuplicateValues>(),
     clients: 'some fail',
     shows: 'sole holder',
     breaks: ['VIP', 'roles'],
@@ -41,6 +54,7 @@ export const answerRules = {
   },
   'duplicate-on-holder': {
     state: 'CRITICAL',
+    values: declareValues<DuplicateValues>(),
     cases: { 'on a real server': 'UNKNOWN' },
     clients: 'some fail',
     shows: 'sole holder',

@@ -10,7 +10,7 @@ import type { serverRules } from '../rules.ts'
 import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { endOf, judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
-import { measureTime, type Server, type Verdict } from './judge.ts'
+import { type Addressee, measureTime, type Verdict } from './judge.ts'
 import { adviseProxy } from './proxy-advice.ts'
 
 const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
@@ -27,7 +27,7 @@ const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
 
 /** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
 export function reportFailure(
-  server: Server,
+  server: Addressee,
   { connection }: Conversation,
   { kind, text, hint, code }: Failure,
   options: ServiceOptions & Partial<Pick<TcpGiven, 'refuse'>>,
@@ -52,7 +52,7 @@ function adviseTcp({ connection }: Conversation, options: HttpGiven | TcpGiven):
 
 /** The same for a connection that may have TLS or the PROXY protocol. Its certificate is judged too. */
 export function judgeFailure(
-  server: Server,
+  server: Addressee,
   attempt: Conversation,
   trouble: Failure,
   options: HttpGiven | TcpGiven,

@@ -32,7 +32,7 @@ export interface RealServerVerdict extends Verdict {
 }
 
 /** The server that one attempt has asked. */
-export interface Server {
+export interface Addressee {
   /** It begins each sentence. */
   readonly name: Phrase
   /** Adds what the finding is about. */
@@ -49,7 +49,7 @@ export function nameVip(endpoint: string, about: About): string {
 }
 
 /** @param about has `host` if a real server was asked directly: that does not show what clients get */
-export function describeServer(endpoint: string, about: About): Server {
+export function describeServer(endpoint: string, about: About): Addressee {
   if (about.host === undefined)
     return {
       name: nameVip(endpoint, about),
@@ -58,8 +58,10 @@ export function describeServer(endpoint: string, about: About): Server {
   const port = parseEndpoint(endpoint)?.port
   return {
     name: hostAt(about.host, endpoint),
-    report: (rule, text, facts) =>
-      report(rule, text, { ...facts, about, clients: 'nothing yet', values: { port, ...facts?.values } }),
+    report(rule, text, facts) {
+      const finding: Finding = report(rule, text, { ...facts, about, clients: 'nothing yet' })
+      return { ...finding, values: { port, ...finding.values } }
+    },
   }
 }
 
@@ -71,7 +73,7 @@ export function measureTime(limits: ServiceOptions, seconds: number | undefined,
 
 /** Judges the time of an answer. It is UNKNOWN if the time that this host has lost would decide. */
 export function judgeTime(
-  server: Server,
+  server: Addressee,
   text: Phrase,
   { totalMs, lostMs = 0 }: Partial<Timed>,
   limits: ServiceOptions,

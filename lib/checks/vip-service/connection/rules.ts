@@ -1,4 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 /** These symptoms explain no other problem. */
 export const noService = { shows: 'service', breaks: [], clients: 'all fail' } as const
@@ -7,6 +8,7 @@ export const wrongAnswer = { shows: 'content', breaks: [], clients: 'all fail' }
 /** What one connection can show, whatever its protocol is. */
 export const connectionRules = {
   'no-answer': {
+    values: declareValues<{ isConnected?: boolean; port?: number }>(),
     ...noService,
     state: 'CRITICAL',
     traits: ['no connection'],
@@ -45,6 +47,7 @@ export const connectionRules = {
   },
   'cannot-ask': {
     state: 'UNKNOWN',
+    values: declareValues<{ skipped?: number; port?: number }>(),
     when: 'this host could not ask: the name has no address, or a route, a file or a permission is missing',
   },
 } as const satisfies Rules

@@ -4,7 +4,7 @@ import { say } from '../../../core/phrase.ts'
 import { joinWords, quote } from '../../../core/text.ts'
 import type { DnsQuestion } from '../../../parsers/dns/message.ts'
 import { isPeersFault } from '../../../probe/outcome.ts'
-import { describeServer, type Server, type Verdict } from '../connection/judge.ts'
+import { type Addressee, describeServer, type Verdict } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { judgeReply } from '../udp/judge-datagrams.ts'
@@ -20,7 +20,7 @@ type Problem = Pick<Verdict, 'finding' | 'reason'>
 
 /** Judges one query. @param about has `host` if the server is not a VIP */
 export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: About): Verdict {
-  const server: Server = describeServer(attempt.endpoint, about)
+  const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble, answer } = attempt
   if (trouble !== undefined)
     return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
@@ -49,7 +49,7 @@ const adviceOnCodes: Readonly<Record<string, Action>> = {
 }
 
 function judgeCode(
-  server: Server,
+  server: Addressee,
   answers: string,
   { rcode }: DnsAnswer,
   expected: DnsGiven,
@@ -69,7 +69,7 @@ function judgeCode(
 }
 
 function judgeTruncation(
-  { name, report }: Server,
+  { name, report }: Addressee,
   { answer, answeredFrom, tcpTrouble }: DnsAttempt,
   expected: DnsGiven,
 ): Problem | undefined {
@@ -87,7 +87,7 @@ function judgeTruncation(
 }
 
 function judgeRecords(
-  { name, report }: Server,
+  { name, report }: Addressee,
   answers: string,
   answer: DnsAnswer,
   expected: DnsExpectation,

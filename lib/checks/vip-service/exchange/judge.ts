@@ -4,7 +4,7 @@ import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
 import { type Protocol, productNames, type Standing } from '../../../parsers/exchange/standing.ts'
 import { isBlocked, unblock } from '../../blocked-host.ts'
-import type { Server } from '../connection/judge.ts'
+import type { Addressee } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 const subjects: Readonly<Record<Protocol, string>> = { ...productNames, smtp: 'the mail server' }
@@ -17,7 +17,7 @@ export function describeStanding(protocol: Protocol, { isReadOnly }: Standing): 
 
 /** undefined if the server serves. Only the VIP must be writable: a real server may be a replica. */
 export function judgeStanding(
-  { name, report }: Server,
+  { name, report }: Addressee,
   protocol: Protocol,
   { kind, words = '', isReadOnly }: Standing,
   options: TcpGiven,
@@ -25,9 +25,9 @@ export function judgeStanding(
 ): { readonly finding: Finding; readonly reason: string } | undefined {
   const subject: string = subjects[protocol]
   const judge = (
-    rule: Parameters<Server['report']>[0],
+    rule: Parameters<Addressee['report']>[0],
     reason: string,
-    facts: Parameters<Server['report']>[2],
+    facts: Parameters<Addressee['report']>[2],
   ) => ({
     finding: report(rule, say`${name}: ${reason}`, facts),
     reason,

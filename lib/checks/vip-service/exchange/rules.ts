@@ -1,15 +1,18 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
 /** A database or a mail server answers the first exchange of --protocol, but does not serve. */
 export const exchangeRules = {
   'clients-rejected': {
+    values: declareValues<{ namesCause?: boolean }>(),
     ...wrongAnswer,
     state: 'CRITICAL',
     traits: ['error answer', 'answered'],
     when: 'with --protocol: the server rejects its clients, for example because it is full or still starting',
   },
   'read-only': {
+    values: declareValues<{ namesCause?: boolean }>(),
     ...wrongAnswer,
     state: 'CRITICAL',
     traits: ['error answer', 'answered'],
@@ -17,6 +20,7 @@ export const exchangeRules = {
   },
   'login-refused': {
     state: 'UNKNOWN',
+    values: declareValues<{ error?: string }>(),
     cases: { 'without --auth-file, if the error only concerns the check': 'advice' },
     when: 'with --protocol: the server refuses the login or the host of the check, but clients may be served',
     breaks: [],

@@ -7,11 +7,11 @@ import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import { admitStatus, admitUrl } from '../../../parsers/foreign/door.ts'
 import {
+  type Addressee,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
-  type Server,
   type Verdict,
 } from '../connection/judge.ts'
 import { judgeFailure } from '../connection/judge-failure.ts'
@@ -77,7 +77,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
 }
 
 /** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
-function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Server {
+function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Addressee {
   const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
   if (options.link) return { ...server, name: say`${formatLink(options)} at ${server.name}` }
@@ -90,7 +90,7 @@ const listParts = look(
   "kubectl get --raw '/readyz?verbose'",
 )
 
-function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeStatus({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, statusLine = '', failedParts } = attempt
   const { expect } = options
   const fail = (expected: string, isClientError = false) => [
@@ -109,7 +109,7 @@ function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: Ht
 }
 
 /** The last answer counts: a server that only redirects to HTTPS seldom speaks HTTP/2. */
-function judgeVersion({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { statusLine, connection, hops } = attempt
   if (options['http-version'] !== '2') return []
   if (statusLine?.startsWith('HTTP/2 ') ?? connection?.tls?.protocol === 'h2') return []
@@ -120,7 +120,7 @@ function judgeVersion({ name, report }: Server, attempt: HttpAttempt, options: H
   return [report('http-version', say`${subject} does not speak HTTP/2${instead}`, { actions })]
 }
 
-function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, redirectProblem, headers } = attempt
   const fail = (text: string, state?: 'WARNING') => [
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
@@ -136,7 +136,7 @@ function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: 
   return fail(`redirects${to}, expected no redirect`, level)
 }
 
-function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const fail = (text: string) => report('content', say`${name}: ${text}`)
   const doubt = (text: string, advice: string) =>
     report('content', say`${name}: ${text}`, {

@@ -1,9 +1,11 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
 /** A web server answers, but not as expected. */
 export const httpRules = {
   status: {
+    values: declareValues<{ status?: number; namesCause?: boolean }>(),
     ...wrongAnswer,
     state: 'CRITICAL',
     cases: { 'for 4xx': 'WARNING' },

@@ -1,15 +1,19 @@
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { noService } from '../connection/rules.ts'
+import type { ConnectionValues } from '../vip/rules.ts'
 
 /** The VIP, compared with its real servers. */
 export const realServerRules = {
   'realserver-failed': {
     state: 'WARNING',
+    values: declareValues<ConnectionValues>(),
     when: 'the VIP answers, but a real server does not answer directly',
     shows: 'program',
     breaks: [],
   },
   'vip-failed': {
+    values: declareValues<ConnectionValues>(),
     ...noService,
     state: 'CRITICAL',
     cases: { 'if the connections only cause a warning': 'WARNING' },

@@ -4,11 +4,11 @@ import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
 import { admit } from '../../../parsers/foreign/door.ts'
 import {
+  type Addressee,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
-  type Server,
   type Verdict,
 } from '../connection/judge.ts'
 import { judgeFailure } from '../connection/judge-failure.ts'
@@ -48,7 +48,11 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   return { ...judgeAnswer({ ...well, metrics, details }, judged, reasons), seconds }
 }
 
-function judgeWords({ name, report }: Server, attempt: TcpAttempt, expected: TcpGiven): Finding | undefined {
+function judgeWords(
+  { name, report }: Addressee,
+  attempt: TcpAttempt,
+  expected: TcpGiven,
+): Finding | undefined {
   const { all, expect, jail, mismatch } = expected
   const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined

@@ -6,11 +6,11 @@ import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import {
+  type Addressee,
   formatSeconds,
   hasFailed,
   judgeAnswer,
   judgeTime,
-  type Server,
   type Verdict,
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
@@ -24,7 +24,7 @@ import type { DatagramAttempt } from './facts.ts'
  * @param content what is wrong with it
  */
 export function judgeReply(
-  server: Server,
+  server: Addressee,
   { endpoint, connection, answeredFrom, lost, totalMs, lostMs }: DatagramAttempt,
   options: ServiceOptions,
   answers: string,
@@ -46,7 +46,7 @@ export function judgeReply(
   return { ...judgeAnswer(well, judged, reasons), seconds, lost, answeredFrom }
 }
 
-function reportSource({ name, report }: Server, asked: string, answeredFrom: string): Finding {
+function reportSource({ name, report }: Addressee, asked: string, answeredFrom: string): Finding {
   const text: Phrase = say`${name}: the answer comes from ${nameSources([answeredFrom])}, so clients ignore it`
   const finding: Finding = report('wrong-source', text, { values: { answeredFrom } })
   if (finding.about?.host !== undefined)

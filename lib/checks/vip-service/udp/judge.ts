@@ -6,7 +6,7 @@ import { say } from '../../../core/phrase.ts'
 import { describeRange, type Range } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import { admit, withheld } from '../../../parsers/foreign/door.ts'
-import { describeServer, measureTime, type Server, type Verdict } from '../connection/judge.ts'
+import { type Addressee, describeServer, measureTime, type Verdict } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { chosenStates } from '../tcp/options.ts'
@@ -22,7 +22,7 @@ export interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts,
 
 /** Judges one exchange. @param about has `host` if the server is not a VIP */
 export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): Verdict {
-  const server: Server = describeServer(attempt.endpoint, about)
+  const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble } = attempt
   if (trouble === undefined) {
     const answers: string = `answers ${describeAnswer(attempt, expected)}`
@@ -42,7 +42,7 @@ export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: A
   return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
 }
 
-function judgeSilence({ name, report }: Server, expected: UdpExpectation): Verdict {
+function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): Verdict {
   const text = say`${name} does not refuse the datagram, but no answer confirms that the service works`
   const how: string = expected.healthCheck
     ? 'add payload and require_reply to the UDP_CHECK'

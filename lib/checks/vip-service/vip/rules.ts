@@ -1,10 +1,27 @@
-import type { Rules } from '../../../core/rule.ts'
+import type { RuleId, Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { pingRules } from '../../vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'
+
+/** What the connections to a service have in common. */
+export type ConnectionValues = {
+  /** The rule of most failures. */
+  readonly reason?: RuleId
+  readonly symptom?: string
+  readonly isConnected?: boolean
+  /** The server itself has explained the failure. */
+  readonly namesCause?: boolean
+  readonly answeredFrom?: string
+  readonly connections?: number
+  readonly failed?: number
+  /** The real servers that fail a direct request, but do not explain the failure. */
+  readonly doubtful?: number
+}
 
 /** All connections through the VIP, and their way from this host. */
 export const vipRules = {
   'connections-failed': {
+    values: declareValues<ConnectionValues>(),
     ...noService,
     clients: 'some fail',
     state: 'range',

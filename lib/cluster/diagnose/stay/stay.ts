@@ -2,29 +2,16 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { Standing } from '../../wire/answer.ts'
-import type { Incident } from '../incidents.ts'
+import type { Fault, Stay } from '../fault.ts'
 import { findHolder, findOwner, type Holder } from './holder.ts'
-import { findReason, type Reason } from './reason.ts'
-
-/** Why a failover has not saved a service: its VIP stays on the director where it fails, or a notify script had no effect. */
-export interface Stay {
-  readonly vip: string
-  readonly holder: string
-  readonly instance: string
-  /** The script that should have started the service, or moved its address. */
-  readonly notify?: NonNullable<Standing['notify']> & { readonly task: 'service' | 'address' }
-  readonly reason?: Reason
-  /** Why a usual tracked script would not help: it would fail on each standby, or its request would not meet the fault. */
-  readonly caveat?: 'started by notify' | 'fault before the socket'
-}
+import { findReason } from './reason.ts'
 
 /** Seconds after a change of role in which a service that does not run has probably never started. */
 const afterChange = 3_600
-/** undefined unless this incident is a failure on the one director that has a VIP, and the reason is known. */
-export function findStay(incident: Incident, cluster: Cluster): Stay | undefined {
-  if (hasTrait(incident.cause.rule, 'address not moved')) return findMover(incident.cause, cluster)
-  const all = [...incident.alike, ...incident.consequences]
+/** undefined unless this fault is a failure on the one director that has a VIP, and the reason is known. */
+export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
+  if (hasTrait(fault.cause.rule, 'address not moved')) return findMover(fault.cause, cluster)
+  const all = [...fault.alike, ...fault.consequences]
   const outage = all.find(isLocalOutage)
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')
   const [vip] = (outage ?? stuck)?.vips ?? []

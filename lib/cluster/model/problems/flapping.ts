@@ -12,9 +12,9 @@ import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { foreignKinds } from '../../../parsers/log/role-history.ts'
 import type { Instance, Upset } from '../../wire/answer.ts'
+import { arePartners } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
-import { arePartners } from '../vips.ts'
 
 interface HostUpset extends Upset {
   readonly host: string

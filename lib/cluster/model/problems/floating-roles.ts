@@ -3,7 +3,6 @@
 import type { Readiness } from '../../../checks/lvs-realserver/on-director/readiness.ts'
 import { fix } from '../../../core/action.ts'
 import { say, spell, thisHost } from '../../../core/phrase.ts'
-import type { RuleId } from '../../../core/rule.ts'
 import { worst } from '../../../core/state.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
@@ -80,7 +79,7 @@ function correctProblem(
   { isHeld, isBound, hasScript }: Corrected,
 ): SentProblem | undefined {
   const { rule, text, phrase = text, values = {} } = problem
-  const reason = values.role === 'standby' ? (`${values.reason}` as RuleId) : rule
+  const reason = values.role === 'standby' ? (values.reason ?? rule) : rule
   // The cloud sends clients to another address of the director.
   if (!isBound && reason === 'service-not-on-vip') return undefined
   if (values.role === 'standby' && isHeld && values.symptom !== undefined) {

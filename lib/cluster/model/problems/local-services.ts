@@ -13,7 +13,6 @@ import { listPools } from '../back-ends.ts'
 import { listSockets, nameService } from '../names.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import type { Statement } from '../problem.ts'
-import { isUnconfirmed } from '../services.ts'
 
 /** @param states from --state */
 export function addLocalServices(
@@ -50,7 +49,10 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: P
   const accepting = new Set(
     facts.reports.flatMap(report => {
       const isAsked = report.check === 'check_vip_service' && report.state !== 'UNKNOWN'
-      const service = isAsked && !isUnconfirmed(report) ? index.serviceOf(report) : undefined
+      const service =
+        isAsked && !report.observed?.requests?.some(each => each.isUnconfirmed)
+          ? index.serviceOf(report)
+          : undefined
       const fails = statements.some(
         each => each.shows === 'service' && service && each.services?.has(service),
       )

@@ -14,7 +14,7 @@ export function adaptOlder(
     about: { ...about, vips: completeVips(about.vips ?? [], text, cluster) },
     clients: state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet'),
     // Nothing else shows whether two hosts report the same.
-    values: { text },
+    values: { symptom: text },
     actions: splitOlderHint(hint),
   }
 }

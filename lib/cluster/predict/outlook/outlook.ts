@@ -5,6 +5,7 @@ import { type Gap, gapLimit } from '../../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { severity } from '../../../core/state.ts'
 import type { Problem } from '../../model/problem.ts'
+import type { ReasonId } from '../../rules/concerns.ts'
 import type { FailoverRule } from '../../rules/failover.ts'
 import { findGap } from '../moves.ts'
 import type { Prediction } from '../prediction.ts'
@@ -12,7 +13,13 @@ import type { Prediction } from '../prediction.ts'
 const mostConditions = 10
 
 /** These reasons lie in the way in which one tracker is used. They are the same weakness on each director. */
-const ofTracker: readonly unknown[] = ['weight', 'nopreempt', 'preempt delay', 'tracker ignored', 'not run']
+const ofTracker: readonly (ReasonId | undefined)[] = [
+  'weight',
+  'nopreempt',
+  'preempt delay',
+  'tracker ignored',
+  'not run',
+]
 
 interface Sighting {
   readonly concern: Problem

@@ -2,7 +2,7 @@
 
 import { look } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Pool } from '../../../simulation/ipvs/pool.ts'
+import type { SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -90,7 +90,7 @@ function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]
   }
 }
 
-function findDifference({ block, isMissing, scheduler, members }: Pool): string | undefined {
+function findDifference({ block, isMissing, scheduler, members }: SimulatedPool): string | undefined {
   if (isMissing) return block.haSuspend ? undefined : 'the kernel lacks the virtual server'
   if (scheduler !== block.scheduler) return `the scheduler is ${scheduler} instead of ${block.scheduler}`
   for (const { address, real, weight, isSorry } of members) {

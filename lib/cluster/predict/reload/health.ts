@@ -1,17 +1,12 @@
-/** Runs the health checks that a director has never run, before it relies on them. */
+/** The health checks that a director has never run, and what their results mean. */
 
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
 import type { Page } from '../../../parsers/keepalived/model.ts'
 import { type KnownChecker, makeEdition } from '../../../parsers/keepalived/without-secrets.ts'
-import { remaining } from '../../../probe/deadline.ts'
-import { repeatCheck } from '../../../probe/host/health/repeat.ts'
-import type { Asking } from '../../look/agents.ts'
-import { askDirector } from '../../look/health-check.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { makeGap } from '../words.ts'
 import type { Pending } from './pending.ts'
@@ -23,7 +18,7 @@ interface Failure {
   readonly isFromDirector: boolean
 }
 
-interface Health {
+export interface Health {
   /** The real servers of the new model whose checks fail. */
   readonly failures: ReadonlyMap<DescribedRealServer, Failure>
   /** The addresses of those that pass all their new checks, from the director. */
@@ -35,46 +30,30 @@ export interface Reload extends Pending {
   readonly health: Health
 }
 
-type Result =
+export type TrialResult =
   | { readonly kind: 'passed'; readonly isFromDirector: boolean }
   | ({ readonly kind: 'failed' } & Failure)
   | { readonly kind: 'unknown'; readonly text: string }
 
-type Trial = { readonly real: DescribedRealServer; readonly checker: KnownChecker; result: Result }
+export interface Trial {
+  readonly real: DescribedRealServer
+  readonly checker: KnownChecker
+}
 
-/** Each may be a login, and sshd refuses too many at the same time. */
-const limits = { checks: 24, atOnce: 6, seconds: 5 }
-
-export async function runHealthChecks(
-  pending: Pending,
-  cluster: Cluster,
-  asking: Asking | undefined,
-): Promise<Health> {
+export function listTrials(pending: Pending): Trial[] {
   const servers = new Map(
     pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
   )
   const complete = completeCheckers(pending)
-  const tooMany: Result = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
-  const trials = [...servers].flatMap(([real, untried]) =>
-    untried.flatMap(each =>
-      splitPages(complete(each)).map((checker): Trial => ({ real, checker, result: tooMany })),
-    ),
+  return [...servers].flatMap(([real, untried]) =>
+    untried.flatMap(each => splitPages(complete(each)).map(checker => ({ real, checker }))),
   )
-  const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
-    JSON.stringify([type, address, port, question, source, edition]),
-  )
-  const queue = alike.slice(0, limits.checks).values()
-  const work = async () => {
-    for (const same of queue) {
-      const result = await tryCheck(same[0].checker, pending, cluster, asking)
-      for (const each of same) each.result = result
-    }
-  }
-  await Promise.all(Array.from({ length: limits.atOnce }, work))
-  return summarize(trials, pending)
 }
 
-function summarize(trials: readonly Trial[], { host, file }: Pending): Health {
+export function summarizeTrials(
+  trials: readonly (Trial & { readonly result: TrialResult })[],
+  { host, file }: Pending,
+): Health {
   const failures = new Map<DescribedRealServer, Failure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
   for (const [real, tried] of Map.groupBy(trials, each => each.real)) {
@@ -131,46 +110,12 @@ function splitPages(checker: KnownChecker): KnownChecker[] {
   }))
 }
 
-async function tryCheck(
-  checker: KnownChecker,
-  pending: Pending,
-  cluster: Cluster,
-  asking: Asking | undefined,
-): Promise<Result> {
-  const { type, address, question } = checker
-  const unknown = (text: string): Result => ({ kind: 'unknown', text })
-  if (asking === undefined) return unknown('no host was asked')
-  // A script of a file that nobody has loaded may do anything.
-  if (address === undefined || question?.kind === 'script')
-    return unknown(`a prediction does not run a ${type}`)
-  const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
-  if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
-    return unknown('no time was left: use a larger -t')
-  const there =
-    (await askDirector(checker, seconds, pending.source, asking)) ?? findOwnResult(address, pending, cluster)
-  if (there !== undefined) return there
-  const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
-  if (!isWhole && !/_GET$|^SMTP/.test(type))
-    return unknown(`the description lacks the question of its ${type}`)
-  const fromHere: KnownChecker = { ...checker, source: undefined }
-  const verdict = await repeatCheck(fromHere, seconds, asking.probes, asking.deadline)
-  if (verdict.result === 'unknown') return unknown(verdict.text)
-  if (verdict.result === 'passed')
-    return isWhole
-      ? { kind: 'passed', isFromDirector: false }
-      : unknown('only their ports were tried, from this host')
-  // Often only the directors have a way to the real servers.
-  if (verdict.kind !== 'answer' && verdict.cause !== 'closed-port')
-    return unknown(`this host does not reach them (${verdict.text})`)
-  return { kind: 'failed', text: `${type}: ${verdict.text}`, isFromDirector: false }
-}
-
 /** The agent of a director repeats the checks of real servers that its files have, but its table lacks. */
-function findOwnResult(
+export function findOwnResult(
   address: string,
   { host, waiting }: Pending,
   { problems }: Cluster,
-): Result | undefined {
+): TrialResult | undefined {
   const found = problems
     .filter(each => waiting && each.host === host && each.check === 'check_ipvs_drift')
     .find(

@@ -13,7 +13,7 @@ import {
   isForNames,
   isServing,
   type Member,
-  type Pool,
+  type SimulatedPool,
 } from '../../../simulation/ipvs/pool.ts'
 import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
@@ -101,7 +101,10 @@ export function listCourses(setting: Setting): ServiceCourse[] {
 }
 
 /** After the health checks that are known to fail on the director have run. */
-export function settle(pool: Pool, { health }: Pick<Setting, 'health'>): ReturnType<typeof failChecks> {
+export function settle(
+  pool: SimulatedPool,
+  { health }: Pick<Setting, 'health'>,
+): ReturnType<typeof failChecks> {
   const isFailing = ({ real }: Member) =>
     real !== undefined && health.failures.get(real)?.isFromDirector === true
   return pool.members.some(isFailing) ? failChecks(pool, isFailing) : { pool }

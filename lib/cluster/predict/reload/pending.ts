@@ -3,19 +3,12 @@
 import { type Action, fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
-import { readFiles } from '../../../parsers/keepalived/read-config.ts'
-import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
-import { readWhole } from '../../../probe/host/config-model.ts'
-import { makeOutline } from '../../../simulation/reload/make-outline.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
 import { type Configuration, planReload, type ReloadPlan } from '../../../simulation/reload/plan.ts'
-import { listMistakes } from '../../agent/describe/mistakes.ts'
-import type { Context } from '../../agent/run-check.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
-import { Refusal } from '../../site/refusal.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
 import { unpackOutline } from '../../wire/description/outline.ts'
 import { describeSilence } from '../doubts.ts'
@@ -56,30 +49,31 @@ export interface Obscure extends Request {
   readonly mistakes?: readonly Mistake[]
 }
 
-type Reading = Pick<Context, 'probes' | 'deadline'>
+/** The files of this host, as the director would read them. */
+export interface Files {
+  /** That of the request. */
+  readonly given: Side | undefined
+  /** Only for a director without a description. */
+  readonly copy: Side | undefined
+}
 
-/** @throws Refusal if the file cannot be read */
-export async function readPending(
+export function findPending(
   request: Request,
+  source: Director,
+  { given, copy }: Files,
   cluster: Cluster,
-  reading: Reading,
-): Promise<Pending | Obscure> {
-  const { host, file } = request
-  const source = cluster.findDirector(host)
-  if (source === undefined) throw new Refusal(`--reload: ${host} is not a director`)
-  const { description, copy, silence } = source
+): Pending | Obscure {
+  const { host } = request
+  const { description, silence } = source
   const obscure = (because: string, actions: readonly Action[], next?: Side, location?: string): Obscure => ({
     ...request,
     mistakes: next?.mistakes,
     concern: cannotPredict(because, actions, { location, about: { host } }),
   })
   const onDisk = description && (description.edited ?? description)
-  const given = file === undefined ? undefined : await readSide(file, source, reading)
-  const isSilent =
-    description === undefined ? copy === undefined || file === undefined : source.isCurrent !== true
-  if (isSilent) return obscure(describeSilence(host, silence), silence?.hint ?? [findCause], given)
-  const loaded =
-    description === undefined ? await readSide(copy ?? '', source, reading) : toSide(description, host)
+  const loaded = description === undefined ? copy : source.isCurrent && toSide(description, host)
+  if (loaded === undefined)
+    return obscure(describeSilence(host, silence), silence?.hint ?? [findCause], given)
   const next = given ?? (onDisk && toSide(onDisk, host)) ?? loaded
   const hole = next.mistakes?.find(each => isHole(each, loaded))
   if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, hole.place)
@@ -132,26 +126,6 @@ function toSide({ model, outline, mistakes }: Description, host: string): Side {
     model,
     outline: outline === undefined ? undefined : unpackOutline(outline),
     mistakes: mistakes?.map(each => ({ ...each, place: each.place && `${host}:${each.place}` })),
-  }
-}
-
-/** Reads a file of this host as the director would. */
-async function readSide(
-  path: string,
-  { model, description, configId }: Director,
-  { probes, deadline }: Reading,
-): Promise<Side> {
-  const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
-  if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
-  const read = await readWhole(files.value)
-  if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
-  const { model: whole, parsed } = read.value
-  const { interfaces } = description?.edited ?? description ?? {}
-  return {
-    model: withoutSecrets(whole),
-    whole,
-    outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
-    mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
   }
 }
 

@@ -4,40 +4,28 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { severity } from '../../../core/state.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import type { Situation } from '../../../simulation/situation.ts'
-import type { Context } from '../../agent/run-check.ts'
-import type { Asking } from '../../look/agents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
 import { keyOf } from '../outlook/outlook.ts'
 import { isAllowed, makePrediction, type Prediction, sortConcerns, stateOf } from '../prediction.ts'
-import { confirmArrival, hasArrived } from './arrival.ts'
-import { type Reload, runHealthChecks } from './health.ts'
+import { confirmArrival } from './arrival.ts'
+import type { Reload } from './health.ts'
 import { reportFatal } from './judge-file.ts'
 import { findDetour, listSteps, rankOrders, type Sequence } from './order.ts'
-import { type Obscure, type Request, readPending } from './pending.ts'
+import type { Obscure, Pending } from './pending.ts'
 
-/**
- * One prediction for each request: first the files that have arrived, then the others in their best order.
- * @throws Refusal if a file cannot be read
- */
-export async function predictReload(
-  cluster: Cluster,
-  requests: readonly Request[],
-  context: Pick<Context, 'probes' | 'deadline'> & { readonly asking?: Asking | undefined },
-): Promise<Prediction[]> {
-  const read = await Promise.all(requests.map(each => readPending(each, cluster, context)))
-  const obscure = read.filter(each => 'concern' in each)
-  const { arrived = [], open = [] } = Object.groupBy(
-    read.filter(each => 'plan' in each),
-    each => (hasArrived(each, cluster) ? 'arrived' : 'open'),
-  )
-  const reloads = await Promise.all(
-    open.map(async each => ({ ...each, health: await runHealthChecks(each, cluster, context.asking) })),
-  )
-  const others = cluster.directors.flatMap(({ name }) =>
-    requests.some(({ host }) => host === name) ? [] : name,
-  )
+export interface Requested {
+  readonly obscure: readonly Obscure[]
+  /** keepalived has loaded these files already. */
+  readonly arrived: readonly Pending[]
+  readonly reloads: readonly Reload[]
+}
+
+/** One prediction for each request: first the files that have arrived, then the others in their best order. */
+export function predictReloads(cluster: Cluster, { obscure, arrived, reloads }: Requested): Prediction[] {
+  const hosts: string[] = [...obscure, ...arrived, ...reloads].map(({ host }) => host)
+  const others = cluster.directors.flatMap(({ name }) => (hosts.includes(name) ? [] : name))
   return [
     ...obscure.map(reportObscure),
     ...arrived.map(each => confirmArrival(each, cluster)),

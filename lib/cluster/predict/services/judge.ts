@@ -1,6 +1,6 @@
 import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Cause, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Director } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
@@ -38,7 +38,7 @@ export function judgeServices(
   ]
 }
 
-const remedies: Readonly<Partial<Record<Cause, readonly [because: string, fix: string]>>> = {
+const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string, fix: string]>>> = {
   ha_suspend: ['with ha_suspend, its health checks only begin when it has the VIP', 'Remove ha_suspend'],
   start: [
     'after a start, keepalived uses all real servers until their health checks have failed',

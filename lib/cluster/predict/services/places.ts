@@ -1,5 +1,5 @@
 import { type Leaders, type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
-import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -59,7 +59,7 @@ export function findUsedServer(director: string, cluster: Cluster): RealServer |
   return server && listPlaces(cluster, server).length > 0 ? server : undefined
 }
 
-export function findPool({ situation }: Cluster, director: string, key: string): Pool | undefined {
+export function findPool({ situation }: Cluster, director: string, key: string): SimulatedPool | undefined {
   const found = findSimulated(situation, director)
   return found && poolsOf({ model: found.model }).get(translateKey(key, found, situation))
 }

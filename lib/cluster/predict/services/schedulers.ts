@@ -4,7 +4,7 @@ import { elsewhere, fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
-import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findSimulated } from '../moves.ts'
@@ -15,7 +15,7 @@ function findUnproven(
   { situation }: Cluster,
   host: string,
   next: DescribedModel | undefined,
-): Map<string, Pool[]> {
+): Map<string, SimulatedPool[]> {
   const director = findSimulated(situation, host)
   // A stopped keepalived has no table, and with ha_suspend a standby may have none.
   if (director?.keepalived !== 'running' || director.table === undefined) return new Map()

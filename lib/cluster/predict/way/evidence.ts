@@ -11,12 +11,13 @@ import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement } from '../../model/names.ts'
 import type { Director, Service } from '../../model/parts.ts'
 import { findTableScript } from '../../model/problems/table-scripts.ts'
+import type { ReasonId } from '../../rules/concerns.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
 import { checkDrift, fitToHost } from '../words.ts'
 import { type Hop, type Reason, type Visit, yes } from './hop.ts'
 
-function doubt(host: string, id: string, because: string, more: Partial<Reason> = {}): Hop {
+function doubt(host: string, id: ReasonId, because: string, more: Partial<Reason> = {}): Hop {
   const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
 }

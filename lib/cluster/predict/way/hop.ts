@@ -1,7 +1,9 @@
+import type { RuleId } from '../../../core/rule.ts'
 import type { Director as Simulated } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director, Service } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
+import type { ReasonId } from '../../rules/concerns.ts'
 
 /** In the order of a packet: one director has the VIP, it keeps it, its filter lets clients in, it has the service, and a server answers. */
 export const hopNames = ['holder', 'address', 'filter', 'service', 'server'] as const
@@ -16,9 +18,9 @@ export interface Hop {
 
 /** The words for all ways that end at the same hop. */
 export interface Reason extends Pick<Problem, 'actions' | 'location' | 'isByDesign'> {
-  readonly rule?: string
+  readonly rule?: RuleId
   /** The same in each run. */
-  readonly id: string
+  readonly id: ReasonId
   /** The director that it is about. */
   readonly host?: string
   readonly because: string

@@ -5,6 +5,7 @@ import { listSamples } from '../../../core/prometheus.ts'
 import { exitCodes } from '../../../core/state.ts'
 import { shorten } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { findRole } from '../../model/hosts.ts'
 import type { TrackerState } from '../../wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
 import {
@@ -84,7 +85,7 @@ function listVerdictSamples(story: Story): ClusterSample[] {
 
 function listVrrpSamples({ directors }: Cluster, { takeovers }: Measurements): ClusterSample[] {
   const all = directors.flatMap(({ name: host, instances }) =>
-    instances.or([]).map(each => ({ host, ...each })),
+    instances.or([]).map(each => ({ host, ...each, role: findRole(each) })),
   )
   const ofDirectors = all.flatMap(({ host, name, role, standing }) => {
     const { priority, effectivePriority, trackers = [] } = standing ?? {}

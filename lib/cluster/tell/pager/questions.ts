@@ -1,12 +1,13 @@
 import { mentionGaps } from '../../../core/gap.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
-import { type Harm, isDoubt, listAsked, type Target } from '../../diagnose/clients.ts'
+import { isDoubt, listAsked } from '../../diagnose/clients.ts'
+import type { Harm, Target } from '../../diagnose/fault.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
-import type { Account, Cause, Story } from '../story.ts'
+import type { Account, Story, ToldFault } from '../story.ts'
 import { describeAsked, describeHarms, describeServed, listTargets, type Who } from '../words/clients.ts'
 import { beginSentence } from '../words/first-line.ts'
 import type { Present } from './news.ts'
@@ -17,12 +18,12 @@ export interface Alarm {
   readonly key: string
   readonly level: State
   /** undefined if the check cannot tell, although nothing has failed. */
-  readonly cause: Cause | Account | undefined
+  readonly cause: ToldFault | Account | undefined
   readonly harm?: Harm
 }
 
 /** The answer to `--about`, before anybody knows what is new in it. */
-export interface Answer extends Present {
+export interface PagerAnswer extends Present {
   readonly alarms: readonly Alarm[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
   describeWho(alarms: readonly Alarm[]): NonEmpty<Who>
@@ -39,7 +40,7 @@ const forAll = ' for all'
 const keyOfTarget = (target: Target): string => (typeof target === 'string' ? target : target.key)
 
 /** Do clients get their service? */
-export function askAboutClients(story: Story): Answer {
+export function askAboutClients(story: Story): PagerAnswer {
   const { cluster } = story
   const alarms = listClientAlarms(story)
   const levels = listLevels(alarms)
@@ -94,7 +95,7 @@ export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
   return hasWitness(ways, cluster) ? [] : [{ key: wholeCluster, level: 'UNKNOWN', cause }]
 }
 
-function explainUndescribed(cause: Cause | undefined): Account {
+function explainUndescribed(cause: ToldFault | undefined): Account {
   const reason: string = 'no director has described itself, so VIPs and services may be missing'
   return {
     ...{ state: 'UNKNOWN', clients: 'unknown', about: {}, steps: cause?.steps ?? [] },
@@ -125,7 +126,10 @@ export function listLevels(alarms: readonly Alarm[]): Levels {
   return joinLevels([alarms.map(({ key, level }) => [key, level] as const)])
 }
 
-export function describeWho(alarms: readonly Alarm[], cluster: Cluster): ReturnType<Answer['describeWho']> {
+export function describeWho(
+  alarms: readonly Alarm[],
+  cluster: Cluster,
+): ReturnType<PagerAnswer['describeWho']> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
   const harms = describeHarms(alarms.flatMap(({ harm }) => harm ?? []))
   const [first, ...others] = alarms.some(({ harm }) => harm === undefined) ? [...harms, doubt] : harms

@@ -4,30 +4,31 @@ import { type Action, look } from '../../../core/action.ts'
 import { aboutAll } from '../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isDoubt } from '../../diagnose/clients.ts'
-import { type Incident, isGuess } from '../../diagnose/incidents.ts'
+import type { Fault } from '../../diagnose/fault.ts'
+import { isGuess } from '../../diagnose/group-faults.ts'
 import type { Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/command-line.ts'
 import { findWorst, type Levels } from '../../wire/levels.ts'
-import type { Account, Cause, Story } from '../story.ts'
+import type { Account, Story, ToldFault } from '../story.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { describeReservation } from '../words/local-services.ts'
 import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
 import { makeStep } from '../words/steps.ts'
 import {
   type Alarm,
-  type Answer,
   describeCause,
   describeWho,
   listClientAlarms,
   listLevels,
+  type PagerAnswer,
 } from './questions.ts'
 
 /**
  * Is anything broken that clients do not feel yet?
  * @param told faults with an alarm. They do not end when clients begin to feel them
  */
-export function askAboutRedundancy(story: Story, told: Levels): Answer {
+export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
   const { cluster, causes, outlook } = story
   const { planned, failure, findDirector } = cluster
   const ofClients = listClientAlarms(story)
@@ -35,10 +36,10 @@ export function askAboutRedundancy(story: Story, told: Levels): Answer {
   const lacksTakeover = causes.some(
     each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
   )
-  const isFelt = (incident: Cause) => {
-    const { cause } = incident
+  const isFelt = (fault: ToldFault) => {
+    const { cause } = fault
     // A mere guess may be a fault of its own, but a tracked script watches the service.
-    if (named.has(incident)) return !isGuess(incident) || cause.shows === 'tracker'
+    if (named.has(fault)) return !isGuess(fault) || cause.shows === 'tracker'
     if (isDoubt(cause)) return failure === undefined
     // This is why the VIP stays with a dead service.
     const director = cause.place === 'director' ? findDirector(cause.host) : undefined
@@ -90,7 +91,7 @@ export function askAboutRedundancy(story: Story, told: Levels): Answer {
 }
 
 /** Each dead service of a director counts, although one tracked script may stand for all of them. */
-function listFaults({ alike, consequences }: Incident): Statement[] {
+function listFaults({ alike, consequences }: Fault): Statement[] {
   return [...alike, ...consequences.filter(isDeadOnDirector)]
 }
 

@@ -2,19 +2,20 @@ import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { count } from '../../../core/text.ts'
+import { forReaders } from '../../../core/values.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { type Levels, weigh } from '../../wire/levels.ts'
-import { type Account, type Cause, explain } from '../story.ts'
+import { type Account, explain, type ToldFault } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
 import { adviseStay } from '../words/stay.ts'
 import { makeRobust, writeStep } from './mail.ts'
-import { type Alarm, type Answer, listLevels } from './questions.ts'
+import { type Alarm, listLevels, type PagerAnswer } from './questions.ts'
 
 export const mostListed = 10
 
 /** An answer, with the command that shows all its details. */
-export type Writer = Answer & { readonly status: string; readonly cluster: Cluster }
+export type Writer = PagerAnswer & { readonly status: string; readonly cluster: Cluster }
 
 /** The worst first, and of these the new ones. Otherwise the order of the diagnosis stays. */
 export function rank(alarms: readonly Alarm[], told: Levels): Alarm[] {
@@ -79,7 +80,13 @@ function report(alarms: readonly Alarm[], text: string, steps: readonly string[]
   const cause = alarms[0]?.cause
   if (cause === undefined) return finding
   const { rule, values } = cause.cause
-  return { ...finding, rule: rule as RuleId, about: cause.about, clients: cause.clients, values }
+  return {
+    ...finding,
+    rule: rule as RuleId,
+    about: cause.about,
+    clients: cause.clients,
+    values: forReaders(values),
+  }
 }
 
 /** There is always one thing to do. */
@@ -92,6 +99,6 @@ function writeSteps(cause: Account | undefined, { status }: Writer): string[] {
 }
 
 /** undefined for a weakness, and for a doubt without a cause. */
-function findCause([first]: readonly Alarm[]): Cause | undefined {
+function findCause([first]: readonly Alarm[]): ToldFault | undefined {
   return first?.cause !== undefined && 'alike' in first.cause ? first.cause : undefined
 }

@@ -2,14 +2,16 @@
 
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
-import { type Harm, listAsked } from '../../diagnose/clients.ts'
+import { listAsked } from '../../diagnose/clients.ts'
+import type { Harm } from '../../diagnose/fault.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
+import { findRole } from '../../model/hosts.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
 import { onlyConnects } from '../words/clients.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
-import { type Answer, askAboutClients, listUnproven } from './questions.ts'
+import { askAboutClients, listUnproven, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
 
 export interface Verdict {
@@ -40,7 +42,7 @@ export function findVerdicts(story: Story, forecasts: readonly Forecast[] = []):
   }
 }
 
-function judgeClients(answer: Answer, { cluster }: Story): Verdict {
+function judgeClients(answer: PagerAnswer, { cluster }: Story): Verdict {
   const { alarms } = answer
   const state = answer.stateOf(answer.levels)
   const asked = listAsked(cluster)
@@ -74,7 +76,7 @@ function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): str
 }
 
 function judgeReserve(
-  answer: Answer,
+  answer: PagerAnswer,
   clients: Verdict,
   story: Story,
   forecasts: readonly Forecast[],
@@ -122,7 +124,7 @@ function judgeReserve(
 /** The directors that are BACKUP of an instance, and that no fault keeps from taking over. */
 function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
-    const roles = instances.or([]).map(({ role }) => role)
+    const roles = instances.or([]).map(findRole)
     const isUnready = problems.some(
       ({ host, rule }) => host === name && (hasTrait(rule, 'cannot take over') || rule === 'no-back-end'),
     )

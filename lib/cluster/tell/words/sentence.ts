@@ -3,8 +3,8 @@ import { describeAge } from '../../../core/days.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import { listServing } from '../../../parsers/proxy/proxy.ts'
-import type { Fault } from '../../diagnose/diagnose.ts'
-import { type Incident, isGuess, isUnexplained } from '../../diagnose/incidents.ts'
+import type { Fault } from '../../diagnose/fault.ts'
+import { isGuess, isUnexplained } from '../../diagnose/group-faults.ts'
 import { listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement, type Length, nameService, namesHost } from '../../model/names.ts'
@@ -78,7 +78,7 @@ function describeEnd(alike: readonly Statement[]): string {
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-/** The cause of an incident, for a reader who has just been told what clients get. The second wording may be shorter. */
+/** The cause of a fault, for a reader who has just been told what clients get. The second wording may be shorter. */
 export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> {
   const { hurtsUsers, consequences } = fault
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
@@ -91,8 +91,8 @@ export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> 
   return [write(describeAlike(fault, cluster, length)), write(terse)]
 }
 
-/** Only the connections show this incident. */
-function describeSymptom({ cause, alike }: Incident, { findVip, findDirector }: Cluster): string {
+/** Only the connections show this fault. */
+function describeSymptom({ cause, alike }: Fault, { findVip, findDirector }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -122,7 +122,7 @@ function describeSymptom({ cause, alike }: Incident, { findVip, findDirector }: 
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeAlike({ cause, alike }: Incident, cluster: Cluster, length: Length): string {
+function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length): string {
   const hosts = hostsOf(alike)
   const text = describeStatement(cause, cluster, length)
   if (cause.place === 'service' || cause.place === 'VIP') {
@@ -168,8 +168,8 @@ function isSymptom({ cause, hurting }: Fault): boolean {
   )
 }
 
-/** If an incident leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Incident, cluster: Cluster): string[] {
+/** If a fault leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
+export function describeVacancy({ alike, consequences }: Fault, cluster: Cluster): string[] {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))

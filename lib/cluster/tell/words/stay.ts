@@ -1,8 +1,8 @@
 import { type Action, fix, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import type { Stay } from '../../diagnose/fault.ts'
 import type { Reason } from '../../diagnose/stay/reason.ts'
-import type { Stay } from '../../diagnose/stay/stay.ts'
 import { explainRefusal, explainStay } from '../../predict/stay.ts'
 import { makeStep, type NextStep } from './steps.ts'
 

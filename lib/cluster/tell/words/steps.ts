@@ -4,8 +4,8 @@ import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Fault } from '../../diagnose/diagnose.ts'
-import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
+import type { Fault } from '../../diagnose/fault.ts'
+import { isUnexplained } from '../../diagnose/group-faults.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
 import type { Statement } from '../../model/problem.ts'
@@ -24,8 +24,8 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
 }
 
-export function listSteps(incident: Fault, cluster: Cluster): NextStep[] {
-  const { cause, alike, consequences, uncertain, cutOff } = incident
+export function listSteps(fault: Fault, cluster: Cluster): NextStep[] {
+  const { cause, alike, consequences, uncertain, cutOff } = fault
   if (cutOff !== undefined)
     return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster
@@ -40,18 +40,18 @@ export function listSteps(incident: Fault, cluster: Cluster): NextStep[] {
   if (ofWayBack.length > 0) {
     const own = { ...cause, actions: cause.actions.filter(({ isElsewhere }) => !isElsewhere) }
     const ofDirector =
-      own.actions.length === 0 ? [] : listOwnSteps({ ...incident, cause: own, alike: [own] }, cluster)
+      own.actions.length === 0 ? [] : listOwnSteps({ ...fault, cause: own, alike: [own] }, cluster)
     return [...ofWayBack, ...ofDirector]
   }
   const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
   if (ofSource !== undefined) return [ofSource]
-  const steps = listOwnSteps(incident, cluster)
+  const steps = listOwnSteps(fault, cluster)
   const open = consequences.filter(
     each => uncertain.has(each) && (each.place === 'service' || each.place === 'VIP'),
   )
   return [
     ...steps,
-    ...adviseLoading(incident, cluster),
+    ...adviseLoading(fault, cluster),
     ...(open.length === 0 || isOneHost
       ? []
       : listPlacesToLook(open, cluster, 'if that does not help,').slice(0, 1)),
@@ -59,7 +59,7 @@ export function listSteps(incident: Fault, cluster: Cluster): NextStep[] {
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
-function adviseLoading({ cause, alike }: Incident, { directors }: Cluster): NextStep[] {
+function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
   // A later command among its own actions loads the file.
@@ -77,7 +77,7 @@ function adviseLoading({ cause, alike }: Incident, { directors }: Cluster): Next
 const mostGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
-function listOwnSteps({ cause, alike, consequences }: Incident, cluster: Cluster): NextStep[] {
+function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
@@ -179,7 +179,7 @@ function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster
   return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 
-type Place = readonly [where: string, command: string, words?: string]
+type PlaceToLook = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
 function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first = 'look next'): NextStep[] {
@@ -204,7 +204,7 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
     failing[0]?.values.reason === 'no-answer' &&
     failing[0].values.isConnected !== true &&
     service?.servers.some(
-      each => index.nameOf(each.address) === name && each.answerSeconds.or(undefined) !== undefined,
+      each => index.nameOf(each.address) === name && service.findDirect(each)?.answers,
     ) === true
   const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
   const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
@@ -212,7 +212,7 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
     cluster
       .findDirector(directors[0])
       ?.programs.find(each => service && each.services.includes(service.key)) ?? {}
-  const program: Place[] =
+  const program: PlaceToLook[] =
     name === 'nginx'
       ? [[on(serving), 'tail /var/log/nginx/error.log', 'Read the log of nginx']]
       : unit !== undefined
@@ -227,9 +227,9 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
     : 'lvs-checks status'
   const unseen = [directors, servers]
     .map(hosts => hosts.filter(name => unexamined.has(name)))
-    .flatMap((hosts): Place[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
+    .flatMap((hosts): PlaceToLook[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
   const packets = `host ${vip}${service?.port === undefined ? '' : ` and port ${service.port}`}`
-  const watch: Place = [
+  const watch: PlaceToLook = [
     on(directors),
     `tcpdump -ni any ${packets}`,
     'Watch whether requests arrive and answers leave',
@@ -239,7 +239,7 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
   return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
 }
 
-function makeSteps(places: readonly Place[], first: string): NextStep[] {
+function makeSteps(places: readonly PlaceToLook[], first: string): NextStep[] {
   return places.map(([where, command, words], at) =>
     makeStep(
       `${at === 0 ? first : 'then'} ${where}`,

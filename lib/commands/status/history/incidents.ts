@@ -2,7 +2,7 @@
 
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import { hostsOf } from '../../../cluster/model/problem.ts'
-import { type Cause, tellStory } from '../../../cluster/tell/story.ts'
+import { type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
 import { findGap, type Gap, isOnSchedule, type Period } from '../../../cluster/wire/history.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { type History, readLook } from './find.ts'
@@ -99,7 +99,7 @@ async function listSightings(history: History, period: Period): Promise<Sighting
   ]
 }
 
-function toSighting({ cause: { rule }, alike, about, state, isPlanned, sentence }: Cause): Sighting {
+function toSighting({ cause: { rule }, alike, about, state, isPlanned, sentence }: ToldFault): Sighting {
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),
   )

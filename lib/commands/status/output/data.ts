@@ -2,7 +2,7 @@ import type { Reason } from '../../../cluster/diagnose/stay/reason.ts'
 import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problem.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
-import type { Cause } from '../../../cluster/tell/story.ts'
+import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { renderPrometheus } from '../../../core/prometheus.ts'
@@ -45,7 +45,7 @@ function describeStatus({
       actions,
     }
   }
-  const describeCause = (each: Cause) => ({
+  const describeCause = (each: ToldFault) => ({
     sentence: each.sentence,
     explanation: each.lines,
     state: each.state,

@@ -1,6 +1,6 @@
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import { describeStatement } from '../../../cluster/model/names.ts'
-import { type Cause, type Story, tellStory } from '../../../cluster/tell/story.ts'
+import { type Story, type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Look } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
@@ -16,7 +16,7 @@ export interface Status extends Story {
 }
 
 /** What one run of `lvs-checks status` has found. */
-export interface Answer {
+export interface StatusResult {
   readonly worst: Status
   /** The other clusters of a monitoring host, the worst first. undefined if the question was about one cluster or host. */
   readonly others?: readonly Status[]
@@ -39,11 +39,11 @@ export function makeStatus(look: Look, since?: number): Status {
 }
 
 /** The sentences of the checks behind a cause, each once. */
-export function listEvidence({ alike, consequences }: Cause, { cluster }: Story): string[] {
+export function listEvidence({ alike, consequences }: ToldFault, { cluster }: Story): string[] {
   return [...new Set([...alike, ...consequences].map(each => describeStatement(each, cluster)))]
 }
 
-export function makeAnswer({ look, others, remarks = [], since }: SavedLook): Answer {
+export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(each => makeStatus(each, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))

@@ -1,9 +1,9 @@
-import type { Cause } from '../../../cluster/tell/story.ts'
+import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
 import { renderTerminal } from '../picture/terminal.ts'
-import { type Answer, listEvidence, type Status } from './status.ts'
+import { listEvidence, type Status, type StatusResult } from './status.ts'
 
 interface Style {
   readonly colour: boolean
@@ -13,7 +13,7 @@ interface Style {
 const most = { causes: 3, follows: 2, moments: 30 }
 
 /** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
-export function renderAnswer({ worst, others = [] }: Answer, style: Style): string {
+export function renderAnswer({ worst, others = [] }: StatusResult, style: Style): string {
   const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
   return [worst, ...others]
     .map(each => renderStatus(isBrief(each) ? { ...each, picture: undefined } : each, style))
@@ -39,7 +39,7 @@ export function renderStatus(status: Status, style: Style): string {
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }
 
-function renderCause(cause: Cause, status: Status, { isVerbose }: Style): string[] {
+function renderCause(cause: ToldFault, status: Status, { isVerbose }: Style): string[] {
   const { follows } = cause
   const rest = follows.length - most.follows
   const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows

@@ -1,5 +1,5 @@
 /** The end of a cluster's page, for somebody who sits in front of it. */
-import type { Cause } from '../../../cluster/tell/story.ts'
+import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { count } from '../../../core/text.ts'
 import { listEvidence, type Status } from '../output/status.ts'
 import { html, type Markup } from './markup.ts'
@@ -17,7 +17,7 @@ ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</secti
   )
 }
 
-function renderFault(cause: Cause, number: number, status: Status): Markup {
+function renderFault(cause: ToldFault, number: number, status: Status): Markup {
   const { state, sentence, lines, steps, follows } = cause
   const evidence = listEvidence(cause, status)
   const rest = evidence.length - most.evidence

@@ -1,6 +1,6 @@
 /** The top of the page: two verdicts, the cause, and one thing to do. */
 
-import type { Account, Cause } from '../../../cluster/tell/story.ts'
+import type { Account, ToldFault } from '../../../cluster/tell/story.ts'
 import { describeStay } from '../../../cluster/tell/words/stay.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
@@ -27,7 +27,7 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
 export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined) return html`<p class="calm"><b>No fault.</b> ${status.sentence}</p>`
-  const describe = ({ reason, stay }: Account & Pick<Cause, 'stay'>) =>
+  const describe = ({ reason, stay }: Account & Pick<ToldFault, 'stay'>) =>
     shorten([reason[0], ...describeStay(stay)].join('. '), most.characters)
   const [step] = first.steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'

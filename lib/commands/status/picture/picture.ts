@@ -1,10 +1,11 @@
 import { findProxyHost, listPools } from '../../../cluster/model/back-ends.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
+import { findRole } from '../../../cluster/model/hosts.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import type { Statement } from '../../../cluster/model/problem.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
-import type { Server, VirtualService } from '../../../cluster/wire/layout.ts'
+import type { ConfiguredServer, VirtualService } from '../../../cluster/wire/layout.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
@@ -197,8 +198,8 @@ function describeRole(director: Director, { directors }: Cluster): string {
   // A broken keepalived.conf has no instances either.
   if (directors.every(each => each.instances.or([]).length === 0) && instances !== undefined)
     return 'without VRRP'
-  const known = instances?.filter(({ role }) => role !== 'unknown') ?? []
-  const roles = [...Map.groupBy(known, ({ role }) => (role === 'stopped' ? 'no keepalived' : role))]
+  const known = instances?.map(findRole).filter(role => role !== 'unknown') ?? []
+  const roles = [...Map.groupBy(known, role => (role === 'stopped' ? 'no keepalived' : role))]
   return (
     roles.map(([role, { length }]) => (roles.length === 1 ? role : `${length} ${role}`)).join(', ') ||
     'role unknown'
@@ -283,7 +284,7 @@ function addBackEnds(row: ServiceRow, director: Director | undefined, marks: Mar
   return { ...row, settings, servers, health: servers.some(isNoteworthy) ? 'troubled' : row.health }
 }
 
-type Drawn = Omit<Server, 'method'> & { readonly isStray?: boolean }
+type Drawn = Omit<ConfiguredServer, 'method'> & { readonly isStray?: boolean }
 
 function stateOf(
   { isSorry, isStray, weight: configured }: Drawn,

@@ -1,7 +1,7 @@
 import { findGap, hasMoved, listRivals, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
-import type { Forecast } from '../../../cluster/what-if.ts'
+import type { Predicted } from '../../../cluster/what-if.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes, type State } from '../../../core/state.ts'
 import { version } from '../../../runtime/version.ts'
@@ -9,7 +9,7 @@ import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 /** Everything as one JSON object. It names each key itself, so that the model may change. */
-export function renderJson({ cluster, predictions }: Forecast, { isTable }: Style): string {
+export function renderJson({ cluster, predictions }: Predicted, { isTable }: Style): string {
   const gaps = new Map(predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)))
   return `${renderFacts({
     cluster: cluster.name,

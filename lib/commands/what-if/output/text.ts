@@ -2,7 +2,7 @@ import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Problem } from '../../../cluster/model/problem.ts'
 import { isAllowed, type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
-import type { Forecast } from '../../../cluster/what-if.ts'
+import type { Predicted } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { paint } from '../../../core/render.ts'
@@ -15,7 +15,7 @@ import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 const most = { concerns: 4, changes: 20, gaps: 6 }
 
 /** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
-export function renderText({ cluster, predictions }: Forecast, style: Style): string {
+export function renderText({ cluster, predictions }: Predicted, style: Style): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
     : predictions.flatMap(each => renderOne(each, cluster, style))

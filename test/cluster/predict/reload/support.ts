@@ -1,8 +1,8 @@
 import { expect } from 'vitest'
+import { askReload } from '../../../../lib/cluster/ask-reload.ts'
 import type { Asking } from '../../../../lib/cluster/look/agents.ts'
 import { chooseSource } from '../../../../lib/cluster/look/choose-source.ts'
 import type { Prediction } from '../../../../lib/cluster/predict/prediction.ts'
-import { predictReload } from '../../../../lib/cluster/predict/reload/predict.ts'
 import { undescribed } from '../../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../../../lib/cluster/site/plan-layout.ts'
@@ -165,7 +165,7 @@ export function predict(
     host,
     file: change === undefined ? undefined : `${host}.conf`,
   }))
-  return predictReload(cluster, requests, { ...context, asking })
+  return askReload(cluster, requests, { ...context, asking })
 }
 
 /** `d2 CRITICAL vip-would-split`. Without the advice that the other director needs the change too. */

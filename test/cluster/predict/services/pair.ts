@@ -119,7 +119,14 @@ function makeTable(model: DescribedModel, { weights, open = {}, ended = {} }: Si
 
 export function findHost({ realServers }: Cluster, name: string) {
   const unknown = new Observation<never>(undefined, 'it has no agent')
-  const stranger = { name, addresses: [], isPlanned: false, filterGrant: undefined, sockets: [] }
+  const stranger = {
+    name,
+    addresses: [],
+    isPlanned: false,
+    filterGrant: undefined,
+    sockets: [],
+    answersPing: new Observation<boolean>(undefined, ''),
+  }
   return (
     realServers.find(each => each.name === name) ?? {
       ...stranger,

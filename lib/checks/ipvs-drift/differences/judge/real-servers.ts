@@ -76,7 +76,9 @@ function reportServers(
     const values = { setting, found: found ?? first.pair.found?.port, expected }
     return report(rule, text, { about, values, actions })
   }
-  const share = isSpread ? {} : { up: countUp(first.drift), configured: first.drift.expected.servers.length }
+  const share: { readonly up?: number; readonly configured?: number } = isSpread
+    ? {}
+    : { up: countUp(first.drift), configured: first.drift.expected.servers.length }
   const facts = { about, values: { ...valuesOf(pairs), ...share }, actions: adviseDown(problems, canRepair) }
   const state = worst(problems.map(({ drift }) => judgeMetric(shareOf(drift, thresholds))))
   if (rule === 'real-server-missing' || rule === 'real-server-inhibited')

@@ -1,5 +1,4 @@
 import { parseEndpoint } from '../../../../core/endpoint.ts'
-import type { Values } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { formatService } from '../../../../core/service.ts'
@@ -8,6 +7,7 @@ import { type Cause, type FailedVerdict, isProven } from '../../../../probe/host
 import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import { type HealthFact, hasOtherRole } from '../../facts.ts'
 import { nameServers } from '../../names.ts'
+import type { HealthValues } from '../rules.ts'
 
 /** Adds the repeated health checks to the real servers that they belong to. */
 export function attachHealth(
@@ -161,7 +161,7 @@ export function describeCauses(failed: readonly ServerPair[], all: number, isHos
 }
 
 /** What the table and the repeated health checks show about some real servers. */
-export function valuesOf(pairs: readonly ServerPair[]): Values {
+export function valuesOf(pairs: readonly ServerPair[]): HealthValues {
   const tally = (test: (pair: ServerPair) => unknown) => pairs.filter(test).length || undefined
   const failures = pairs.flatMap(pair => failureOf(pair) ?? [])
   const list = (of: (failure: FailedVerdict) => string | number | undefined) =>

@@ -1,6 +1,7 @@
-import type { About, Values } from '../../../../core/finding.ts'
+import type { About } from '../../../../core/finding.ts'
 import type { Mark } from '../../../../core/mark.ts'
 import { formatService } from '../../../../core/service.ts'
+import type { Values } from '../../../../core/values.ts'
 import type { Model, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import type { Config } from '../../../../parsers/keepalived/read-config.ts'
 import { servicesOf } from '../../../../parsers/keepalived/services.ts'

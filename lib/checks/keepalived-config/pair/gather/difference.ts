@@ -1,7 +1,7 @@
 import { elsewhere, fix } from '../../../../core/action.ts'
-import type { Values } from '../../../../core/finding.ts'
 import type { Mark } from '../../../../core/mark.ts'
 import { type Phrase, say, spell } from '../../../../core/phrase.ts'
+import type { Values } from '../../../../core/values.ts'
 import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import { directors } from '../directors.ts'

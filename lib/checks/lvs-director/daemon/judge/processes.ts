@@ -1,8 +1,9 @@
 import { type Action, daemon, fix, look, runAfter, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, state, type Values } from '../../../../core/finding.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { count, joinWords } from '../../../../core/text.ts'
+import type { Values } from '../../../../core/values.ts'
 import { isStopped } from '../../../../parsers/host/processes.ts'
 import type { KeepalivedReading } from '../../../../probe/host/keepalived.ts'
 import type { Keepalived } from '../../../../probe/host/keepalived-process.ts'
@@ -36,6 +37,7 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
   const { how, ...values } = describeEnding(view, leftBehind?.pid)
   return report('keepalived-not-running', `keepalived is not running${according}${how}`, {
     values: { ...values, pidFile: file },
+    observed: { keepalivedRuns: false },
     actions: mayMeanContainer ? [runCommand(daemon.start), fix(useContainer)] : hintToStart(view, other),
     details: [
       ...(leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`]),

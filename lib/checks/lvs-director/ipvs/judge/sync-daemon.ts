@@ -1,5 +1,6 @@
 import { daemon as keepalived, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import type { Values } from '../../../../core/values.ts'
 import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
 import { startDaemon } from '../../../ipvs-commands.ts'
 import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
@@ -40,7 +41,7 @@ function judgeRoles(view: DirectorView): Finding[] {
         runCommand(daemon.id === undefined ? keepalived.restart : startDaemon(role, daemon, other)),
       ]
       const facts = { about, values: { expected: role, running: other }, actions }
-      return report('sync-daemon-missing', ...allowForChange(view, text, facts))
+      return reportMissing(view, text, facts)
     })
 }
 
@@ -54,8 +55,18 @@ function judgeSettings(view: DirectorView): Finding[] {
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
     const values = { syncId: found.id, interface: found.interface, expectedId: id, expectedInterface: link }
     const actions = [runCommand(startDaemon(role, daemon, role))]
-    return report('sync-daemon-missing', ...allowForChange(view, text, { values, actions }))
+    return reportMissing(view, text, { values, actions })
   })
+}
+
+/** While keepalived starts, its daemon is not due yet. */
+function reportMissing(
+  view: DirectorView,
+  text: string,
+  facts: Pick<Finding, 'about' | 'actions'> & { readonly values: Values },
+): Finding {
+  const finding: Finding = report('sync-daemon-missing', ...allowForChange(view, text, facts))
+  return { ...finding, observed: { lacksSyncDaemon: finding.state !== 'OK' } }
 }
 
 /** In FAULT state any daemon may run. */

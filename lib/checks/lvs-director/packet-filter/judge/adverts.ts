@@ -124,6 +124,7 @@ function reportLoss({ stop, journeys }: Blockade<LostAdvert>, ruleset: Ruleset):
   return report(ruleOfStop(stop), text, {
     ...facts,
     variant: 'adverts',
+    observed: { lostAdverts: [direction] },
     case: isSplitting ? undefined : 'for adverts that may not be needed yet',
   })
 }

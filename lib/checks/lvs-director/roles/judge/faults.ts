@@ -1,6 +1,7 @@
 import { daemon, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import type { Observed } from '../../../../core/observed.ts'
 import { type Phrase, placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
@@ -105,6 +106,7 @@ export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorVi
     return report('instance-stuck', text, {
       about: aboutInstances(users),
       values: { interface: device, seconds },
+      observed: { stuck: namesOf(users) },
       details: [`keepalived logged the deletion ${describeAge(seconds)} ago, and has no socket for adverts`],
       actions: [runCommand(daemon.restart, 'Restart keepalived')],
     })
@@ -121,7 +123,9 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const subject = isFault
       ? `${describeFaults(users)}: interface ${device}`
       : `interface ${device} of ${joinWords(namesOf(users))}`
-    const facts = { about: { ...aboutInstances(users), interfaces: [device] }, values: { link, isFault } }
+    const about = { ...aboutInstances(users), interfaces: [device] }
+    const observed: Observed = { failing: [{ kind: 'interface', name: device, instances: namesOf(users) }] }
+    const facts = { about, values: { link, isFault }, observed }
     if (link === 'missing') {
       const text = `${subject} does not exist`
       const actions = [look('List the interfaces', 'ip -br link')]

@@ -1,6 +1,7 @@
 import { fix, type Hint, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
+import type { FailingTracker, Observed } from '../../../../core/observed.ts'
 import { say, spell } from '../../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
@@ -97,7 +98,18 @@ function judgeFailed(
     logged,
     program: stopped?.program,
   }
-  const facts = { about, values, actions: stopped === undefined ? only?.hint : adviseStart(stopped), details }
+  const failing = scripts.flatMap(({ subject: name, logged = [] }): FailingTracker | [] => {
+    const hasTimedOut: boolean = logged.some(line => line.includes('timed'))
+    return name === undefined ? [] : { kind: 'script', name, instances: namesOf(users), hasTimedOut }
+  })
+  const observed: Observed = { failing }
+  const facts = {
+    about,
+    values,
+    observed,
+    actions: stopped === undefined ? only?.hint : adviseStart(stopped),
+    details,
+  }
   const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.locations) : []))
   const connected = users.filter(({ downInterfaces }) => downInterfaces.length === 0)
   const silent = listVipsAnsweredBy('nobody', view, connected)
@@ -127,7 +139,7 @@ function judgeFailed(
     return state(
       'OK',
       `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`,
-      { details },
+      { details, observed },
     )
   const mayBeMeant = names.length === 1 && stopped === undefined && held.length === 0 && silent.length === 0
   const declare =

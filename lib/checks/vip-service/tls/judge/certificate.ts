@@ -5,13 +5,13 @@ import { say } from '../../../../core/phrase.ts'
 import { describeRange } from '../../../../core/range.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Expiry, TlsFacts } from '../../../../probe/net/connection-facts.ts'
-import type { Server, Verdict } from '../../connection/judge.ts'
+import type { Addressee, Verdict } from '../../connection/judge.ts'
 import type { Conversation } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 
 /** Judges the days that the chain has left; undefined if nobody asks for them, or if no certificate was seen. */
 export function judgeCertificate(
-  { name, report }: Server,
+  { name, report }: Addressee,
   { connection, firstConnection = connection }: Conversation,
   { certificate: limits }: ServiceOptions,
 ): Verdict | undefined {

@@ -16,6 +16,7 @@ import { formatSeconds, hasFailed, isAboutUdp, measureTime, type Verdict } from 
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import { countCertificates } from '../../tls/judge/certificate.ts'
+import type { ConnectionValues } from '../rules.ts'
 
 /** The service behind a VIP. */
 export interface VirtualService {
@@ -69,7 +70,10 @@ export function isRefusedOverUdp(verdicts: readonly Verdict[]): boolean {
 }
 
 /** What the connections through a VIP show about its clients, and why they fail. */
-export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | 'values'> {
+export function sumUp(verdicts: readonly Verdict[]): {
+  readonly clients: Impact
+  readonly values: ConnectionValues
+} {
   const tried = verdicts.filter(({ finding }) => finding.state !== 'UNKNOWN')
   const failed = tried
     .map(({ finding }) => worstFirst(statementsOf(finding).filter(hasFailed)))
@@ -108,8 +112,7 @@ export function judgeShare(
 ): Finding {
   const failed = tried.filter(each => each.finding.state !== 'OK')
   const percent = Math.round((1000 * failed.length) / tried.length) / 10
-  const seconds = tried.flatMap(each => each.seconds ?? []).toSorted((a, b) => a - b)
-  const median = seconds[Math.floor((seconds.length - 1) / 2)]
+  const median = findMedianTime(tried)
   // -E and -B show the connection with the median time.
   const typical = tried.find(each => each.seconds === median)?.finding
   const limits = { warning: options['failed-warning'], critical: options['failed-critical'] }
@@ -128,12 +131,22 @@ export function judgeShare(
     metrics: [
       share,
       measureTime(options, median),
-      measureTime(options, seconds.at(-1), 'time_max'),
+      measureTime(options, listTimes(tried).at(-1), 'time_max'),
       { label: 'connections', value: tried.length, unit: '', min: 0 },
       ...(typical?.metrics ?? []).filter(({ label }) => label.startsWith('time_')),
     ],
     children: failed.length === 0 && typical?.kind === 'statement' ? typical.children : showExamples(failed),
   })
+}
+
+/** The shortest first. */
+function listTimes(verdicts: readonly Verdict[]): number[] {
+  return verdicts.flatMap(({ seconds }) => seconds ?? []).toSorted((one, other) => one - other)
+}
+
+export function findMedianTime(verdicts: readonly Verdict[]): number | undefined {
+  const times: number[] = listTimes(verdicts)
+  return times[Math.floor((times.length - 1) / 2)]
 }
 
 /** `192.0.2.10:80: 2 of 8 connections failed (connection refused)` */

@@ -3,36 +3,21 @@ import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { doesHurt, isOutage, places, type Statement } from '../model/problem.ts'
+import { indexHarms } from './clients.ts'
+import type { Fault } from './fault.ts'
 import { traceOrigins } from './trace.ts'
 
-/** One fault, with everything that the checks report about it. */
-export interface Incident {
-  readonly cause: Statement
-  /** The cause itself, and the same statement of other hosts or checks. */
-  readonly alike: readonly Statement[]
-  readonly consequences: readonly Statement[]
-  /** The consequences that it may explain, but need not. */
-  readonly uncertain: ReadonlySet<Statement>
-  /** Other problems lie on the way of its service, but do not explain it. */
-  readonly hasOthersOnItsWay: boolean
-  readonly state: State
-  /** The worst that its statements mean for clients. */
-  readonly clients: Impact
-  /** The statements that clients feel. */
-  readonly hurting: readonly Statement[]
-  readonly hurtsUsers: boolean
-  /** It follows from planned work, and clients do not feel it. */
-  readonly isPlanned: boolean
-}
+/** Its harms depend on the consequences that remain in the end. */
+type Draft = Omit<Fault, 'harms'>
 
-/** One incident for each independent fault. Those that hurt users come first. What could not be checked, and planned work, come last. */
-export function findIncidents(cluster: Cluster, isExpected: (statement: Statement) => boolean): Incident[] {
+/** The independent faults. Those that hurt users come first. What could not be checked, and planned work, come last. */
+export function groupFaults(cluster: Cluster, isExpected: (statement: Statement) => boolean): Fault[] {
   const origins = traceOrigins(cluster)
   const { causes = [], explained = [] } = Object.groupBy(cluster.problems, each =>
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  const collect = (alike: readonly Statement[]): Incident[] => {
+  const collect = (alike: readonly Statement[]): Draft[] => {
     const [cause] = alike
     if (cause === undefined) return []
     const own = new Set(alike)
@@ -78,10 +63,12 @@ export function findIncidents(cluster: Cluster, isExpected: (statement: Statemen
   )
   // A consequence of two faults is listed once.
   const listed = new Set(hidden)
-  return ranked.map(incident => {
-    const consequences = incident.consequences.filter(each => !listed.has(each))
+  const listHarms = indexHarms(cluster)
+  return ranked.map(draft => {
+    const consequences = draft.consequences.filter(each => !listed.has(each))
     for (const each of consequences) listed.add(each)
-    return { ...incident, consequences, state: stateOf(incident.cause, consequences) }
+    const harms = listHarms({ ...draft, consequences })
+    return { ...draft, consequences, harms, state: stateOf(draft.cause, consequences) }
   })
 }
 
@@ -128,16 +115,16 @@ function findImpact(hurting: readonly Statement[]): Impact | undefined {
 }
 
 /** While two directors have a VIP, a fault of the second one only hurts because of that. */
-function splitsBrain({ cause, consequences }: Incident): boolean {
+function splitsBrain({ cause, consequences }: Draft): boolean {
   return cause.breaks?.includes('adverts') === true && consequences.some(({ rule }) => rule === 'split-brain')
 }
 
-function countFailing({ alike, consequences }: Incident): number {
+function countFailing({ alike, consequences }: Draft): number {
   return [...alike, ...consequences].filter(({ place, state }) => place === 'service' && state === 'CRITICAL')
     .length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Incident, cluster: Cluster): number {
+function rankOf({ alike, state, hurtsUsers }: Draft, cluster: Cluster): number {
   const isIdle =
     !hurtsUsers &&
     alike.every(({ place, host }) => place === 'director' && !cluster.findDirector(host)?.isActive)
@@ -146,7 +133,7 @@ function rankOf({ alike, state, hurtsUsers }: Incident, cluster: Cluster): numbe
 }
 
 /** Clients are hurt, but its cause need not be the reason. */
-export function isGuess({ hurting, uncertain }: Incident): boolean {
+export function isGuess({ hurting, uncertain }: Fault): boolean {
   return hurting.length > 0 && hurting.every(each => uncertain.has(each))
 }
 

@@ -1,15 +1,11 @@
-import { contains, type Span, spanOf } from '../../../parsers/firewall/span.ts'
-import type { Instance, Report, View } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
-import { arePartners } from '../vips.ts'
-import { toReport } from './statements.ts'
+import { contains, type Span, spanOf } from '../../parsers/firewall/span.ts'
+import type { Instance, SentProblem, View } from '../wire/answer.ts'
 
-/** The problems of packet filters that drop multicast adverts only from some senders, if another director is one of them. */
-export function findFilteredAdverts({ views }: Look): Report[] {
-  return views.flatMap(view => findDrops(view, views))
-}
-
-function findDrops({ host, instances = [], advertFilter }: View, views: readonly View[]): Report[] {
+/** A packet filter may drop multicast adverts only from some senders. Returns its problems if another director is one of them. */
+export function listDrops(
+  { host, instances = [], advertFilter }: View,
+  views: readonly View[],
+): SentProblem[] {
   if (advertFilter === undefined) return []
   const known = advertFilter.senders
     .map(text => ({ text, span: spanOf(text) }))
@@ -21,7 +17,7 @@ function findDrops({ host, instances = [], advertFilter }: View, views: readonly
     const isDropped = ({ sources = [] }: Instance) =>
       sources.length > 0 && sources.every(source => senders.includes(classify(source)))
     if (own === undefined || !others.some(other => arePartners(own, other) && isDropped(other))) return []
-    return toReport(host, 'check_lvs_director', problem)
+    return problem
   })
 }
 
@@ -29,4 +25,12 @@ function sizeOf({ first, last }: Span): number {
   return typeof first === 'bigint' && typeof last === 'bigint'
     ? Number(last - first)
     : Number(last) - Number(first)
+}
+
+/** The same instance on two directors. Its name may differ, but not its VIPs. */
+export function arePartners(one: Instance, other: Instance): boolean {
+  const vips = new Set([...one.held, ...one.notHeld])
+  return vips.size === 0
+    ? one.name === other.name
+    : [...other.held, ...other.notHeld].some(vip => vips.has(vip))
 }

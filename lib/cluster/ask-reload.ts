@@ -1,0 +1,139 @@
+/** `what-if --reload` reads the new files, and runs their new health checks. Only then can it predict. */
+
+import { groupAlike } from '../core/group-alike.ts'
+import { readFiles } from '../parsers/keepalived/read-config.ts'
+import { type KnownChecker, withoutSecrets } from '../parsers/keepalived/without-secrets.ts'
+import { remaining } from '../probe/deadline.ts'
+import { readWhole } from '../probe/host/config-model.ts'
+import { repeatCheck } from '../probe/host/health/repeat.ts'
+import { makeOutline } from '../simulation/reload/make-outline.ts'
+import { listMistakes } from './agent/describe/mistakes.ts'
+import type { Context } from './agent/run-check.ts'
+import type { Asking } from './look/agents.ts'
+import { askDirector } from './look/health-check.ts'
+import type { Cluster } from './model/cluster.ts'
+import type { Director } from './model/parts.ts'
+import type { Prediction } from './predict/prediction.ts'
+import { hasArrived } from './predict/reload/arrival.ts'
+import {
+  findOwnResult,
+  type Health,
+  listTrials,
+  summarizeTrials,
+  type Trial,
+  type TrialResult,
+} from './predict/reload/health.ts'
+import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
+import { predictReloads } from './predict/reload/predict.ts'
+import { Refusal } from './site/refusal.ts'
+
+type Reading = Pick<Context, 'probes' | 'deadline'>
+
+/** Each may be a login, and sshd refuses too many at the same time. */
+const limits = { checks: 24, atOnce: 6, seconds: 5 }
+
+/** @throws Refusal if a file cannot be read */
+export async function askReload(
+  cluster: Cluster,
+  requests: readonly Request[],
+  context: Reading & { readonly asking?: Asking | undefined },
+): Promise<Prediction[]> {
+  const read = await Promise.all(requests.map(each => readPending(each, cluster, context)))
+  const { arrived = [], open = [] } = Object.groupBy(
+    read.filter(each => 'plan' in each),
+    each => (hasArrived(each, cluster) ? 'arrived' : 'open'),
+  )
+  const reloads = await Promise.all(
+    open.map(async each => ({ ...each, health: await runHealthChecks(each, cluster, context.asking) })),
+  )
+  return predictReloads(cluster, { obscure: read.filter(each => 'concern' in each), arrived, reloads })
+}
+
+async function readPending(request: Request, cluster: Cluster, reading: Reading): Promise<Pending | Obscure> {
+  const { host, file } = request
+  const source = cluster.findDirector(host)
+  if (source === undefined) throw new Refusal(`--reload: ${host} is not a director`)
+  const given = file === undefined ? undefined : await readSide(file, source, reading)
+  const path: string | undefined = given && source.description === undefined ? source.copy : undefined
+  const copy = path === undefined ? undefined : await readSide(path, source, reading)
+  return findPending(request, source, { given, copy }, cluster)
+}
+
+/** Reads a file of this host as the director would. */
+async function readSide(
+  path: string,
+  { model, description, configId }: Director,
+  { probes, deadline }: Reading,
+): Promise<Side> {
+  const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
+  if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
+  const read = await readWhole(files.value)
+  if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
+  const { model: whole, parsed } = read.value
+  const { interfaces } = description?.edited ?? description ?? {}
+  return {
+    model: withoutSecrets(whole),
+    whole,
+    outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
+    mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
+  }
+}
+
+async function runHealthChecks(
+  pending: Pending,
+  cluster: Cluster,
+  asking: Asking | undefined,
+): Promise<Health> {
+  const trials: Trial[] = listTrials(pending)
+  const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
+    JSON.stringify([type, address, port, question, source, edition]),
+  )
+  const results = new Map<Trial, TrialResult>()
+  const queue = alike.slice(0, limits.checks).values()
+  const work = async (): Promise<void> => {
+    for (const same of queue) {
+      const result = await tryCheck(same[0].checker, pending, cluster, asking)
+      for (const each of same) results.set(each, result)
+    }
+  }
+  await Promise.all(Array.from({ length: limits.atOnce }, work))
+  const tooMany: TrialResult = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
+  return summarizeTrials(
+    trials.map(each => ({ ...each, result: results.get(each) ?? tooMany })),
+    pending,
+  )
+}
+
+async function tryCheck(
+  checker: KnownChecker,
+  pending: Pending,
+  cluster: Cluster,
+  asking: Asking | undefined,
+): Promise<TrialResult> {
+  const { type, address, question } = checker
+  const unknown = (text: string): TrialResult => ({ kind: 'unknown', text })
+  if (asking === undefined) return unknown('no host was asked')
+  // A script of a file that nobody has loaded may do anything.
+  if (address === undefined || question?.kind === 'script')
+    return unknown(`a prediction does not run a ${type}`)
+  const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
+  if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
+    return unknown('no time was left: use a larger -t')
+  const there =
+    (await askDirector(checker, seconds, pending.source, asking)) ?? findOwnResult(address, pending, cluster)
+  if (there !== undefined) return there
+  const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
+  if (!isWhole && !/_GET$|^SMTP/.test(type))
+    return unknown(`the description lacks the question of its ${type}`)
+  const fromHere: KnownChecker = { ...checker, source: undefined }
+  const verdict = await repeatCheck(fromHere, seconds, asking.probes, asking.deadline)
+  if (verdict.result === 'unknown') return unknown(verdict.text)
+  if (verdict.result === 'passed')
+    return isWhole
+      ? { kind: 'passed', isFromDirector: false }
+      : unknown('only their ports were tried, from this host')
+  // Often only the directors have a way to the real servers.
+  if (verdict.kind !== 'answer' && verdict.cause !== 'closed-port')
+    return unknown(`this host does not reach them (${verdict.text})`)
+  return { kind: 'failed', text: `${type}: ${verdict.text}`, isFromDirector: false }
+}

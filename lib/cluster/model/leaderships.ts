@@ -1,0 +1,67 @@
+/** A VIP may follow the leader of a database: a tracked script then passes on that director, and fails on each follower on purpose. */
+
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import type { Tracked } from '../../simulation/situation.ts'
+import type { Instance } from '../wire/answer.ts'
+import type { Look } from '../wire/look.ts'
+import type { Candidate, Director, Leadership } from './parts.ts'
+
+export function findLeaderships({ leaderScripts }: Look, directors: readonly Director[]): Leadership[] {
+  return [...new Set(leaderScripts)].map(script => ({
+    script,
+    members: directors.flatMap(each => readCandidate(each, script) ?? []),
+  }))
+}
+
+/** The instances that track a script, themselves or through their sync group. */
+export function listFollowers(
+  { instances, syncGroups }: DescribedModel,
+  script: string,
+): DescribedInstance[] {
+  const tracks = ({ trackScripts }: Pick<DescribedInstance, 'trackScripts'>): boolean =>
+    trackScripts.some(({ value }) => value === script)
+  const grouped = new Set(
+    syncGroups.filter(tracks).flatMap(({ members }) => members.map(({ value }) => value)),
+  )
+  return instances.filter(each => tracks(each) || grouped.has(each.name))
+}
+
+function readCandidate(director: Director, script: string): Candidate | undefined {
+  if (!director.isUp.or(true)) return undefined
+  const isScript = ({ kind, name }: Tracked): boolean => kind === 'script' && name === script
+  const failures = director.failing.filter(isScript)
+  const findTracker = ({ standing }: Instance) => standing?.trackers.find(isScript)
+  const named = new Set([
+    ...listFollowers(director.model, script).map(({ name }) => name),
+    ...failures.flatMap(({ instances }) => instances),
+  ])
+  const instances = director.instances
+    .or(undefined)
+    ?.filter(each => named.has(each.name) || findTracker(each))
+  if (instances?.length === 0) return undefined
+  const { state = 'unknown', weight } = instances?.map(findTracker).find(Boolean) ?? {}
+  const isHolder: boolean = instances?.some(({ role }) => role === 'MASTER') === true
+  const findRole = (): Candidate['role'] => {
+    if (instances === undefined || instances.some(({ role }) => role === 'stopped') || state === 'not run')
+      return 'unknown'
+    if (state === 'fails' || failures.length > 0) return 'follower'
+    // Without a weight, only a director that passes can be MASTER.
+    return state !== 'unknown' || (isHolder && weight === 0) ? 'leader' : 'unknown'
+  }
+  return {
+    host: director.name,
+    instances: instances?.map(({ name }) => name) ?? [],
+    vips: instances?.flatMap(({ held, notHeld }) => [...held, ...notHeld]) ?? [],
+    isHolder,
+    role: findRole(),
+  }
+}
+
+/** A follower may refuse what only a leader can do. That says nothing about the time after its promotion. */
+export function isFollowerOf(vip: string, host: string, leaderships: readonly Leadership[]): boolean {
+  return leaderships.some(({ members }) =>
+    members.some(
+      each => each.host === host && each.role === 'follower' && !each.isHolder && each.vips.includes(vip),
+    ),
+  )
+}

@@ -1,0 +1,124 @@
+/** All passes from a look to the problems of its cluster, in their order. Each comment gives the reason for a place. */
+
+import { fix } from '../../core/action.ts'
+import type { State } from '../../core/state.ts'
+import { describeFailure } from '../agent/summarize.ts'
+import { emptyLayout } from '../site/layout.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Look, Source } from '../wire/look.ts'
+import { upgradeLook } from '../wire/older-facts.ts'
+import { listDrops } from './filtered-adverts.ts'
+import { excuseUnreached } from './out-of-reach.ts'
+import { followOwnServers } from './own-servers.ts'
+import type { Parts } from './parts.ts'
+import type { Statement } from './problem.ts'
+import { judgeAnnouncements } from './problems/announcements.ts'
+import { blameRefusedProxy, compareBackEnds } from './problems/back-ends.ts'
+import { joinFlapping } from './problems/flapping.ts'
+import { correctRoles } from './problems/floating-roles.ts'
+import { judgeGateways } from './problems/gateways.ts'
+import { trustAgents } from './problems/host-checks.ts'
+import { reportLapses } from './problems/lapses.ts'
+import { isOfFollower, judgeLeaderships } from './problems/leaders.ts'
+import { addLocalServices } from './problems/local-services.ts'
+import { judgeMovedAddresses } from './problems/moved-addresses.ts'
+import { listStatements, toReport } from './problems/statements.ts'
+import { addStoppers, blameOwnService } from './problems/stoppers.ts'
+import { isLeftToScript } from './problems/table-scripts.ts'
+import { compareTunnels } from './problems/tunnels.ts'
+import { addOwnership } from './problems/vip-ownership.ts'
+import { joinTwinMarks } from './twin-marks.ts'
+
+/** One check sees one host. These passes correct what it could not know. */
+export function correctLook(taken: Look, makeParts: (look: Look) => Parts): Look {
+  const passes: readonly ((look: Look) => Look)[] = [
+    // Nothing else can be trusted if two directors are one host.
+    refuseTwins,
+    // All later passes read facts, also about old agents and silent ones.
+    upgradeLook,
+    reportLapses,
+    trustAgents,
+    // These three change the layout, or who holds an address.
+    correctRoles,
+    followOwnServers,
+    joinTwinMarks,
+    // It needs the parts, and so all of the above.
+    look => excuseUnreached(look, makeParts),
+  ]
+  return passes.reduce((look, pass) => pass(look), taken)
+}
+
+/**
+ * The problems of the checks, and those that only the whole cluster shows.
+ * @param states from --state
+ */
+export function listProblems(
+  look: Look,
+  parts: Parts,
+  states: ReadonlyMap<string, State>,
+): readonly Statement[] {
+  if (look.problem !== undefined) return [reportUnreadable(look.problem)]
+  const judges: readonly ((reports: readonly Report[]) => readonly Report[])[] = [
+    // It replaces the guesses of agents.
+    reports => compareTunnels({ ...look, reports }, parts),
+    // These only read facts, so their order does not matter.
+    reports => [
+      ...reports,
+      ...judgeLeaderships(parts),
+      ...reportLostAdverts(look),
+      ...judgeAnnouncements(look, parts),
+      ...judgeGateways(parts),
+    ],
+    // It only suspects the routers if the director has no problem.
+    reports => [...reports, ...judgeMovedAddresses({ ...look, reports }, parts)],
+  ]
+  const reports = judges.reduce((known, judge) => judge(known), look.reports)
+  const passes: readonly ((statements: readonly Statement[]) => readonly Statement[])[] = [
+    // No later pass may take these for a cause.
+    all => all.filter(each => !isLeftToScript(each, parts) && !isOfFollower(each, each.host, parts)),
+    // These two join what several directors report about one thing.
+    all => addOwnership(all, parts),
+    all => joinFlapping(all, parts),
+    // Both add a step to the same problem, and the second one copies its first step.
+    all => addStoppers(all, look.reports),
+    all => blameOwnService(all, parts),
+    // The comparison of the directors needs the corrected rule.
+    all => all.map(each => blameRefusedProxy(each, parts)),
+    all => addLocalServices(all, look, parts, states),
+    // It removes problems that explain the failure of a standby, so it comes after that search.
+    all => compareBackEnds(all, parts),
+  ]
+  return passes.reduce<readonly Statement[]>(
+    (known, pass) => pass(known),
+    listStatements({ ...look, reports }, parts, states),
+  )
+}
+
+function reportUnreadable({ text, actions = [] }: NonNullable<Look['problem']>): Statement {
+  const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
+  const data = { about: {}, clients: 'unknown', values: {}, actions } as const
+  return { rule: 'cluster-unreadable', state: 'UNKNOWN', text, ...data, ...place }
+}
+
+function reportLostAdverts({ views }: Look): Report[] {
+  return views.flatMap(view =>
+    listDrops(view, views).map(problem => toReport(view.host, 'check_lvs_director', problem)),
+  )
+}
+
+/** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
+function refuseTwins(look: Look): Look {
+  const { layout, began, ended, sources = [] } = look
+  const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
+  const keyOf = ({ description: each }: Source) =>
+    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
+  const [one, other] =
+    Map.groupBy(described, keyOf)
+      .values()
+      .find(({ length }) => length > 1) ?? []
+  if (one === undefined || other === undefined) return look
+  const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
+    fix('Name each director once, by its own address'),
+  ])
+  return { problem, layout: emptyLayout(layout.name), began, ended, reports: [], views: [] }
+}

@@ -1,0 +1,150 @@
+/** The problems of the monitoring itself. */
+import { type Action, elsewhere, fix, orElse } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { count, joinWords, withVerb } from '../../../core/text.ts'
+import { toOwnReport } from '../../agent/summarize.ts'
+import { report } from '../../rules/cluster.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Report } from '../../wire/answer.ts'
+import type { Lapse } from '../../wire/lapse.ts'
+import type { Look } from '../../wire/look.ts'
+
+type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
+
+export function reportLapses(look: Look): Look {
+  const reports = (look.lapses ?? []).flatMap((lapse): Report | [] => {
+    const finding: Finding | undefined = judgeLapse(lapse, look)
+    const isOfHost = lapse.kind === 'silent agent' || lapse.kind === 'no description'
+    return finding === undefined ? [] : toOwnReport(isOfHost ? lapse.host : '', finding, look.ended)
+  })
+  return { ...look, reports: [...look.reports, ...reports] }
+}
+
+function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
+  switch (lapse.kind) {
+    case 'silent agent': {
+      const { transport, reason, actions } = lapse
+      const text = say`${transport} gets no results from ${thisHost}: ${reason}`
+      return report('agent-silent', text, { values: { reason }, observed: { agentAnswers: false }, actions })
+    }
+    case 'no description':
+      return reportUndescribed(lapse, look)
+    case 'silent peer': {
+      const { host, peer, reason } = lapse
+      const text: string = `${host} has the unicast peer ${peer}, which does not describe itself: ${reason}`
+      const nameAll = elsewhere(fix('Name all directors', `lvs-checks status ${quoteWord(host)} OTHER`))
+      return report('description-missing', text, {
+        values: { reason, peer },
+        actions: lapse.actions ?? [nameAll],
+      })
+    }
+    case 'outdated copies':
+      return reportCopies(lapse)
+    case 'ignored file': {
+      const { host, named, read } = lapse
+      return report(
+        'site-outdated',
+        `the site file names ${named} for ${host}, but its agent reads ${read}`,
+        {
+          actions: [fix(`Run lvs-checks objects nrpe again, and install the new file on ${host}`)],
+        },
+      )
+    }
+    case 'lost entries': {
+      const text: string = `no director has ${joinWords(lapse.entries, 3)} in its keepalived.conf, although the site file does`
+      const actions = lapse.actions ?? [
+        fix('Restore the configuration of the directors'),
+        orElse(fix('If the change was intended, remove the entry from the site file')),
+      ]
+      return report('site-outdated', text, { about: { vips: lapse.vips }, actions, variant: 'lost' })
+    }
+    case 'other mismatch':
+      return report('site-outdated', `the site file does not fit the directors: ${lapse.reason}`, {
+        actions: lapse.actions ?? [fix('Correct the site file')],
+      })
+    case 'unmonitored ports':
+      return reportPorts(lapse)
+    case 'outdated objects':
+      return reportObjects(lapse, look)
+    case 'no store':
+      return report('cannot-store', `the monitoring host cannot store what it knows: ${lapse.reason}`, {
+        actions: lapse.actions,
+      })
+  }
+}
+
+/** A copy is enough for the other checks, so that an older agent causes no alarm. */
+function reportUndescribed(
+  { host, isOld, usesSsh }: Of<'no description'>,
+  { sources = [], reports, lapses = [], isOnlyConfiguration }: Look,
+): Finding | undefined {
+  const { silence, copy } = sources.find(({ name }) => name === host) ?? {}
+  if (silence === undefined || (copy !== undefined && !isOnlyConfiguration)) return undefined
+  const isExplained: boolean =
+    lapses.some(each => each.kind === 'silent agent' && each.host === host) ||
+    reports.some(
+      each => each.host === host && each.problems.some(({ rule }) => hasTrait(rule, 'hides configuration')),
+    )
+  if (isExplained) return undefined
+  const more: string = usesSsh ? '' : ', and its file from lvs-checks objects nrpe'
+  const upgrade: Action = fix(`Install the current package nagios-plugins-lvs there${more}`)
+  return report(
+    'description-missing',
+    say`${thisHost} does not describe its configuration: ${silence.text}`,
+    {
+      values: { reason: silence.text },
+      actions: silence.hint ?? (isOld && !isOnlyConfiguration ? [upgrade] : []),
+    },
+  )
+}
+
+function reportCopies({ hosts, file, setting, isInSiteFile }: Of<'outdated copies'>): Finding {
+  const [director, ...others] = hosts
+  const rest: string =
+    others.length === 0
+      ? ''
+      : ` (and so ${others.length === 1 ? 'does that' : 'do those'} of ${joinWords(others)})`
+  const remove: string = isInSiteFile
+    ? 'Replace config: in the site file by name: and address:'
+    : 'Name the directors instead of their files'
+  return report('copy-outdated', `the copy ${file} differs from ${director} in ${setting}${rest}`, {
+    values: { file, director, setting },
+    actions: [fix(`${remove}, or copy the file again`)],
+  })
+}
+
+function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'unmonitored ports'>): Finding {
+  const { host: vip, port } = parseEndpoint(first) ?? {}
+  const serve: string = `${withVerb(serving, 'serves', 'serve', 3)} ${first}`
+  const text: string =
+    lacking.length === 0
+      ? `${serve}, but this port is not monitored`
+      : `only ${serve}, and this port is not monitored. After a failover to ${joinWords(lacking, 3)}, its clients would be refused`
+  const more: string = others.length === 0 ? '' : `. The site file also lacks ${joinWords(others, 3)}`
+  const add: string = lacking.length === 0 ? 'Add it' : `Serve it on ${joinWords(lacking, 3)} too, and add it`
+  const line = (check: string): string => `"${first}": { check: ${check} }`
+  return report('port-not-monitored', text + more, {
+    about: { vips: vip === undefined ? [] : [vip] },
+    values: { port, directors: serving.join(' ') },
+    actions: [
+      fix(`${add} to services in the site file: ${line('tcp')}`),
+      orElse(fix(`If clients do not use it, write ${line('none')}`)),
+    ],
+  })
+}
+
+function reportObjects({ added, removed, command }: Of<'outdated objects'>, { layout }: Look): Finding {
+  const text: string =
+    added.length > 0
+      ? `the generated files do not monitor ${joinWords(added, 3)}`
+      : removed > 0
+        ? `the generated files monitor ${count(removed, 'host or service', 'hosts or services')} that the cluster no longer has`
+        : 'the directors have other VIPs, services or real servers than the generated files monitor'
+  const actions: Action[] = [fix('Generate them again', command)]
+  if (layout.realServers.length > 0)
+    actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs guide'))
+  return report('not-monitored', text, { values: { added: added.length, removed }, actions })
+}

@@ -1,0 +1,101 @@
+/** The ids and values of the concerns that a prediction can have. */
+import type { RuleId } from '../../core/rule.ts'
+import type { State } from '../../core/state.ts'
+import type { Obstacle as BootObstacle } from '../../probe/host/boot/effect.ts'
+import type { Loss, Outcome, OutcomeReason } from '../../simulation/ipvs/course.ts'
+import type { Doubt, Obstacle } from '../../simulation/vrrp/course.ts'
+
+/** Only planned work has these. Those of failures are the rules of check_lvs_failover. */
+export type ConcernId =
+  | 'boot-unknown'
+  | 'change-by-hand-stays'
+  | 'change-by-hand-undone'
+  | 'change-needs-restart'
+  | 'connections-may-break'
+  | 'connections-unknown'
+  | 'connections-would-break'
+  | 'dead-server-would-return'
+  | 'deaf-at-boot'
+  | 'drain-would-not-end'
+  | 'failure-would-be-worse'
+  | 'file-has-mistake'
+  | 'file-not-loaded'
+  | 'file-prevents-start'
+  | 'health-check-would-fail'
+  | 'keepalived-defect'
+  | 'keepalived-would-end'
+  | 'kernel-differs'
+  | 'lost-at-boot'
+  | 'not-found-at-boot'
+  | 'other-maintenance'
+  | 'ports-would-be-reused'
+  | 'reload-would-be-refused'
+  | 'server-not-drained'
+  | 'servers-would-wait'
+  | 'service-would-be-removed'
+  | 'standby-not-drained'
+  | 'vip-changes-instance'
+  | 'vip-removed-first'
+  | 'vip-would-be-removed'
+
+/** Why a prediction has a concern. The pager stores these ids, so they must not change. */
+export type ReasonId =
+  | RuleId
+  | Doubt['kind']
+  | BootObstacle['reason']
+  | Obstacle['kind']
+  | 'alone'
+  | 'filter unseen'
+  | 'gateway unseen'
+  | 'SNAT unseen'
+  | 'load unseen'
+  | 'not loaded'
+  | 'outdated'
+  | 'own address'
+  | 'servers unseen'
+  | 'table'
+  | 'table by script'
+  | 'table unseen'
+  | 'undescribed'
+  | 'unmanaged'
+  | 'untested'
+  | 'scheduler'
+  | 'stale ARP'
+  | 'host down'
+  | 'not the leader'
+  | 'not run'
+  | 'drop rule stays'
+  | 'back end role'
+  | 'back end unproven'
+
+export interface ConcernValues {
+  readonly reason?: ReasonId
+  /** The director that the reason is about. */
+  readonly director?: string
+  /** Where the way of the clients ends. */
+  readonly hop?: string
+  /** Clients feel it already. */
+  readonly isPresent?: boolean
+  readonly outcome?: Outcome
+  readonly cause?: OutcomeReason | `flows ${string}`
+  readonly loss?: Loss
+  readonly quorum?: number
+  /** Of a mistake in a file. */
+  readonly rule?: string
+  /** Of a later failure. */
+  readonly concern?: RuleId | ConcernId
+  readonly state?: State
+
+  /** Only people read the rest. */
+  readonly seconds?: number
+  readonly broken?: number
+  readonly young?: number
+  readonly flows?: number
+  readonly clients?: number
+  readonly entries?: number
+  readonly kind?: string
+  readonly name?: string
+  readonly settings?: string
+  readonly defect?: string
+  readonly fixedIn?: string
+}

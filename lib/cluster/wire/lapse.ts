@@ -1,0 +1,30 @@
+/** What the monitoring host has found out about the monitoring itself. The model judges it. */
+import * as z from 'zod'
+import { actions, amount, longText, name, names, type TypeOf, text } from './fields.ts'
+
+const failure = { reason: text, actions: actions.optional() }
+
+export const lapseSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('silent agent'), host: name, transport: name, ...failure }),
+  /** The reason is in its source. `isOld`: its agent does not know the question. */
+  z.object({ kind: z.literal('no description'), host: name, isOld: z.boolean(), usesSsh: z.boolean() }),
+  z.object({ kind: z.literal('silent peer'), host: name, peer: name, ...failure }),
+  z.object({
+    kind: z.literal('outdated copies'),
+    hosts: names,
+    /** Of the first one. */
+    file: longText,
+    setting: longText,
+    isInSiteFile: z.boolean(),
+  }),
+  /** The site file names one keepalived.conf, but the agent reads another. */
+  z.object({ kind: z.literal('ignored file'), host: name, named: longText, read: longText }),
+  /** The site file has these services and VIPs, but no director does. */
+  z.object({ kind: z.literal('lost entries'), entries: names, vips: names, actions: actions.optional() }),
+  z.object({ kind: z.literal('other mismatch'), ...failure }),
+  /** `serving` and `lacking` are the directors with and without the first port. */
+  z.object({ kind: z.literal('unmonitored ports'), ports: names, serving: names, lacking: names }),
+  z.object({ kind: z.literal('outdated objects'), added: names, removed: amount, command: longText }),
+  z.object({ kind: z.literal('no store'), ...failure }),
+])
+export type Lapse = TypeOf<typeof lapseSchema>

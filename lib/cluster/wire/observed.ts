@@ -1,0 +1,47 @@
+import * as z from 'zod'
+import type { DirectResult, FailingTracker, Observed, RequestResult } from '../../core/observed.ts'
+import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'
+
+const fact = z.boolean().optional()
+
+const tracker = z.object({
+  kind: z.enum(['script', 'interface']),
+  name,
+  instances: names,
+  hasTimedOut: fact,
+} satisfies KeysOf<FailingTracker>)
+
+const direct = z.object({
+  address: name,
+  port: port.optional(),
+  answers: z.boolean(),
+  seconds: seconds.optional(),
+} satisfies KeysOf<DirectResult>)
+
+const request = z.object({
+  answers: fact,
+  seconds: seconds.optional(),
+  isUnconfirmed: fact,
+  servers: z.array(direct).max(20_000),
+} satisfies KeysOf<RequestResult>)
+
+export const observedSchema = z.object({
+  isUp: fact,
+  isUnresolved: fact,
+  answersPing: fact,
+  agentAnswers: fact,
+  keepalivedRuns: fact,
+  failing: z.array(tracker).max(2_000).optional(),
+  stuck: names.optional(),
+  lostAdverts: z
+    .array(z.enum(['in', 'out']))
+    .max(2_000)
+    .optional(),
+  lacksSyncDaemon: fact,
+  countsConnections: fact,
+  withOtherRole: names.optional(),
+  listens: fact,
+  vips: z.object({ needed: amount, bound: amount.optional(), elsewhere: amount }).optional(),
+  usesGatewayVip: fact,
+  requests: z.array(request).max(10).optional(),
+} satisfies KeysOf<Observed>)

@@ -1,0 +1,69 @@
+/** The facts that the model of a cluster needs from a check. Unlike a problem, they depend on no rule, state or sentence. */
+export interface Observed {
+  /** False if its host check gets no answer at all. */
+  readonly isUp?: boolean
+  /** Its name has no address on this host. */
+  readonly isUnresolved?: boolean
+  readonly answersPing?: boolean
+  readonly agentAnswers?: boolean
+
+  readonly keepalivedRuns?: boolean
+  readonly failing?: readonly FailingTracker[]
+  /** The instances that cannot become MASTER until keepalived restarts. */
+  readonly stuck?: readonly string[]
+  /** The packet filter drops VRRP adverts in these directions. */
+  readonly lostAdverts?: readonly ('in' | 'out')[]
+  readonly lacksSyncDaemon?: boolean
+  /** The IPVS table shows connections. `ipvsadm -S` has 0 for each real server. */
+  readonly countsConnections?: boolean
+  /** The real servers that work, but fail a health check that asks for another role: `TCP 192.0.2.10:5432 192.0.2.22:5432`. */
+  readonly withOtherRole?: readonly string[]
+
+  /** A program of this real server listens for one of its services. */
+  readonly listens?: boolean
+  /** The VIPs that a real server needs. `bound` is absent if that is unknown. `elsewhere` counts those that are not on lo. */
+  readonly vips?: { readonly needed: number; readonly bound?: number; readonly elsewhere: number }
+  /** With NAT: the real server routes its answers to a VIP. */
+  readonly usesGatewayVip?: boolean
+
+  /** One for each protocol. */
+  readonly requests?: readonly RequestResult[]
+}
+
+export interface FailingTracker {
+  readonly kind: 'script' | 'interface'
+  readonly name: string
+  readonly instances: readonly string[]
+  readonly hasTimedOut?: boolean
+}
+
+/** The connections to one service, through its VIP and to its real servers. */
+export interface RequestResult {
+  /** Absent if they have no result. */
+  readonly answers?: boolean
+  /** Of several connections, the median. */
+  readonly seconds?: number
+  /** A datagram was neither refused nor answered, and needs no answer. */
+  readonly isUnconfirmed?: boolean
+  /** Those with a result. */
+  readonly servers: readonly DirectResult[]
+}
+
+/** A request to a real server, past the director. */
+export interface DirectResult {
+  readonly address: string
+  /** Older results may lack it. */
+  readonly port?: number
+  readonly answers: boolean
+  readonly seconds?: number
+}
+
+/** Joins the lists. Of any other fact, the first one counts. */
+export function joinObserved(all: readonly Observed[]): Observed {
+  const joined: Record<string, unknown> = {}
+  for (const [key, value] of all.flatMap(each => Object.entries(each))) {
+    const known: unknown = joined[key]
+    joined[key] = Array.isArray(known) ? known.concat(value ?? []) : (known ?? value)
+  }
+  return joined
+}
