@@ -49,7 +49,17 @@ const imports = sources.flatMap(importsOf)
 const show = ({ from, to }: Import) => `${from} imports ${to}`
 
 /** The rooms (folders) of lib/, lowest first. A room must not import from a higher one, not even types. */
-const rooms = ['core', 'parsers', 'simulation', 'probe', 'runtime', 'checks', 'cluster', 'commands']
+const rooms = [
+  'core',
+  'parsers',
+  'simulation',
+  'probe',
+  'runtime',
+  'balancers',
+  'checks',
+  'cluster',
+  'commands',
+]
 /** The level of a file. plugins/ is above lib/, and scripts/ and test/ are above plugins/. */
 function levelOf(file: string): number {
   const [top, room = ''] = file.split('/')
@@ -93,7 +103,7 @@ describe('dependencies point one way', () => {
     expect(imports.length).toBeGreaterThan(100)
   })
 
-  test('lib/ contains the eight rooms and nothing else', () => {
+  test('lib/ contains the nine rooms and nothing else', () => {
     const found = new Set(sources.filter(file => file.startsWith('lib/')).map(file => file.split('/')[1]))
     expect([...found].toSorted()).toEqual(rooms.toSorted())
   })

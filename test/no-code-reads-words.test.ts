@@ -19,6 +19,7 @@ const folders = [
   'lib/checks/**/judge.ts',
   'lib/checks/**/judge/*.ts',
   'lib/checks/*.ts',
+  'lib/balancers/{*,*/{balancer,tree,connect}}.ts',
   'lib/cluster/{model,predict,diagnose,tell}/**/*.ts',
   'lib/commands/{status,what-if,permissions}/**/*.ts',
   'plugins/*.ts',

@@ -20,7 +20,7 @@ import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predi
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictRestart } from './predict/restart.ts'
-import { predictBackEndFailure } from './predict/services/back-ends.ts'
+import { listBackEnds, predictBackEndFailure } from './predict/services/back-ends.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
 import { predictBackEndStop } from './predict/services/stop/back-end.ts'
 import type { ClusterOptions } from './site/options.ts'
@@ -197,9 +197,9 @@ function listNames({ directors, realServers }: Cluster): Map<string, Named> {
 /** By its name, or by an address that only this one has. */
 function findBackEnd(word: string, cluster: Cluster): string | undefined {
   if (listNames(cluster).has(word)) return undefined
-  const named = cluster.backEnds.filter(({ name }) => name === word)
+  const named = listBackEnds(cluster).filter(({ name }) => name === word)
   const found =
-    named.length > 0 ? named : cluster.backEnds.filter(({ addresses }) => addresses.includes(word))
+    named.length > 0 ? named : listBackEnds(cluster).filter(({ addresses }) => addresses.includes(word))
   const names: string[] = found.map(({ name }) => name)
   if (names.length > 1) throw new Refusal(`${word} has several back ends: name one of ${joinWords(names)}`)
   return names[0]
@@ -208,7 +208,8 @@ function findBackEnd(word: string, cluster: Cluster): string | undefined {
 function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
-  const { directors, realServers, backEnds } = cluster
+  const { directors, realServers } = cluster
+  const backEnds = listBackEnds(cluster)
   const names = [...directors, ...(mustBeDirector ? [] : [...realServers, ...backEnds])].map(
     each => each.name,
   )

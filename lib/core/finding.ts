@@ -27,6 +27,10 @@ export interface About {
   readonly realServers?: readonly string[]
   /** The servers behind a proxy, by their names there. */
   readonly backEnds?: readonly string[]
+  /** By their first names, with a path if the rest of a website works. */
+  readonly websites?: readonly string[]
+  /** Only if their services have other pools too. */
+  readonly pools?: readonly string[]
   readonly interfaces?: readonly string[]
   /** The names of tracked scripts, files and processes. */
   readonly trackers?: readonly string[]
@@ -38,6 +42,8 @@ const aboutLists = [
   'services',
   'realServers',
   'backEnds',
+  'websites',
+  'pools',
   'interfaces',
   'trackers',
 ] as const

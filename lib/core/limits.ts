@@ -20,6 +20,7 @@ export const limits = {
   /** Back ends of one proxy, and those of them to which a check connects itself. */
   backEnds: 2_000,
   askedBackEnds: 100,
+  websites: 2_000,
 } as const
 
 /** The most bytes that a check reads of the output of a program. */

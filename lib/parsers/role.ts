@@ -1,9 +1,16 @@
 /** Health checks that ask for a role fail on purpose on each server with another role. */
 
 const roleName: RegExp =
-  /^(?:(?:is|check)[-_]?)?(?:primary|master|(?:standby[-_])?leader|replica|slave|read-?write|read-?only|standby|role)(?:[-_]?(?:check|chk|status))?(?:\.\w+)?$/i
+  /^(?:(?:is|check)[-_]?)?(?:(primary|master|(?:standby[-_])?leader|read-?write)|replica|slave|read-?only|standby|role)(?:[-_]?(?:check|chk|status))?(?:\.\w+)?$/i
 
-/** Whether a word, or a whole segment of a path, names a role: `/primary`, `role:master`, but not `/masterdata`. */
-export function namesRole(text: string): boolean {
-  return text.split(/[^\w.-]+/).some(word => roleName.test(word))
+/**
+ * The role that a word or a whole segment of a path names: `/primary`, `role:master`, but not `/masterdata`. The last one counts.
+ * Each role that several servers may have is `follower`.
+ */
+export function findAskedRole(text: string): 'leader' | 'follower' | undefined {
+  const found = text
+    .split(/[^\w.-]+/)
+    .map(word => roleName.exec(word))
+    .findLast(Boolean)
+  return found ? (found[1] === undefined ? 'follower' : 'leader') : undefined
 }

@@ -2,6 +2,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { deflateSync } from 'node:zlib'
+import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
+import { listNameFiles } from '../../lib/balancers/haproxy/websites.ts'
+import { parseNginxFile, readNginxConfig } from '../../lib/balancers/nginx/config.ts'
 import { findSecret } from '../../lib/checks/vip-service/http/gather/secret-line.ts'
 import { compareDirectors } from '../../lib/cluster/look/compare-directors.ts'
 import { makePlan } from '../../lib/cluster/site/make-plan.ts'
@@ -14,12 +17,12 @@ import { memoryLabel } from '../../lib/cluster/wire/memory.ts'
 import { admitOlder } from '../../lib/cluster/wire/older-text.ts'
 import { decodeSavedText } from '../../lib/core/saved-text.ts'
 import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../lib/parsers/foreign/door.ts'
+import { nameError } from '../../lib/parsers/foreign/errors.ts'
 import { admitOfKeepalived } from '../../lib/parsers/foreign/keepalived.ts'
 import { findMismatch, formats } from '../../lib/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../lib/parsers/host/journald-config.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
-import { nameError } from '../../lib/parsers/proxy/errors.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
 import { errors, keepalivedLines } from '../secrets/plant.ts'
@@ -50,7 +53,7 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseTrackedScript: [{ name: 'check_nginx.sh', commandLine: '/etc/check_nginx.sh', isInline: false }],
 }
 
-/** Each function parseXxx() of lib/parsers and lib/core. Its seeds are the fixtures in which it finds something. */
+/** Each function parseXxx() of lib/parsers, lib/balancers and lib/core. Its seeds are the fixtures in which it finds something. */
 export async function listParsers(): Promise<Target[]> {
   const samples: string[] = JSON.parse(readFixtures('fuzz/samples.json').join(''))
   const corpus = [
@@ -60,7 +63,7 @@ export async function listParsers(): Promise<Target[]> {
     ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
-  for (const path of globSync('lib/{parsers,core}/**/*.ts', { cwd: root }).sort()) {
+  for (const path of globSync('lib/{parsers,balancers,core}/**/*.ts', { cwd: root }).sort()) {
     for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
       await import(join(root, path)),
     )) {
@@ -84,6 +87,7 @@ export async function listParsers(): Promise<Target[]> {
     savedFile,
     kernelTexts,
     foreignText,
+    websites,
     journaldConfig,
     httpAnswer,
     dnsAnswer,
@@ -118,6 +122,16 @@ const kernelTexts: Target = {
   group: 'host',
   seeds: Object.values(host),
   run: input => Object.values(formats).map(format => findMismatch(input, format)),
+}
+
+const websites: Target = {
+  name: 'the websites of a proxy',
+  group: 'proxy',
+  seeds: readFixtures('proxy/{nginx,websites}.txt'),
+  run: text => [
+    readNginxConfig(parseNginxFile(text) ?? []),
+    parseHaproxyConfig(text, new Map(listNameFiles(text).map(path => [path, text]))),
+  ],
 }
 
 const foreignText: Target = {

@@ -24,6 +24,9 @@ export const mayAlarm: readonly RegExp[] = [
 
 /** These files read without lib/probe/host/sources.ts, and decide themselves whether they have understood. Do not add one lightly. */
 export const directReaders: readonly string[] = [
+  'balancers/proxy/change.ts',
+  'balancers/proxy/files.ts',
+  'balancers/proxy/running.ts',
   'checks/ipvs-drift/health/gather/address-owners.ts',
   'checks/keepalived-config/backup/gather.ts',
   'checks/keepalived-config/host/gather/accounts.ts',
@@ -33,7 +36,6 @@ export const directReaders: readonly string[] = [
   'checks/lvs-realserver/also-director/gather/gather.ts',
   'checks/lvs-realserver/arp/gather-rules.ts',
   'checks/lvs-realserver/load/gather.ts',
-  'checks/lvs-realserver/proxy/gather/change.ts',
   'checks/lvs-realserver/vip-script/gather.ts',
   'checks/vip-service/http/gather/secrets.ts',
   'checks/vip-service/tls/gather.ts',
@@ -71,7 +73,6 @@ export const directReaders: readonly string[] = [
   'probe/host/keepalived-memory.ts',
   'probe/host/keepalived-pid-files.ts',
   'probe/host/keepalived-family.ts',
-  'probe/host/proxy/running.ts',
   'probe/host/unit-log.ts',
   'probe/host/keepalived-service.ts',
   'probe/host/keepalived.ts',

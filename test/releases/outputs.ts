@@ -46,6 +46,8 @@ const about: Required<About> = {
   services: [],
   realServers: [],
   backEnds: [],
+  websites: [],
+  pools: [],
   interfaces: [],
   trackers: [],
 }

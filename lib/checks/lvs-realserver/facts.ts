@@ -1,3 +1,4 @@
+import type { ProgramFacts } from '../../balancers/program.ts'
 import type { Tunnel } from '../../core/tunnel.ts'
 import type { ArpRule } from '../../parsers/firewall/arp-rules.ts'
 import type { ArpSettings, InterfaceSetting } from '../../parsers/host/arp-settings.ts'
@@ -20,7 +21,6 @@ import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
 import type { WayBack } from './gateway/facts.ts'
 import type { ServicePort } from './option-types.ts'
 import type { PathFacts } from './path/facts.ts'
-import type { ProgramFacts } from './proxy/facts.ts'
 import type { ScriptFacts } from './vip-script/facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */

@@ -1,5 +1,5 @@
+import type { ProgramFacts } from '../../balancers/program.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
-import type { ProgramFacts } from '../../checks/lvs-realserver/proxy/facts.ts'
 import { runCommand } from '../../core/action.ts'
 import type { Finding } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'

@@ -1,7 +1,7 @@
+import { listProxiedPorts } from '../../balancers/proxy/running.ts'
 import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { worst } from '../../core/state.ts'
-import { listProxiedPorts } from '../../probe/host/proxy/running.ts'
 import { countConnections, readSockets } from '../../probe/host/sockets.ts'
 import { agentCommands } from '../site/agent-commands.ts'
 import { listBoundServices } from '../site/listeners.ts'

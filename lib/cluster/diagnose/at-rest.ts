@@ -1,9 +1,9 @@
 /** The part of check_lvs_failover that `status` and `--about redundancy` report. */
 
+import { isPaused } from '../../balancers/tree.ts'
 import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
-import { isPaused } from '../../parsers/proxy/proxy.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { type Cluster, hasConfiguration } from '../model/cluster.ts'
 import { findRole } from '../model/hosts.ts'
@@ -128,8 +128,8 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
   )
-  for (const { servers, services } of cluster.directors.flatMap(each =>
-    each.programs.flatMap(({ pools }) => pools),
+  for (const { servers, services } of cluster.trees.flatMap(({ balancer, pools }) =>
+    balancer.proxy ? pools : [],
   ))
     if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
       for (const key of services) draining.add(key)

@@ -1,10 +1,12 @@
 /** A guess only counts while nothing is proven, and a question only while nothing has answered it. */
-import { parseEndpoint } from '../../core/endpoint.ts'
-import { locateFailure } from '../../parsers/proxy/haproxy-state.ts'
+
+import { locateDefect } from '../../balancers/defect.ts'
+import { isUsable } from '../../balancers/tree.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
+import { readDefect } from '../wire/older-trees.ts'
 import type { CutOff, Fault, SignOfLife } from './fault.ts'
 import { listUsed } from './health-checks.ts'
 import { traceOrigins } from './trace.ts'
@@ -45,7 +47,8 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
     return !isKnown && (place === 'director' || place === 'real server') ? [host] : []
   }
   const isSilence: boolean = hasTrait(rule, 'of back end')
-    ? values.witnesses === undefined && locateFailure(`${values.cause}`) === 'way'
+    ? values.witnesses === undefined &&
+      locateDefect(values.defect ?? readDefect(`${values.cause}`).kind) === 'way'
     : check === 'check_ipvs_drift' &&
       values.reachedByOtherDirector === undefined &&
       `${values.failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
@@ -77,7 +80,7 @@ function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined 
 
 /** The director on which a host passes a health check. */
 function findPassingCheck(name: string, cluster: Cluster): string | undefined {
-  const { directors, services, backEnds, problems, index } = cluster
+  const { directors, services, trees, problems, index } = cluster
   if (problems.some(({ rule, servers }) => rule === 'failed-server-used' && servers?.has(name)))
     return undefined
   // keepalived may not have noticed a failure yet. But then some connections through the VIP would fail.
@@ -90,17 +93,18 @@ function findPassingCheck(name: string, cluster: Cluster): string | undefined {
         : [],
     ),
   )
-  const addresses = backEnds.find(each => each.name === name)?.addresses ?? []
+  const behindProxies = trees.flatMap(({ director, balancer, pools }) =>
+    balancer.proxy ? pools.flatMap(({ servers }) => servers.map(server => ({ director, server }))) : [],
+  )
+  const hosts = new Set(behindProxies.flatMap(({ server }) => (server.name === name ? [server.host] : [])))
+  const passing = new Set(
+    behindProxies.flatMap(({ director, server }) =>
+      hosts.has(server.host) && isUsable(server) && !server.isUnchecked ? director : [],
+    ),
+  )
   return directors.find(
-    ({ name: host, isActive, programs }) =>
-      (isActive && tested.some(({ service, address }) => listUsed(host, service, cluster)?.has(address))) ||
-      programs
-        .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
-        .some(
-          each =>
-            each.state === 'up' &&
-            !each.isUnchecked &&
-            addresses.includes(parseEndpoint(each.address)?.host ?? ''),
-        ),
+    ({ name: host, isActive }) =>
+      passing.has(host) ||
+      (isActive && tested.some(({ service, address }) => listUsed(host, service, cluster)?.has(address))),
   )?.name
 }

@@ -36,18 +36,12 @@ export class Graph {
   readonly #cluster: Cluster
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
-  readonly #inTables = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
   constructor(cluster: Cluster) {
-    const { directors, realServers, index } = cluster
+    const { directors, realServers } = cluster
     this.#cluster = cluster
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
-    // A director may run with another file than the one that the monitoring host has.
-    for (const { key, servers } of directors.flatMap(({ table }) => [
-      ...(table.or(undefined)?.values() ?? []),
-    ]))
-      for (const [address] of servers) this.#inTables.getOrInsert(key, []).push(index.nameOf(address))
     const reported = directors.flatMap(({ instances }) =>
       instances.or([]).map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
     )
@@ -151,11 +145,12 @@ export class Graph {
     }
   }
 
+  /** A director may run with another file than the one that the monitoring host has. A sorry server only counts in a table. */
   #listServers(service: Service): string[] {
+    const seen = service.branches.flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
     return [
       ...this.#cluster.index.serversOf(service),
-      ...service.backEnds,
-      ...(this.#inTables.get(service.key) ?? []),
+      ...seen.flatMap(({ name, weight }) => (weight === undefined ? [] : name)),
     ]
   }
 

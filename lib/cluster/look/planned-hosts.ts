@@ -1,8 +1,9 @@
+import { parseEndpoint } from '../../core/endpoint.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { describeFailure } from '../agent/summarize.ts'
-import { listBackEnds } from '../site/back-ends.ts'
 import type { ClusterOptions } from '../site/options.ts'
+import type { NamedHost } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 
 /**
@@ -14,7 +15,8 @@ export function findPlannedHosts(
   { layout, views }: Pick<Look, 'layout' | 'views'>,
 ): Pick<Look, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
-  const [own, backEnds] = [[...layout.directors, ...layout.realServers], listBackEnds(views)]
+  const own = [...layout.directors, ...layout.realServers]
+  const backEnds: NamedHost[] = listBehindProxies(views)
   const hosts = [...own, ...backEnds]
   const names = new Map([
     ...own.flatMap(({ name, addresses }) =>
@@ -42,4 +44,16 @@ export function findPlannedHosts(
     'lvs-checks status shows their names',
   )
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
+}
+
+/** The servers that the agents have reported. Each name once, with its addresses: with and without their ports. */
+function listBehindProxies(views: Look['views']): NamedHost[] {
+  const programs = views.flatMap(each => each.programs ?? [])
+  const servers = programs.flatMap(({ pools }) => pools.flatMap(each => each.servers))
+  return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
+    name,
+    addresses: [
+      ...new Set(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
+    ],
+  }))
 }

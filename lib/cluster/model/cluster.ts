@@ -4,7 +4,6 @@ import type { State } from '../../core/state.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
 import { AddressIndex } from '../site/address-index.ts'
-import { listBackEnds } from '../site/back-ends.ts'
 import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
@@ -18,7 +17,7 @@ import type { Statement } from './problem.ts'
 import { isOfFollower } from './problems/leaders.ts'
 import { makeServices } from './services.ts'
 import { addFollowers, makeSituation } from './situation.ts'
-import { indexVips, orderViews } from './vips.ts'
+import { indexVips } from './vips.ts'
 
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
@@ -82,13 +81,19 @@ function makeParts(look: Look): Parts {
   const { directors, realServers } = listHosts(look, findVip)
   const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
   const leaderships = findLeaderships(look, directors)
-  const services = makeServices(look, { findDirector, findVip, leaderships })
+  const { services, trees } = makeServices(look, {
+    directors,
+    realServers,
+    findDirector,
+    findVip,
+    leaderships,
+  })
   return {
     name: layout.name,
     isOneHost: layout.isOneHost === true,
     directors,
     realServers,
-    backEnds: listBackEnds(orderViews(look)),
+    trees,
     vips: layout.vips.map(findVip),
     services,
     instances: layout.instances ?? [],

@@ -81,7 +81,7 @@ function readDirector(
   return {
     keepalived: new Observation(runs, 'it has not reported its roles'),
     manager: view?.manager,
-    programs: view?.programs ?? [],
+    programs: view?.programs?.map(({ pools: _pools, websites: _websites, ...program }) => program) ?? [],
     instances: new Observation(
       instances?.map(each => markFollower(each, failing, look.leaderScripts ?? [])),
       'it has not reported its roles',

@@ -1,5 +1,8 @@
 /** The parts of a cluster, each with what is configured and what was observed. */
 
+import type { Balancer } from '../../balancers/balancer.ts'
+import type { OwnProgram } from '../../balancers/program.ts'
+import type { Tree } from '../../balancers/tree.ts'
 import type { DirectResult, FailingTracker } from '../../core/observed.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
@@ -23,8 +26,8 @@ export interface Parts {
   readonly isOneHost: boolean
   readonly directors: readonly Director[]
   readonly realServers: readonly RealServer[]
-  /** The servers behind the proxies on the directors. They have no agent. */
-  readonly backEnds: readonly NamedHost[]
+  /** One for each balancer on each director, if its agent has shown it. */
+  readonly trees: readonly OwnTree[]
   readonly vips: readonly Vip[]
   readonly services: readonly Service[]
   /** Those of all directors, as they are configured. */
@@ -80,8 +83,8 @@ export interface Director
   readonly stuck: readonly string[]
   /** Its packet filter drops VRRP adverts in these directions. */
   readonly lostAdverts: readonly ('in' | 'out')[]
-  /** Those that serve its VIPs, each with its back ends. */
-  readonly programs: NonNullable<View['programs']>
+  /** Those that serve its VIPs. */
+  readonly programs: readonly OwnProgram[]
   /** It has a VIP, or it does not use VRRP. */
   readonly isActive: boolean
   /** By the keys of its virtual servers. */
@@ -119,11 +122,26 @@ export interface Vip {
   readonly answersPing: Observation
 }
 
-export interface Service extends VirtualService {
+/** What one balancer on one director does with clients. */
+export interface OwnTree extends Tree {
+  readonly director: string
+  readonly balancer: Balancer
+  /** Where root can give it orders. */
+  readonly socket?: string | undefined
+}
+
+/** The part of such a tree that belongs to one service. */
+export interface Branch extends OwnTree {
+  /** This director has the clients of the service. */
+  readonly isActive: boolean
+}
+
+/** Its `servers` are those of keepalived.conf. Its websites and pools are those of its first branch, or else the configured ones. */
+export interface Service extends VirtualService, Tree {
+  /** The director with its clients comes first. */
+  readonly branches: readonly Branch[]
   /** The result of a request to one of its real servers, if there is one. */
   readonly findDirect: (server: Pick<ConfiguredServer, 'address' | 'port'>) => DirectResult | undefined
-  /** The names of its back ends, on all directors. */
-  readonly backEnds: readonly string[]
   /** A check has asked it through its VIP. After a datagram that needs no answer, it may be up or down. */
   readonly test: 'asked' | 'unconfirmed' | 'none'
   /** The request through its VIP has succeeded. */

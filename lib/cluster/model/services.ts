@@ -1,38 +1,42 @@
-import type { DirectResult, RequestResult } from '../../core/observed.ts'
+import type { RequestResult } from '../../core/observed.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { AddressIndex } from '../site/address-index.ts'
-import type { ConfiguredServer } from '../wire/layout.ts'
 import type { DirectAnswer, Look } from '../wire/look.ts'
 import { isFollowerOf } from './leaderships.ts'
 import { Observation } from './observation.ts'
-import type { Parts, Service } from './parts.ts'
+import type { Branch, OwnTree, Parts, Service } from './parts.ts'
+import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
-type Finders = Pick<Parts, 'findDirector' | 'findVip' | 'leaderships'>
+type Finders = Pick<Parts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
-export function makeServices({ layout, reports, views, direct = [] }: Look, finders: Finders): Service[] {
+export function makeServices(look: Look, finders: Finders): Pick<Parts, 'services' | 'trees'> {
+  const { layout, reports, direct = [] } = look
   const index = new AddressIndex(layout)
   const requests = Map.groupBy(
     reports.filter(({ check }) => check === 'check_vip_service'),
-    report => index.serviceOf(report),
+    report => index.serviceOf(report)?.key,
   )
+  const listResults = (key: string): RequestResult[] =>
+    requests.get(key)?.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }]) ?? []
+  const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(key))
+  const trees: OwnTree[] = listTrees(look, { ...finders, index, findDirect })
+  const listBranches = indexBranches(trees, finders.findDirector)
   const answers = Map.groupBy(direct, ({ key }) => key)
-  const backEnds = new Map<string, Set<string>>()
-  for (const { services, servers } of views.flatMap(({ programs = [] }) =>
-    programs.flatMap(each => each.pools),
-  ))
-    for (const key of services)
-      for (const { name } of servers) backEnds.getOrInsertComputed(key, () => new Set()).add(name)
-  return layout.services.map(configured => {
-    const own = requests.get(configured) ?? []
-    const results: RequestResult[] = own.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }])
+  const services = layout.services.map(configured => {
+    const own = requests.get(configured.key) ?? []
+    const results: RequestResult[] = listResults(configured.key)
+    const branches: Branch[] = listBranches(configured.key, finders.findVip(configured.vip))
+    const { websites, pools } = branches[0] ?? readConfigured(configured, findDirect(configured.key), index)
     const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
     const isRefusal = ({ host, problem }: DirectAnswer): boolean =>
       hasTrait(problem?.rule, 'answered') && isFollowerOf(configured.vip ?? '', host, finders.leaderships)
     const ends = own.flatMap(({ certificateEnd }) => certificateEnd ?? [])
     const service: Service = {
       ...configured,
-      findDirect: server => findDirect(results, server),
-      backEnds: [...(backEnds.get(configured.key) ?? [])].toSorted(),
+      branches,
+      websites,
+      pools,
+      findDirect: findDirect(configured.key),
       test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
       answers: new Observation(judgeRequests(asked), 'no request through its VIP has a result'),
       answersOn: host => findAnswerOn(host, service, finders),
@@ -42,6 +46,7 @@ export function makeServices({ layout, reports, views, direct = [] }: Look, find
     }
     return service
   })
+  return { services, trees }
 }
 
 function judgeRequests(asked: readonly RequestResult[]): boolean | undefined {
@@ -49,14 +54,15 @@ function judgeRequests(asked: readonly RequestResult[]): boolean | undefined {
   return (asked.length > 0 && asked.every(({ answers }) => answers)) || undefined
 }
 
-function findDirect(
-  results: readonly RequestResult[],
-  { address, port }: Pick<ConfiguredServer, 'address' | 'port'>,
-): DirectResult | undefined {
-  const own = results
-    .flatMap(({ servers }) => servers)
-    .filter(each => each.address === address && (port === 0 || (each.port ?? port) === port))
-  return own.find(({ answers }) => !answers) ?? own[0]
+function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
+  const byAddress = Map.groupBy(
+    results.flatMap(({ servers }) => servers),
+    ({ address }) => address,
+  )
+  return ({ address, port }) => {
+    const own = byAddress.get(address)?.filter(each => port === 0 || (each.port ?? port) === port)
+    return own?.find(({ answers }) => !answers) ?? own?.[0]
+  }
 }
 
 /** A program may treat its own address differently from the VIP. So an error of a standby only counts if the holder lacks it, or if the VIP fails too. */

@@ -11,7 +11,7 @@ import { addDirectors, addServers, assess } from './assess.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
-import { predictBackEndFailure } from './services/back-ends.ts'
+import { listBackEnds, predictBackEndFailure } from './services/back-ends.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/real-server.ts'
 import { explainStay } from './stay.ts'
@@ -34,7 +34,7 @@ export function predictFailures(cluster: Cluster): Prediction[] {
     both.has(each.name) ? [] : predictServerFailure(cluster, each),
   )
   const own = new Set([...cluster.directors, ...cluster.realServers].map(({ name }) => name))
-  const ofBackEnds = cluster.backEnds.flatMap(({ name }) =>
+  const ofBackEnds = listBackEnds(cluster).flatMap(({ name }) =>
     own.has(name) ? [] : predictBackEndFailure(cluster, name),
   )
   // Each failure would end a split brain, but the cluster is not safe.

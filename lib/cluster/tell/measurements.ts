@@ -1,12 +1,9 @@
 /** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
 
-import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import { isUsable, type Server, splitAddress, summarizeServer } from '../../balancers/tree.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
-import type { Pool } from '../../parsers/proxy/proxy.ts'
-import { listPools } from '../model/back-ends.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Director, Service } from '../model/parts.ts'
-import type { VirtualService } from '../wire/layout.ts'
+import type { Branch } from '../model/parts.ts'
 
 export interface Measurements {
   /** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
@@ -118,80 +115,62 @@ function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeove
   return takeovers.toSorted((one, other) => other.time - one.time)
 }
 
-function measureServices(cluster: Cluster): MeasuredService[] {
-  const { directors, services, ended } = cluster
-  const measurers = directors.map(each => indexTable(each, cluster))
-  const inKernels = new Set(directors.flatMap(({ table }) => [...(table.or(undefined)?.keys() ?? [])]))
-  const strays = inKernels.difference(new Set(services.map(({ key }) => key)))
-  const all: readonly (VirtualService & Partial<Pick<Service, 'responseSeconds' | 'certificateEnd'>>)[] = [
-    ...services,
-    ...[...strays].map(key => ({ key, servers: [] })),
-  ]
-  return all.map(service => {
-    const { key, responseSeconds, certificateEnd } = service
-    const tables = measurers.flatMap(measure => measure(service) ?? [])
-    return {
+function measureServices({ services, trees, ended, findDirector }: Cluster): MeasuredService[] {
+  const known = new Set(services.map(({ key }) => key))
+  const strays = trees.flatMap(({ director, balancer, pools }) =>
+    pools.flatMap(pool => {
+      const [key = ''] = pool.services
+      const isActive: boolean = findDirector(director)?.isActive === true
+      return known.has(key) || balancer.proxy
+        ? []
+        : { key, table: measureTable({ director, balancer, isActive, pools: [pool] }) }
+    }),
+  )
+  const activeFirst = (tables: readonly MeasuredTable[]): MeasuredTable[] =>
+    tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive))
+  return [
+    ...services.map(({ key, responseSeconds, certificateEnd, branches }) => ({
       key,
       responseSeconds,
       certificateDays: certificateEnd && Math.floor((certificateEnd - ended) / dayMs),
-      tables: tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
-    }
-  })
+      tables: activeFirst(branches.filter(({ pools }) => pools.length > 0).map(measureTable)),
+    })),
+    ...[...Map.groupBy(strays, ({ key }) => key)].map(([key, same]) => ({
+      key,
+      tables: activeFirst(same.map(({ table }) => table)),
+    })),
+  ]
 }
 
-/** Returns the search for a virtual server in the kernel of this director. */
-function indexTable(
-  director: Director,
-  { index, findVip }: Cluster,
-): (service: VirtualService) => MeasuredTable | undefined {
-  const [rows, loads] = [director.table.or(undefined), director.kernel.or(undefined)?.services]
-  const counters = new Map(director.counters.or([]).map(each => [each.key, each]))
-  // The agent omits the virtual servers without an established connection.
-  const established = loads && new Map(loads.map(({ key, open }) => [key, open]))
-  return ({ key, vip, scheduler, servers }) => {
-    const pools = scheduler === undefined ? listPools(director, key) : []
-    if (pools.length === 0 && (rows === undefined || (scheduler === undefined && !rows.has(key))))
-      return undefined
-    const measured = new Map<string, MeasuredServer>(
-      pools.flatMap(measurePool).map(each => [each.name, each]),
-    )
-    for (const { address, port, weight, isSorry = false } of servers) {
-      const name = index.nameOf(address)
-      const server = { name, address, port, isSorry, isUp: false, configuredWeight: weight }
-      measured.getOrInsert(formatEndpoint(address, port), server)
+function measureTable({ director, balancer, isActive, pools }: Omit<Branch, 'websites'>): MeasuredTable {
+  const all: Server[] = pools.flatMap(({ servers }) => servers)
+  // A backup of a proxy can serve as well as the others, but a sorry server only apologises.
+  const isSorry = ({ isBackup }: Server): boolean => isBackup === true && balancer.proxy === undefined
+  const measured = new Map<string, MeasuredServer>()
+  for (const server of all) {
+    const { name, weight, configuredWeight, entries, connections, total } = server
+    if (balancer.proxy && summarizeServer(server) === 'unknown') continue
+    const { host: address = server.address, port = 0 } = splitAddress(server.address)
+    const isUp: boolean = balancer.proxy ? isUsable(server) : server.inUse === 'yes'
+    const numbers = {
+      weight,
+      connections: balancer.proxy ? connections : entries,
+      activeConnections: connections,
+      totalConnections: total,
     }
-    const row = rows?.get(key)
-    for (const [at, [address, port, , weight, connections]] of (row?.servers ?? []).entries()) {
-      const endpoint = formatEndpoint(address, port)
-      measured.set(endpoint, {
-        ...(measured.get(endpoint) ?? { name: index.nameOf(address), address, port, isSorry: false }),
-        isUp: weight > 0 && !row?.hasSorryTwin,
-        weight,
-        connections: director.hasConnections ? connections : undefined,
-        activeConnections: established && (established.has(key) ? established.get(key)?.[at] : 0),
-        totalConnections: counters.get(key)?.connections?.[at] ?? undefined,
-      })
-    }
-    const sorry = servers.find(({ isSorry }) => isSorry)
-    const entry = sorry && measured.get(formatEndpoint(sorry.address, sorry.port))
-    const { holders, instances } = findVip(vip)
-    return {
-      host: director.name,
-      isActive: instances.size > 0 ? holders.includes(director.name) : director.isActive,
-      isSorryActive: sorry && (row?.hasSorryTwin ?? (entry?.isSorry === true && entry.isUp)),
-      traffic: counters.get(key)?.traffic,
-      servers: [...measured.values()],
-    }
+    const id: string = balancer.proxy ? name : server.address
+    const twin: MeasuredServer | undefined = measured.get(id)
+    // A sorry server may share its entry with a real server.
+    if (twin === undefined || balancer.proxy)
+      measured.set(id, { name, address, port, isSorry: isSorry(server), isUp, configuredWeight, ...numbers })
+    else if (weight !== undefined) measured.set(id, { ...twin, ...numbers })
   }
-}
-
-/** A backup counts as a real server that is up, because it can serve as well as the others. */
-function measurePool({ servers }: Pool): MeasuredServer[] {
-  return servers.flatMap(({ name, address, state, weight, connections }) => {
-    const { host = address, port = 0 } = parseEndpoint(address) ?? {}
-    const numbers = { weight, connections, activeConnections: connections }
-    return state === 'unknown'
-      ? []
-      : { name, address: host, port, isSorry: false, isUp: state === 'up', ...numbers }
-  })
+  const sorry: Server | undefined = all.find(isSorry)
+  return {
+    host: director,
+    isActive,
+    isSorryActive: sorry && sorry.inUse === 'yes',
+    traffic: pools[0]?.traffic,
+    servers: [...measured.values()],
+  }
 }

@@ -41,6 +41,8 @@ const about = z.object({
   services: names,
   realServers: names,
   backEnds: names,
+  websites: names,
+  pools: names,
   interfaces: names,
   trackers: names,
 } satisfies KeysOf<About>)

@@ -1,37 +1,81 @@
-/** The programs that serve the VIPs of a director, with their back ends. */
+/** The programs that serve the VIPs of a director, with their trees. Agents before 0.12.0 only send pools, and one state for each server. */
 import * as z from 'zod'
-import type { OwnProgram, ServedPool } from '../../checks/lvs-realserver/proxy/facts.ts'
-import { type BackEnd, backEndStates } from '../../parsers/proxy/proxy.ts'
-import { amount, flag, type KeysOf, name, names, seconds } from './fields.ts'
+import { type Defect, defectKinds } from '../../balancers/defect.ts'
+import type { OwnProgram } from '../../balancers/program.ts'
+import {
+  observations,
+  poolNeeds,
+  type Route,
+  roles,
+  serverStates,
+  unusedReasons,
+  type Website,
+} from '../../balancers/tree.ts'
+import { limits } from '../../core/limits.ts'
+import { amount, flag, type KeysOf, name, names, seconds, type TypeOf } from './fields.ts'
 
-const backEnd = z.object({
+const seen = z.enum(observations).optional().catch('unknown')
+
+const defect = z.object({
+  kind: z.enum(defectKinds).catch('check fails'),
+  code: amount.optional(),
+  detail: name.optional(),
+} satisfies KeysOf<Defect>)
+
+const server = z.object({
   name,
   address: name,
-  state: z.enum(backEndStates).catch('unknown'),
+  state: z.enum(serverStates).catch('unknown'),
   reason: name.optional(),
+  inUse: seen,
+  whyUnused: z.enum(unusedReasons).optional().catch(undefined),
+  alive: seen,
+  defect: defect.optional(),
+  role: z.enum(roles).optional().catch('unknown'),
   seconds: seconds.optional(),
   weight: amount.optional(),
   isBackup: flag,
   isUnchecked: flag,
   connections: amount.optional(),
   limit: amount.optional(),
-} satisfies KeysOf<BackEnd>)
+})
 
 const pool = z.object({
   name,
   services: names,
-  servers: z.array(backEnd).max(2_000),
+  servers: z.array(server).max(limits.backEnds),
   choosesRole: flag,
+  needs: z.enum(poolNeeds).optional().catch('any'),
+  usesAllBackups: flag,
   isPartial: flag,
+  hasDetour: flag,
   queued: amount.optional(),
-} satisfies KeysOf<ServedPool>)
+  hadServer: z.boolean().optional(),
+  hadClient: z.boolean().optional(),
+})
 
-export const programSchema = z.object({
-  name,
-  unit: name.optional(),
+const route = z.object({ path: name.optional(), pool: name.optional() } satisfies KeysOf<Route>)
+
+const website = z.object({
+  names: z.array(name).max(100),
   services: names,
-  pools: z.array(pool).max(2_000),
-  socket: name.optional(),
-  lacksStatistics: flag,
-  error: z.object({ text: name, seconds }).optional(),
-} satisfies KeysOf<OwnProgram>)
+  routes: z.array(route).max(limits.backEnds),
+  isDefault: flag,
+} satisfies KeysOf<Website>)
+
+export const programSchema = z
+  .object({
+    name,
+    unit: name.optional(),
+    services: names,
+    socket: name.optional(),
+    lacksStatistics: flag,
+    hasUnknownPools: flag,
+    skippedPools: z.array(name).max(100).optional(),
+    error: z.object({ text: name, seconds }).optional(),
+  } satisfies KeysOf<OwnProgram>)
+  .extend({
+    pools: z.array(pool).max(limits.backEnds),
+    websites: z.array(website).max(limits.websites).optional(),
+  })
+export type SentProgram = TypeOf<typeof programSchema>

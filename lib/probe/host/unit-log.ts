@@ -1,7 +1,8 @@
 /** The last lines of a unit in the journal. */
+
+import { looksLikeError, nameError } from '../../parsers/foreign/errors.ts'
 import { readJournalValue } from '../../parsers/log/formats/fields.ts'
 import { readFields } from '../../parsers/log/parse-journal.ts'
-import { looksLikeError, nameError } from '../../parsers/proxy/errors.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 

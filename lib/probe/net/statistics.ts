@@ -2,11 +2,16 @@ import { connect } from 'node:net'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatSize, limits } from '../../core/limits.ts'
 import { quote } from '../../core/text.ts'
-import type { Statistics } from '../../parsers/proxy/proxy.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
+
+/** Where HAProxy shows its statistics: at a socket for commands, or on a page. */
+export interface Statistics {
+  readonly address: string
+  readonly page?: string | undefined
+}
 
 /** The statistics of HAProxy on this host, as CSV. These are the only words that a check ever sends to it. */
 export async function askStatistics(

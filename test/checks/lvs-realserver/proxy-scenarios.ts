@@ -1,27 +1,28 @@
-import type { ProgramFacts } from '../../../lib/checks/lvs-realserver/proxy/facts.ts'
-import type { BackEnd } from '../../../lib/parsers/proxy/proxy.ts'
+import { type ProgramFacts, publishPool } from '../../../lib/balancers/program.ts'
+import type { Server, Tree } from '../../../lib/balancers/tree.ts'
+import { dead, follower, leader, makePool, paused } from '../../balancers/trees.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { listenOn, replace, vip } from './edit-facts.ts'
 import { director } from './on-director-scenarios.ts'
 
 const services = [`TCP ${vip}:80`]
-const refused = { state: 'down', reason: 'connection refused', seconds: 240 } as const
+const refused = dead({ kind: 'refused' }, 240)
 
-const pool = (name: string, ...servers: readonly Partial<BackEnd>[]) => ({
-  name,
-  services,
-  servers: servers.map(
-    (each, at): BackEnd => ({
-      name: `${name}${at + 1}`,
-      address: `192.0.2.2${at + 1}:80`,
-      state: 'up',
-      ...each,
-    }),
-  ),
-})
+const pool = (name: string, ...servers: readonly Partial<Server>[]) => makePool(name, services, servers)
 
-function proxy(facts: Partial<ProgramFacts>, role: 'holder' | 'standby' = 'holder') {
-  const programs = [{ name: 'HAProxy', unit: 'haproxy.service', services, pools: [], ...facts }]
+/** With several pools, each has a website of its own. */
+function proxy(
+  { pools = [], ...facts }: Partial<Omit<ProgramFacts, 'pools'> & Tree>,
+  role: 'holder' | 'standby' = 'holder',
+) {
+  const websites = pools.map(({ name }) => ({
+    names: pools.length > 1 ? [`${name}.example.com`] : [],
+    services,
+    routes: [{ pool: name }],
+  }))
+  const programs = [
+    { name: 'HAProxy', unit: 'haproxy.service', services, websites, pools: pools.map(publishPool), ...facts },
+  ]
   return director(role, listenOn('0.0.0.0'), replace({ programs }))
 }
 
@@ -30,18 +31,14 @@ const test = 'haproxy -c -f /etc/haproxy/haproxy.cfg'
 export const proxyScenarios: Scenarios = {
   'back ends in maintenance, with another role, and a pool that is switched off': {
     ...proxy({
-      pools: [
-        pool('app', {}, { state: 'maintenance' }, { state: 'standby' }),
-        pool('old', { state: 'draining' }),
-      ],
+      pools: [pool('app', leader, paused('maintenance'), follower), pool('old', paused('draining'))],
+      skippedPools: ['certbot'],
     }),
     state: 'OK',
   },
   'one port of a back end is silent, but another one passes its health check': {
     ...proxy({
-      pools: [
-        pool('app', { state: 'down', reason: 'no connection within 2 s' }, {}, { address: '192.0.2.21:81' }),
-      ],
+      pools: [pool('app', dead({ kind: 'timeout' }), {}, { address: '192.0.2.21:81' })],
     }),
     state: 'WARNING',
     rules: ['back-end-down'],
@@ -54,13 +51,13 @@ export const proxyScenarios: Scenarios = {
     names: ['app2', '192.0.2.22:80', 'app1'],
   },
   'only the backup is left': {
-    ...proxy({ pools: [pool('app', { state: 'down', reason: 'connection timed out' }, { isBackup: true })] }),
+    ...proxy({ pools: [pool('app', dead({ kind: 'timeout' }), { isBackup: true }, { isBackup: true })] }),
     state: 'WARNING',
     rules: ['back-end-down'],
     names: ['app1', 'app2'],
   },
   'a back end without a health check is down': {
-    ...proxy({ pools: [pool('app', {}, { ...refused, seconds: undefined, isUnchecked: true })] }),
+    ...proxy({ pools: [pool('app', {}, { alive: 'no', defect: { kind: 'refused' }, isUnchecked: true })] }),
     state: 'WARNING',
     rules: ['back-end-down'],
     names: ['app2'],
@@ -72,13 +69,31 @@ export const proxyScenarios: Scenarios = {
     names: [vip, 'app1', 'app2'],
   },
   'a standby has no back end': {
-    ...proxy({ pools: [pool('app', { state: 'maintenance' })] }, 'standby'),
+    ...proxy({ pools: [pool('app', paused('maintenance'))] }, 'standby'),
     state: 'WARNING',
     rules: ['no-back-end'],
     names: [vip, 'app1'],
   },
-  'one of two pools has no primary': {
-    ...proxy({ pools: [pool('app', {}), pool('db', { state: 'standby' }, { state: 'standby' })] }),
+  'one of two websites has lost all its back ends': {
+    ...proxy({ pools: [pool('www', {}), { ...pool('shop', refused, paused('draining')), hadClient: true }] }),
+    state: 'CRITICAL',
+    rules: ['no-back-end'],
+    names: ['shop.example.com', 'shop1', 'shop2'],
+  },
+  'two servers are the leader': {
+    ...proxy({ pools: [pool('db', leader, leader, follower)] }),
+    state: 'CRITICAL',
+    rules: ['several-leaders'],
+    names: ['db1', 'db2'],
+  },
+  'a standby sees two leaders': {
+    ...proxy({ pools: [pool('db', leader, leader)] }, 'standby'),
+    state: 'WARNING',
+    rules: ['several-leaders'],
+    names: ['db1', 'db2'],
+  },
+  'one of two pools has no primary, and has never had a client': {
+    ...proxy({ pools: [pool('app', {}), pool('db', follower, follower)] }),
     state: 'WARNING',
     rules: ['no-back-end'],
     names: ['db1', 'db2'],

@@ -8,11 +8,11 @@ import {
   admitStatus,
   admitUrl,
 } from '../../../lib/parsers/foreign/door.ts'
+import { nameError } from '../../../lib/parsers/foreign/errors.ts'
 import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
 import { phrases, splitList } from '../../../lib/parsers/foreign/known.ts'
 import { followTracking } from '../../../lib/parsers/log/tracking.ts'
 import { admitLine, findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import { nameError } from '../../../lib/parsers/proxy/errors.ts'
 import { errors, findLeaks, keepalivedLines, plant, secrets } from '../../secrets/plant.ts'
 
 test.each([

@@ -1,3 +1,4 @@
+import { gatherPrograms } from '../../../balancers/proxy/programs.ts'
 import { familyOf } from '../../../core/address.ts'
 import { formatService } from '../../../core/service.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../parsers/host/interface.ts'
@@ -17,7 +18,6 @@ import { readLoad } from '../load/gather.ts'
 import type { RealServerOptions } from '../options.ts'
 import { selectPacketFilter } from '../packet-filter/gather/gather.ts'
 import { gatherPath } from '../path/gather/gather.ts'
-import { gatherPrograms } from '../proxy/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
 import { runsScriptAsMaster } from './notify.ts'
 

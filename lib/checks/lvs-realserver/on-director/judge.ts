@@ -1,3 +1,4 @@
+import { describeSkipped } from '../../../balancers/program.ts'
 import { fix, look } from '../../../core/action.ts'
 import { type Finding, group, joinAlike, state } from '../../../core/finding.ts'
 import { say, spell, thisHost } from '../../../core/phrase.ts'
@@ -14,7 +15,7 @@ import type { RealServerOptions } from '../options.ts'
 import { judgePacketFilter } from '../packet-filter/judge.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
-import { judgeProgram } from '../proxy/judge.ts'
+import { judgeProgram } from '../proxy/judge/program.ts'
 import { judgeBacklog, judgeClosedPorts, judgeQueues, judgeUnreadableSockets } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
 import { withoutForecast } from '../words.ts'
@@ -50,7 +51,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
     ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
     ...judgeUnseen(services, facts),
   ]
-  const extras = { details: [describePacketFilter(firewall)] }
+  const extras = { details: [describePacketFilter(firewall), ...describeSkipped(facts.programs ?? [])] }
   const text = describeServices(services) || 'the services of this director'
   return problems.length === 0 ? state('OK', text, extras) : group(text, problems, extras)
 }

@@ -36,8 +36,20 @@ export const proxyRemedies = {
         text: 'Bring one back end back. If all have failed at once, look at what they share, such as a database.',
       },
       { text: 'If they run, compare the health check of the proxy with what they answer.' },
+      { text: 'If nobody uses the pool, name it under unused-pools in the site file.' },
     ],
     never: 'Do not move the VIP if both directors report this: they have the same back ends.',
+  },
+  'several-leaders': {
+    means:
+      'The balancer sends writes to several servers that all act as the leader. Their data differs more with each write.',
+    confirm: [{ run: 'lvs-checks status', text: 'Its picture shows the role of each server.' }],
+    fix: [
+      { text: 'Find the leader that the manager of the database has chosen, and stop the others.' },
+      { text: 'If several servers may take writes, as with Galera, use --state several-leaders=ok.' },
+    ],
+    never:
+      'Do not make one of them a follower before you have saved its data: it may have writes that the other lacks.',
   },
   'proxy-full': {
     means:

@@ -1,3 +1,4 @@
+import type { DefectKind } from '../../../balancers/defect.ts'
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
@@ -6,16 +7,23 @@ import { declareValues } from '../../../core/values.ts'
 const breaks = ['program', 'choice'] as const
 const reads = ['proxy', 'proxy state'] as const
 
+export interface PoolValues {
+  /** `standby`: this director would not serve what the MASTER serves. */
+  readonly role?: 'proxy' | 'standby'
+  /** The reason of each server. */
+  readonly cause?: string
+  /** The same for a first line. */
+  readonly summary?: string
+  readonly defect?: DefectKind
+  readonly seconds?: number
+  readonly pool?: string
+  readonly isHeld?: boolean
+}
+
 export const proxyRules = {
   'back-end-down': {
     state: 'WARNING',
-    values: declareValues<{
-      role?: 'proxy' | 'standby'
-      cause?: string
-      seconds?: number
-      pool?: string
-      isHeld?: boolean
-    }>(),
+    values: declareValues<PoolValues>(),
     shows: 'member',
     breaks: [],
     variants: { 'gets-clients': { shows: 'member', breaks } },
@@ -25,20 +33,25 @@ export const proxyRules = {
   },
   'no-back-end': {
     state: 'CRITICAL',
-    values: declareValues<{
-      role?: 'proxy' | 'standby'
-      cause?: string
-      seconds?: number
-      pool?: string
-      isHeld?: boolean
-    }>(),
-    cases: { 'on a standby, or beside other pools': 'WARNING' },
+    values: declareValues<PoolValues>(),
+    cases: { 'on a standby, or if no client may use the pool': 'WARNING' },
     clients: 'all fail',
     shows: 'member',
     breaks,
     explains: ['script-failed', 'no-takeover'],
+    variants: { unasked: { shows: 'member', breaks: [] } },
     traits: ['of back end'],
-    when: 'with --local-service: no back end of a pool of HAProxy or nginx can take clients',
+    when: 'with --local-service: a website of HAProxy or nginx leads to a pool in which no back end can take clients',
+    reads,
+  },
+  'several-leaders': {
+    state: 'CRITICAL',
+    values: declareValues<PoolValues>(),
+    cases: { 'on a standby': 'WARNING' },
+    clients: 'some fail',
+    breaks: [],
+    traits: ['of back end'],
+    when: 'several servers of a pool pass a health check that asks for the leader of a database',
     reads,
   },
   'proxy-full': {

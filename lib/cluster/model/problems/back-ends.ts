@@ -1,4 +1,6 @@
 /** Compares what the directors report about the same back ends. */
+
+import { isUsable, type Server } from '../../../balancers/tree.ts'
 import { type Action, fix, look } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { say } from '../../../core/phrase.ts'
@@ -6,7 +8,6 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import { namesAddress } from '../../../parsers/exchange/standing.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
-import type { BackEnd } from '../../../parsers/proxy/proxy.ts'
 import { findLinks, hasTrait } from '../../rules/rule-index.ts'
 import { nameService } from '../names.ts'
 import type { Director, Parts } from '../parts.ts'
@@ -15,9 +16,13 @@ import type { Statement } from '../problem.ts'
 export function compareBackEnds(statements: readonly Statement[], parts: Parts): Statement[] {
   const own: Statement[] = statements.filter(({ rule }) => hasTrait(rule, 'of back end'))
   if (own.length === 0) return [...statements]
-  const dead = new Set(parts.directors.flatMap(({ isUp, addresses }) => (isUp.or(true) ? [] : addresses)))
+  const dead = new Set<string | undefined>(
+    parts.directors.flatMap(({ isUp, name }) => (isUp.or(true) ? [] : name)),
+  )
   const isOnDeadHost = (name: string): boolean =>
-    parts.backEnds.some(each => each.name === name && each.addresses.some(address => dead.has(address)))
+    parts.trees.some(({ pools }) =>
+      pools.some(({ servers }) => servers.some(each => each.name === name && dead.has(each.host))),
+    )
   const isInEmptyPool = (name: string, host: string): boolean =>
     own.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
   const keyOf = ({ rule, servers = new Set(), values }: Statement): string =>
@@ -35,18 +40,19 @@ export function compareBackEnds(statements: readonly Statement[], parts: Parts):
 }
 
 /** If another director has these back ends, they work, and the fault lies on the way to them. */
-function addWitnesses(statement: Statement, { directors, findDirector }: Parts): Statement {
+function addWitnesses(statement: Statement, { directors, trees, findDirector }: Parts): Statement {
   const { host, servers = new Set(), about, values, rule } = statement
-  const select = (director: Director | undefined): BackEnd[] =>
-    (director?.programs ?? [])
+  const select = (director: Director | undefined): Server[] =>
+    trees
+      .filter(each => each.director === director?.name)
       .flatMap(({ pools }) =>
         pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
       )
       .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
-  const here: BackEnd | undefined = select(findDirector(host)).find(({ state }) => state === 'down')
+  const here: Server | undefined = select(findDirector(host)).find(({ alive }) => alive === 'no')
   const witnesses: Director[] = directors.filter(each => {
-    const seen: BackEnd[] = each.name === host ? [] : select(each)
-    return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](({ state }) => state === 'up')
+    const seen: Server[] = each.name === host ? [] : select(each)
+    return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
   })
   if (witnesses.length === 0) return statement
   const names: string[] = witnesses.map(({ name }) => name)
@@ -55,7 +61,7 @@ function addWitnesses(statement: Statement, { directors, findDirector }: Parts):
     : rule === 'no-back-end'
       ? `, but ${host} would not serve after a failover`
       : `, but a failover to ${host} would lose ${plural(servers.size, 'it', 'them')}`
-  const there: BackEnd | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
+  const there: Server | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
   const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
   // Each director has its own loopback.
   if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))

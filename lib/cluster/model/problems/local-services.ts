@@ -1,15 +1,14 @@
 /** Puts together what the directors, the VIP and the direct requests show about a service that the directors serve themselves. */
 
+import { spellLog } from '../../../balancers/balancers.ts'
+import { listServing } from '../../../balancers/tree.ts'
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
-import { listServing } from '../../../parsers/proxy/proxy.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Look } from '../../wire/look.ts'
-import { listPools } from '../back-ends.ts'
 import { listSockets, nameService } from '../names.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import type { Statement } from '../problem.ts'
@@ -112,8 +111,7 @@ function reportStandbys(
     const name = nameService(service)
     const isCertificate: boolean =
       problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
-    const log: string | undefined =
-      program === 'nginx' ? 'tail /var/log/nginx/error.log' : unit && `journalctl -n 30 -u ${quoteWord(unit)}`
+    const log: string | undefined = program && spellLog({ name: program, unit })
     const action = isCertificate
       ? fix(
           `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
@@ -190,14 +188,14 @@ function addComparison(statement: Statement, all: readonly Statement[], parts: P
 }
 
 /** What the holder knows about a failing service: the last error of its program, or else where that sends the clients. */
-function describeProgram({ rule, values }: Statement, { key, vip }: Service, parts: Parts): string {
+function describeProgram({ rule, values }: Statement, { key, vip, branches }: Service, parts: Parts): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
   const program = holder?.programs.find(({ services }) => services.includes(key))
   if (program?.error !== undefined && !values.namesCause)
     return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
-  const [pool, other] = listPools(holder, key)
-  const names: string[] = listServing(pool?.servers ?? []).map(({ name }) => name)
+  const [pool, other] = branches.find(({ director }) => director === holder?.name)?.pools ?? []
+  const names: string[] = pool === undefined ? [] : listServing(pool).map(({ name }) => name)
   return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
 }
 

@@ -4,6 +4,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { nameKind } from '../../model/trees.ts'
 import { predictFailures } from '../failures.ts'
 import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
@@ -13,12 +14,7 @@ const mostNames = 3
 /** Plays every single failure from the present state, as `lvs-checks what-if` does. */
 export function listForecasts(cluster: Cluster): Forecast[] {
   const directors = new Set(cluster.situation.directors.map(({ name }) => name))
-  const kind: string =
-    cluster.backEnds.length === 0
-      ? 'real servers'
-      : cluster.realServers.length === 0
-        ? 'back ends'
-        : 'servers'
+  const kind: string = `${nameKind(cluster.trees)}s`
   const isOfServer = ({ question: { host } }: Prediction): boolean => host !== '' && !directors.has(host)
   const identify = (each: Prediction): string => {
     const state = stateOf(each)

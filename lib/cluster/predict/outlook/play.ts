@@ -1,4 +1,4 @@
-import { isPaused } from '../../../parsers/proxy/proxy.ts'
+import { isPaused } from '../../../balancers/tree.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
@@ -36,7 +36,8 @@ export function playFailures(cluster: Cluster): Outlook {
     ...cluster,
     situation: settle(cluster.situation.directors).after,
     problems: [],
-    backEnds: [],
+    trees: [],
+    services: cluster.services.map(each => ({ ...each, branches: [] })),
   }
   const lasting = makeOutlook(
     predictFailures(healthy).map(each => ({
@@ -63,16 +64,17 @@ function isProblem({ state, isByDesign }: Problem): boolean {
 
 /** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
 function matchPlanned(cluster: Cluster): ((concern: Problem) => boolean) | undefined {
-  const { planned, directors, realServers, services } = cluster
+  const { planned, directors, realServers, services, trees } = cluster
   const paused = new Set(planned)
-  for (const { servers } of directors.flatMap(({ programs }) => programs.flatMap(({ pools }) => pools)))
+  for (const { servers } of trees.flatMap(({ pools }) => pools))
     for (const { name } of servers.filter(isPaused)) paused.add(name)
   if (paused.size === 0) return undefined
   if (directors.some(({ isPlanned }) => isPlanned)) return () => true
   const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
   const keys = new Set(
-    services.flatMap(({ key, servers, backEnds }) =>
-      servers.some(({ address }) => addresses.has(address)) || backEnds.some(name => paused.has(name))
+    services.flatMap(({ key, servers, branches }) =>
+      servers.some(({ address }) => addresses.has(address)) ||
+      branches.some(({ pools }) => pools.some(pool => pool.servers.some(({ name }) => paused.has(name))))
         ? key
         : [],
     ),

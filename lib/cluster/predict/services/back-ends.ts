@@ -1,51 +1,56 @@
 /** A back end of a proxy dies, or a failover brings its clients to a director that lacks it. */
-import type { OwnProgram, ServedPool } from '../../../checks/lvs-realserver/proxy/facts.ts'
+
+import { isUsable, listServing, type Pool, type Server } from '../../../balancers/tree.ts'
 import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
-import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
-import { findProxyHost, listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
+import type { NamedHost } from '../../wire/layout.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { makePrediction, type Prediction } from '../prediction.ts'
 import { harms } from './outcomes.ts'
 
-/** A back end in one pool of one director. */
 export interface Place {
   readonly host: string
-  readonly program: OwnProgram
-  readonly pool: ServedPool
-  readonly server: BackEnd
-  /** Clients use this pool. */
+  readonly program: { readonly name: string; readonly socket?: string | undefined }
+  readonly pool: Pool
+  readonly server: Server
   readonly isActive: boolean
 }
 
-/** Each failure asks for them. */
-const known = new WeakMap<Cluster['directors'], ReadonlyMap<string, readonly Place[]>>()
-
-export function listPlaces(cluster: Cluster, name: string): readonly Place[] {
-  const index = known.getOrInsertComputed(cluster.directors, directors => {
-    const hosts = new Map(cluster.services.map(each => [each.key, findProxyHost(each, cluster)]))
-    const all = directors.flatMap(director =>
-      director.programs.flatMap(program =>
-        program.pools.flatMap(pool => {
-          const isActive = pool.services.some(key =>
-            hosts.has(key) ? hosts.get(key) === director : director.isActive,
-          )
-          return pool.servers.map(server => ({ host: director.name, program, pool, server, isActive }))
-        }),
-      ),
-    )
-    return Map.groupBy(all, ({ server }) => server.name)
-  })
-  return index.get(name) ?? []
+export function listBackEnds({ trees }: Cluster): NamedHost[] {
+  const servers = trees.flatMap(({ balancer, pools }) =>
+    balancer.proxy ? pools.flatMap(each => each.servers) : [],
+  )
+  return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
+    name,
+    addresses: [
+      ...new Set(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
+    ],
+  }))
 }
 
-export const isServing = ({ pool, server }: Place): boolean => listServing(pool.servers).includes(server)
-const listLeft = ({ pool, server }: Place): BackEnd[] =>
-  listServing(pool.servers.filter(each => each !== server))
+export function listPlaces(cluster: Cluster, name: string): readonly Place[] {
+  return cluster.trees.flatMap(({ director: host, balancer, socket, pools }) =>
+    (balancer.proxy ? pools : []).flatMap(pool => {
+      const isActive = pool.services.some(key => {
+        const [service] = cluster.index.findServices(key)
+        return service ? service.branches[0]?.director === host : cluster.findDirector(host)?.isActive
+      })
+      const program = { name: balancer.name, socket }
+      return pool.servers.flatMap(server =>
+        server.name === name ? { host, program, pool, server, isActive } : [],
+      )
+    }),
+  )
+}
+
+export const isServing = ({ pool, server }: Place): boolean => listServing(pool).includes(server)
+const listLeft = ({ pool, server }: Place): Server[] =>
+  listServing({ ...pool, servers: pool.servers.filter(each => each !== server) })
 export const listKeys = (places: readonly Place[]): string[] => [
   ...new Set(places.flatMap(({ pool }) => pool.services)),
 ]
@@ -70,11 +75,11 @@ export function predictBackEndFailure(cluster: Cluster, name: string): Predictio
 function findLoss(place: Place): 'only' | 'last' | 'role' | 'unproven' | 'unnoticed' | undefined {
   const [{ pool, server }, left] = [place, listLeft(place)]
   if (left.length === 0 && !pool.isPartial) {
-    if (pool.servers.some(({ state }) => state === 'standby')) return 'role'
+    if (pool.servers.some(({ whyUnused }) => whyUnused === 'other role')) return 'role'
     return pool.servers.length === 1 ? 'only' : 'last'
   }
   if (server.isUnchecked) return 'unnoticed'
-  return left.some(({ state }) => state === 'up') ? undefined : 'unproven'
+  return left.some(isUsable) ? undefined : 'unproven'
 }
 
 function judgeLoss(same: readonly Place[], name: string, { isVouched, index }: Cluster): Problem | [] {
@@ -129,15 +134,14 @@ function judgeLoss(same: readonly Place[], name: string, { isVouched, index }: C
 
 /** The back ends that get clients now, but none from the director that takes over. judgeHandicaps() reports an empty pool. */
 export function judgeLostBackEnds(moves: readonly Move[], cluster: Cluster): Problem[] {
-  if (cluster.backEnds.length === 0) return []
   const moved = new Map(
     moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
   )
   const listNames = (host: string | undefined, key: string): Set<string> =>
     new Set(
-      listPools(cluster.findDirector(host), key).flatMap(({ servers }) =>
-        listServing(servers).map(({ name }) => name),
-      ),
+      (cluster.index.findServices(key)[0]?.branches ?? [])
+        .flatMap(({ director, balancer, pools }) => (director === host && balancer.proxy ? pools : []))
+        .flatMap(pool => listServing(pool).map(({ name }) => name)),
     )
   const losses = cluster.services.flatMap(({ key, vip = '' }) => {
     const { before: [from] = [], after: [host] = [] } = moved.get(vip) ?? {}

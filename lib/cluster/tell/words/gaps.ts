@@ -54,9 +54,12 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
 }
 
 /** Optional advice. It would distract from a fault whose cause is known. */
-export function describeUnreadProxies({ directors }: Cluster): string[] {
+export function describeUnreadProxies({ directors, trees }: Cluster): string[] {
   const hosts: string[] = directors.flatMap(({ name, programs }) =>
-    programs.some(({ lacksStatistics, pools }) => lacksStatistics && pools.length > 0) ? name : [],
+    programs.some(({ lacksStatistics }) => lacksStatistics) &&
+    trees.some(({ director, balancer, pools }) => director === name && balancer.proxy && pools.length > 0)
+      ? name
+      : [],
   )
   const text: string = `HAProxy on ${joinWords(hosts, 3)} shows its queues and limits only on a stats page`
   return hosts.length === 0 ? [] : [`${text}. To add one for the agent, see: lvs-checks docs back-ends`]

@@ -1,6 +1,6 @@
+import { isUsable } from '../../../balancers/tree.ts'
 import { spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
-import { findProxyHost, listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
@@ -54,8 +54,8 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] 
   )
   const backEnds = new Set(
     asked
-      .flatMap(each => listPools(findProxyHost(each, cluster), each.key))
-      .flatMap(({ servers }) => servers.flatMap(({ name, state }) => (state === 'up' ? name : []))),
+      .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'back end' ? first.pools : []))
+      .flatMap(({ servers }) => servers.filter(isUsable).map(({ name }) => name)),
   )
   const hosts = [
     length > 0 ? count(length, 'real server') : [],

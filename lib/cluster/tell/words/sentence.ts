@@ -1,11 +1,10 @@
+import { listServing } from '../../../balancers/tree.ts'
 import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import { listServing } from '../../../parsers/proxy/proxy.ts'
 import type { Fault } from '../../diagnose/fault.ts'
 import { isGuess, isUnexplained } from '../../diagnose/group-faults.ts'
-import { listPools } from '../../model/back-ends.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement, type Length, nameService, namesHost } from '../../model/names.ts'
 import { hostsOf, type Statement } from '../../model/problem.ts'
@@ -92,7 +91,7 @@ export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> 
 }
 
 /** Only the connections show this fault. */
-function describeSymptom({ cause, alike }: Fault, { findVip, findDirector }: Cluster): string {
+function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -105,9 +104,10 @@ function describeSymptom({ cause, alike }: Fault, { findVip, findDirector }: Clu
     const [service] = cause.services ?? []
     const same = service?.direct.flatMap(({ host, problem }) => (problem?.rule === values.reason ? host : []))
     const { holders } = findVip(host)
-    const behind = listPools(findDirector(holders[0]), service?.key ?? '').flatMap(each =>
-      listServing(each.servers),
-    )
+    const behind =
+      service?.branches
+        .find(({ director }) => director === holders[0])
+        ?.pools.flatMap(each => listServing(each)) ?? []
     // A proxy only passes on the words of a database.
     const failing: string[] =
       values.namesCause && behind.length === 1

@@ -1,3 +1,4 @@
+import { spellLog } from '../../../balancers/balancers.ts'
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { showSnat } from '../../../checks/kernel/commands.ts'
 import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../core/action.ts'
@@ -208,18 +209,16 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
     ) === true
   const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
   const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
-  const { name, unit } =
-    cluster
-      .findDirector(directors[0])
-      ?.programs.find(each => service && each.services.includes(service.key)) ?? {}
+  const own = cluster
+    .findDirector(directors[0])
+    ?.programs.find(each => service && each.services.includes(service.key))
+  const log: string | undefined = own && spellLog(own)
   const program: PlaceToLook[] =
-    name === 'nginx'
-      ? [[on(serving), 'tail /var/log/nginx/error.log', 'Read the log of nginx']]
-      : unit !== undefined
-        ? [[on(serving), `journalctl -n 30 -u ${quoteWord(unit)}`, `Read the log of ${name}`]]
-        : sockets && serving.length > 0
-          ? [[on(serving), sockets, 'Find the program, and read its log']]
-          : []
+    log !== undefined
+      ? [[on(serving), log, `Read the log of ${own?.name}`]]
+      : sockets && serving.length > 0
+        ? [[on(serving), sockets, 'Find the program, and read its log']]
+        : []
   // The packets of a wrong answer have made their way.
   if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
   const examine = isLocal

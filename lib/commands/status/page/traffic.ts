@@ -1,5 +1,6 @@
 /** The way of the traffic, from the clients to the real servers. */
 import type { Service } from '../../../cluster/model/parts.ts'
+import { nameKind } from '../../../cluster/model/trees.ts'
 import { count, listSome } from '../../../core/text.ts'
 import { describeMark, type FoldedService } from '../picture/fold.ts'
 import {
@@ -182,10 +183,7 @@ function describePool({ services }: Picture, { services: shown, status: { cluste
     shown.length === services.length ? [] : `${shown.length} shown`,
   ]
   const ofServers = [
-    count(
-      all.size,
-      cluster.backEnds.length === 0 ? 'real server' : configured.length === 0 ? 'back end' : 'server',
-    ),
+    count(all.size, nameKind(cluster.trees)),
     broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, most.names)}`,
     cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]

@@ -1,15 +1,13 @@
-import { findProxyHost, listPools } from '../../../cluster/model/back-ends.ts'
+import type { Balancer } from '../../../balancers/balancer.ts'
+import { type Server, type serverStates, summarizeServer } from '../../../balancers/tree.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { findRole } from '../../../cluster/model/hosts.ts'
 import { nameService } from '../../../cluster/model/names.ts'
-import type { Director, Vip } from '../../../cluster/model/parts.ts'
+import type { Director, Service, Vip } from '../../../cluster/model/parts.ts'
 import type { Statement } from '../../../cluster/model/problem.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
-import type { ConfiguredServer, VirtualService } from '../../../cluster/wire/layout.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
-import { type BackEnd, listServing } from '../../../parsers/proxy/proxy.ts'
-import type { TableRow } from '../../../simulation/situation.ts'
 
 /** A cluster as operators sketch it, from the clients to the real servers. */
 export interface Picture {
@@ -62,7 +60,7 @@ export interface ServerRow extends Marked {
   readonly name: string
   readonly weight: number | undefined
   /** In the IPVS table, or in a proxy. `unused`: its weight is 0. `standby`: a sorry server or a backup that is not needed. */
-  readonly state: BackEnd['state'] | 'unused' | 'missing' | 'sorry server' | 'stray'
+  readonly state: (typeof serverStates)[number] | 'unused' | 'missing' | 'sorry server' | 'stray'
   /** A direct request to it has failed. */
   readonly fails?: true
   /** Percent of the connections of its service; undefined without any. */
@@ -71,26 +69,9 @@ export interface ServerRow extends Marked {
 
 export function drawPicture(story: Story): Picture {
   const { cluster } = story
-  const { directors, findVip } = cluster
+  const { directors } = cluster
   const marks = placeMarks(story)
-  const failing = listFailing(cluster)
-  const services = cluster.services.map(service => {
-    // Clients use the table of the director that has the VIP.
-    const { holders } = findVip(service.vip)
-    const rankOf = ({ name, isActive }: Director) => (holders.includes(name) ? 0 : isActive ? 1 : 2)
-    const [table] = directors
-      .toSorted((one, other) => rankOf(one) - rankOf(other))
-      .flatMap(each => each.table.or([]))
-    const row = drawService(
-      service,
-      table,
-      service.test === 'asked' || directors.length === 0,
-      marks,
-      failing,
-      cluster,
-    )
-    return addBackEnds(row, findProxyHost(service, cluster), marks)
-  })
+  const services = cluster.services.map(service => drawService(service, marks, cluster))
   return {
     vips: groupVips(cluster, marks),
     directors: directors.map(each => ({
@@ -101,17 +82,6 @@ export function drawPicture(story: Story): Picture {
     })),
     services,
   }
-}
-
-/** `NAME KEY` of each real server that has failed a direct request. */
-function listFailing({ problems }: Cluster): Set<string> {
-  return new Set(
-    problems
-      .filter(({ rule }) => rule === 'realserver-failed' || rule === 'vip-failed')
-      .flatMap(({ servers = [], services = [] }) =>
-        [...servers].flatMap(name => [...services].map(({ key }) => `${name} ${key}`)),
-      ),
-  )
 }
 
 type Marks = ReadonlyMap<string, Mark>
@@ -206,94 +176,60 @@ function describeRole(director: Director, { directors }: Cluster): string {
   )
 }
 
-function drawService(
-  service: VirtualService,
-  table: ReadonlyMap<string, TableRow> | undefined,
-  isAsked: boolean,
-  marks: Marks,
-  failing: ReadonlySet<string>,
-  { index, isOneHost }: Cluster,
-): ServiceRow {
-  const { key, scheduler, vip } = service
-  const row = table?.get(key)
-  const live = new Map(row?.servers.map(each => [`${each[0]} ${each[1]}`, each]))
-  const total = row?.servers.reduce((sum, each) => sum + each[4], 0) ?? 0
-  const configured = Map.groupBy(service.servers, ({ address, port }) => `${address} ${port}`)
-  const twins = new Set(
-    [...configured].flatMap(([place, same]) =>
-      same.length > 1 && same.some(each => each.isSorry) ? place : [],
-    ),
-  )
-  // Without a configuration, nothing shows which real servers are expected.
-  const strays = [...live].flatMap(([at, [address, port]]) =>
-    configured.has(at) ? [] : { address, port, isStray: scheduler !== undefined || configured.size > 0 },
-  )
-  const servers = [...service.servers, ...strays].map((server: Drawn): ServerRow => {
-    const place = `${server.address} ${server.port}`
-    // A sorry server may share its entry with a real server. Only one of them has it.
-    const isOfOther = twins.has(place) && (server.isSorry ?? false) !== (row?.hasSorryTwin ?? false)
-    const [, , , weight, connections = 0] = (isOfOther ? undefined : live.get(place)) ?? []
-    const name = index.nameOf(server.address)
-    const state = table === undefined ? 'unknown' : stateOf(server, weight)
-    return {
-      name,
-      weight: weight ?? server.weight,
-      state,
-      ...(failing.has(`${name} ${key}`) && { fails: true }),
-      share: total === 0 || weight === undefined ? undefined : Math.round((100 * connections) / total),
-      mark:
-        marks.get(`server ${name} ${key}`) ?? (state === 'standby' ? undefined : marks.get(`server ${name}`)),
-    }
-  })
-  const methods = new Set(
-    row?.servers.length ? row.servers.map(each => each[2]) : service.servers.map(({ method }) => method),
-  )
-  const isLost = table !== undefined && row === undefined && scheduler !== undefined
+function drawService(service: Service, marks: Marks, { directors, isOneHost }: Cluster): ServiceRow {
+  const { key, vip, pools, branches, test } = service
+  const proxy: Balancer | undefined = branches[0]?.balancer.proxy && branches[0].balancer
+  const all: Server[] = pools.flatMap(({ servers }) => servers)
+  const distinct: Server[] = proxy ? [...new Map(all.map(each => [each.name, each])).values()] : all
+  const servers: ServerRow[] = drawServers(distinct, key, proxy !== undefined, marks)
+  const isLost: boolean = pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
+  const isAsked: boolean = test === 'asked' || directors.length === 0
   // One host sends no requests, so its table counts. But that says nothing about a service whose VIP does not work.
-  const isKnown = isAsked || (isOneHost && row !== undefined && !marks.has(`vip ${vip}`))
+  const isKnown = isAsked || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
   const isTroubled = mark !== undefined || isLost || servers.some(isNoteworthy)
   return {
     key,
     name: nameService(service),
-    settings: isLost
-      ? 'not in the table'
-      : [row?.scheduler ?? scheduler ?? [], [...methods].join('+')].flat().join(' ').trim(),
+    settings: isLost ? 'not in the table' : (pools.length > 0 && proxy?.name) || (pools[0]?.settings ?? ''),
     health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked',
     servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
     mark,
   }
 }
 
-/** Clients use the pools of the director that has the VIP. */
-function addBackEnds(row: ServiceRow, director: Director | undefined, marks: Marks): ServiceRow {
-  const pools = listPools(director, row.key)
-  if (pools.length === 0) return row
-  const serving = new Set(pools.flatMap(({ servers }) => listServing(servers)))
-  const all = [...new Map(pools.flatMap(({ servers }) => servers.map(each => [each.name, each]))).values()]
-  const total: number = all.reduce((sum, { connections = 0 }) => sum + connections, 0)
-  const servers = all.map((server): ServerRow => {
-    const { name, weight, state, connections } = server
+function drawServers(servers: readonly Server[], key: string, isOfProxy: boolean, marks: Marks): ServerRow[] {
+  const countOf = ({ entries, connections }: Server): number | undefined =>
+    isOfProxy ? connections : entries
+  const total: number = servers.reduce((sum, each) => sum + (countOf(each) ?? 0), 0)
+  return servers.map(server => {
+    const { name, weight, configuredWeight, defect } = server
+    const state: ServerRow['state'] = isOfProxy ? stateOfBackEnd(server) : stateInTable(server)
+    const count: number | undefined = countOf(server)
+    const ofHost: Mark | undefined =
+      isOfProxy || state === 'standby' ? undefined : marks.get(`server ${name}`)
     return {
-      ...{ name, weight, state: state === 'up' && !serving.has(server) ? 'standby' : state },
-      share: total === 0 || connections === undefined ? undefined : Math.round((100 * connections) / total),
-      mark: marks.get(`server ${name} ${row.key}`),
+      name,
+      weight: weight ?? configuredWeight,
+      state,
+      ...(defect?.kind === 'direct request' && { fails: true }),
+      share: total === 0 || count === undefined ? undefined : Math.round((100 * count) / total),
+      mark: marks.get(`server ${name} ${key}`) ?? ofHost,
     }
   })
-  const settings: string = director?.programs.find(({ services }) => services.includes(row.key))?.name ?? ''
-  return { ...row, settings, servers, health: servers.some(isNoteworthy) ? 'troubled' : row.health }
 }
 
-type Drawn = Omit<ConfiguredServer, 'method'> & { readonly isStray?: boolean }
+function stateOfBackEnd(server: Server): ServerRow['state'] {
+  const state = summarizeServer(server)
+  return state === 'up' && server.whyUnused === 'backup' ? 'standby' : state
+}
 
-function stateOf(
-  { isSorry, isStray, weight: configured }: Drawn,
-  weight: number | undefined,
-): ServerRow['state'] {
+/** The table shows where clients go, but not whether they get an answer. */
+function stateInTable({ inUse, whyUnused, isBackup, isStray }: Server): ServerRow['state'] {
+  if (inUse === 'unknown') return 'unknown'
   if (isStray) return 'stray'
-  if (isSorry) return weight ? 'sorry server' : 'standby'
-  if (weight === undefined) return 'missing'
-  return weight > 0 ? 'up' : configured === 0 ? 'standby' : 'unused'
+  if (inUse === 'yes') return isBackup ? 'sorry server' : 'up'
+  return whyUnused === 'missing' ? 'missing' : whyUnused === 'weight 0' ? 'unused' : 'standby'
 }
 
 /** The table only shows that the director uses a real server. `up` would also claim that it works. */

@@ -1,9 +1,8 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatService } from '../../../../core/service.ts'
 import type { Checker } from '../../../../parsers/keepalived/model.ts'
-import { namesRole } from '../../../../parsers/role.ts'
-import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
-import { isFailed } from '../../compare/compare.ts'
+import { findAskedRole } from '../../../../parsers/role.ts'
+import { isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
 
 /** A health check to repeat, and the real server that it decides about. */
@@ -114,7 +113,7 @@ function pickCheck(
 }
 
 function asksRole({ question }: Checker): boolean {
-  return question?.kind === 'http' && question.pages.some(({ path }) => namesRole(path))
+  return question?.kind === 'http' && question.pages.some(({ path }) => findAskedRole(path) !== undefined)
 }
 
 function toCandidate(

@@ -1,6 +1,6 @@
+import { isPaused } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix } from '../../../../core/action.ts'
 import { count, plural } from '../../../../core/text.ts'
-import { isPaused } from '../../../../parsers/proxy/proxy.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Problem } from '../../../model/problem.ts'
 import { addUp, makePrediction, type Prediction, type Step } from '../../prediction.ts'
@@ -23,7 +23,7 @@ export function predictBackEndStop(cluster: Cluster, name: string): Prediction {
   const active: Place[] = places.filter(({ isActive }) => isActive)
   const gets: Place[] = open.filter(isServing)
   const isCounted: boolean = active.every(
-    ({ server }) => server.connections !== undefined || server.state === 'down',
+    ({ server }) => server.connections !== undefined || server.alive === 'no',
   )
   const left: number | undefined = isCounted ? addUp(active, ({ server }) => server.connections) : undefined
   const about = { services: listKeys(places), backEnds: [name] }
@@ -65,7 +65,10 @@ export function predictBackEndStop(cluster: Cluster, name: string): Prediction {
     ...(places[0]?.program.name === 'nginx'
       ? []
       : [
-          [places.every(({ server }) => server.state === 'maintenance'), switchOff(places, 'maint')] as const,
+          [
+            places.every(({ server }) => server.whyUnused === 'maintenance'),
+            switchOff(places, 'maint'),
+          ] as const,
         ]),
     [false, fix(`Do your work on ${name}`)],
     [false, switchOff(places, 'ready')],

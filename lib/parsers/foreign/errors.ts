@@ -1,5 +1,5 @@
 /** The errors of programs, in the few words that may leave their host. */
-import { admit, withheld } from '../foreign/door.ts'
+import { admit, withheld } from './door.ts'
 
 /** What the check recognises in an error. In the log of nginx, a client chooses the words after its address. */
 export function nameError(line: string): string {
@@ -27,25 +27,4 @@ export function findConfigError(output: string, isRoot: boolean): string | undef
     /permi(?:ssion|tted)|\bSSL\b|certificate|private key|\bcrt\b|(?:open|load|read|stat)\w* (?:the )?(?:\w+ )?file/i
   const own = errors.find(line => isRoot || !needsRights.test(line) || /No such file/.test(line))
   return own && nameError(own)
-}
-
-/** A line of the error log of nginx. */
-export interface NginxError {
-  /** Milliseconds since the epoch. nginx writes the local time. */
-  readonly time: number
-  readonly text: string
-  /** `192.0.2.21:80` */
-  readonly upstream: string | undefined
-}
-
-export function parseNginxErrors(text: string): NginxError[] {
-  return text.split('\n').flatMap(whole => {
-    const line: string = whole.slice(0, 4_000)
-    const [, day, clock] = /^([\d/]{10}) ([\d:]{8}) \[(?:error|crit|alert|emerg)\]/.exec(line) ?? []
-    const time: number = Date.parse(`${day?.replaceAll('/', '-')}T${clock}`)
-    if (Number.isNaN(time)) return []
-    // A client chooses the words of its request, which come before.
-    const upstream = [...line.matchAll(/, upstream: "(?:\w+:\/\/)?([^/"]+)/g)].at(-1)?.[1]
-    return { time, text: line, upstream }
-  })
 }

@@ -1,18 +1,18 @@
 /** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
 
-import { look } from '../../../../core/action.ts'
-import { quoteWord } from '../../../../core/shell-word.ts'
-import { findConfigError } from '../../../../parsers/proxy/errors.ts'
-import type { ProxyConfig } from '../../../../parsers/proxy/proxy.ts'
-import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
-import { noteGap } from '../../../../probe/gaps.ts'
-import { findProxies, type RunningProxy } from '../../../../probe/host/proxy/running.ts'
-import { readLastReload } from '../../../../probe/host/systemd.ts'
-import { findLastError, readUnitLog } from '../../../../probe/host/unit-log.ts'
-import { failure } from '../../../../probe/outcome.ts'
-import { pause } from '../../../../probe/pause.ts'
-import type { Probes } from '../../../../probe/probes.ts'
-import type { FailedChange } from '../facts.ts'
+import { look } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { findConfigError } from '../../parsers/foreign/errors.ts'
+import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
+import { noteGap } from '../../probe/gaps.ts'
+import { readLastReload } from '../../probe/host/systemd.ts'
+import { findLastError, readUnitLog } from '../../probe/host/unit-log.ts'
+import { failure } from '../../probe/outcome.ts'
+import { pause } from '../../probe/pause.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { FailedChange } from '../program.ts'
+import type { ProxyConfig, RunningProxy } from './proxy.ts'
+import { findProxies } from './running.ts'
 
 const mostNeeds: number = 100
 /** Milliseconds. The start of a process is only known so exactly. */
@@ -43,13 +43,13 @@ export async function testChange(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FailedChange | undefined> {
-  const { program, paths, words } = proxy
-  const name: string = program.toLowerCase()
-  const argv: string[] =
-    name === 'nginx' ? ['-t', '-c', ...paths] : ['-c', ...paths.flatMap(each => ['-f', each])]
-  const test: string = [words[0]?.startsWith('/') ? words[0] : name, ...argv].map(quoteWord).join(' ')
+  const { paths, words, reader } = proxy
+  const { usual, own } = reader.spellTest(paths)
+  const test: string = [words[0]?.startsWith('/') ? words[0] : proxy.process, ...usual]
+    .map(quoteWord)
+    .join(' ')
   const [error, reload] = await Promise.all([
-    runTest(proxy, name === 'nginx' ? [...argv, '-e', 'stderr'] : argv, test, probes, deadline),
+    runTest(proxy, [...usual, ...own], test, probes, deadline),
     findFailedReload(proxy, edited, probes, deadline),
   ])
   return error === undefined && reload === undefined ? undefined : { test, error, reload }
@@ -57,13 +57,13 @@ export async function testChange(
 
 /** A file of HAProxy can run code, so the check only tests those that root has chosen. */
 async function runTest(
-  { program, words: [path = ''], isStartedByRoot }: RunningProxy,
+  { name, process: program, words: [path = ''], isStartedByRoot }: RunningProxy,
   argv: readonly string[],
   test: string,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string | undefined> {
-  const file: string = path.startsWith('/') && isStartedByRoot ? path : program.toLowerCase()
+  const file: string = path.startsWith('/') && isStartedByRoot ? path : program
   const run = await probes.command(file, argv, withinSeconds(5, deadline))
   if (run.ok && run.value.exitCode === 0) return undefined
   const output: string = run.ok ? `${run.value.stderr}\n${run.value.stdout}` : ''
@@ -72,7 +72,7 @@ async function runTest(
   const error: string | undefined = findConfigError(output, process.getuid?.() === 0)
   const text: string = run.ok ? 'its test fails for this user' : run.text
   if (error === undefined)
-    noteGap(`the changed files of ${program}`, failure('denied', text, [look('Run as root', test)]), probes)
+    noteGap(`the changed files of ${name}`, failure('denied', text, [look('Run as root', test)]), probes)
   return error
 }
 

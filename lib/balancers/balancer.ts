@@ -1,0 +1,33 @@
+/** What the rest of the program may know about a balancer, beside its tree. */
+import type { Action } from '../core/action.ts'
+import type { ProxyReader } from './proxy/proxy.ts'
+import type { Pool, Server } from './tree.ts'
+
+/** The state into which an operator puts a server. */
+export type Switch = 'drain' | 'maintenance' | 'ready'
+
+export interface SwitchRequest {
+  readonly to: Switch
+  /** `lvs1 and lvs2` */
+  readonly directors: string
+  /** What the operator has named. */
+  readonly subject: string
+  readonly servers: readonly { readonly pool: Pool; readonly server: Server }[]
+  /** Where root can give it orders. */
+  readonly socket?: string | undefined
+}
+
+export interface Balancer {
+  /** As agents send it, and as people read it. */
+  readonly name: string
+  /** What its manual calls a server. */
+  readonly noun: 'real server' | 'back end'
+  /** The change that gives a health check to these servers, or else to "it". Absent if the balancer has none. */
+  readonly addHealthCheck?: (servers?: string) => string
+  /** undefined if it does not know this state. */
+  switchServers(request: SwitchRequest): Action | undefined
+  /** The file to which it usually logs its errors, unless that is the journal. */
+  readonly errorLog?: string
+  /** A proxy runs as a process with this name. Only an agent loads its reader. */
+  readonly proxy?: { readonly process: string; loadReader(): Promise<ProxyReader> }
+}

@@ -1,0 +1,59 @@
+/** Why a server is not alive: an id, and its words. */
+
+/** Each with the place where it lies: in its name, at its port, on the way there, or in its program. */
+const places = {
+  unresolved: 'name',
+  refused: 'port',
+  'no connection': 'way',
+  timeout: 'way',
+  tls: 'program',
+  hangs: 'program',
+  'check timeout': 'program',
+  status: 'program',
+  error: 'program',
+  'wrong answer': 'program',
+  'agent check': 'program',
+  recovering: 'program',
+  'check fails': 'program',
+  'late answers': 'program',
+  'invalid answers': 'program',
+  'direct request': 'program',
+} as const
+
+export type DefectKind = keyof typeof places
+export const defectKinds = Object.keys(places) as [DefectKind, ...DefectKind[]]
+
+export interface Defect {
+  readonly kind: DefectKind
+  /** The status of HTTP, or the error code of a database. */
+  readonly code?: number | undefined
+  /** The known words of the kernel or of the server. */
+  readonly detail?: string | undefined
+}
+
+export function locateDefect(kind: DefectKind): (typeof places)[DefectKind] {
+  return places[kind]
+}
+
+export function describeDefect({ kind, code, detail }: Defect): string {
+  const inBrackets: string = detail ? ` (${detail})` : ''
+  const words: Record<DefectKind, string> = {
+    unresolved: 'its name has no address',
+    refused: 'connection refused',
+    'no connection': detail || 'no connection',
+    timeout: 'connection timed out',
+    tls: 'the TLS handshake fails',
+    hangs: 'its program hangs or is overloaded',
+    'check timeout': 'the health check times out',
+    status: `the health check gets status ${code}`,
+    error: `the health check gets error ${code}${detail ? `, ${detail}` : ''}`,
+    'wrong answer': `the health check gets a wrong answer${inBrackets}`,
+    'agent check': 'its agent check reports that',
+    recovering: 'its health check has failed, but passes again',
+    'check fails': `its health check fails${inBrackets}`,
+    'late answers': 'requests time out',
+    'invalid answers': 'requests get no valid answer',
+    'direct request': 'it fails a direct request',
+  }
+  return words[kind]
+}

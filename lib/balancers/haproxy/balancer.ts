@@ -1,0 +1,29 @@
+import { fix } from '../../core/action.ts'
+import { joinWords, plural } from '../../core/text.ts'
+import type { Balancer, Switch } from '../balancer.ts'
+
+const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: string }>> = {
+  drain: { state: 'drain', purpose: 'drain', edit: 'add weight 0 to' },
+  maintenance: { state: 'maint', purpose: 'switch off', edit: 'add disabled to' },
+  ready: { state: 'ready', purpose: 'bring back', edit: 'restore' },
+}
+
+export const haproxy: Balancer = {
+  name: 'HAProxy',
+  noun: 'back end',
+  addHealthCheck: servers =>
+    `Add the word check to ${servers ? `the server line of ${servers}` : 'its server line'}`,
+  switchServers({ to, directors, subject, servers, socket }) {
+    const { state, purpose, edit } = switches[to]
+    const names = new Set(
+      servers.map(({ pool, server: { name } }) => (name.includes('/') ? name : `${pool.name}/${name}`)),
+    )
+    const command: string = [...names].map(each => `set server ${each} state ${state}`).join('; ')
+    if (socket !== undefined && /^[\w./:; -]+$/.test(command + socket))
+      return fix(`On ${directors}, ${purpose} ${subject} as root`, `echo '${command}' | socat - ${socket}`)
+    const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))
+    const place: string = `${plural(lines.size, 'line', 'lines')} ${joinWords([...lines])}`
+    return fix(`On ${directors}, ${edit} the ${place}, then run`, 'systemctl reload haproxy')
+  },
+  proxy: { process: 'haproxy', loadReader: async () => (await import('./reader.ts')).reader },
+}

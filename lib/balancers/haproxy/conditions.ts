@@ -1,0 +1,164 @@
+/** The conditions of rules in haproxy.cfg (configuration.txt of HAProxy, chapter 7), as far as they choose a website. */
+import { type Entrance, readHostName } from '../proxy/proxy.ts'
+import { type Line, type Section, select } from './sections.ts'
+
+/** What all connections of a bind line have in common. */
+export interface Bind extends Pick<Entrance, 'ports'> {
+  readonly usesTls: boolean
+}
+
+/** The requests that meet one alternative of a condition. */
+export interface Match {
+  /** Empty for each name. */
+  readonly names: readonly string[]
+  /** As it is written. Absent for each path. */
+  readonly path?: string | undefined
+  /** Each request with such a name and path meets it. */
+  readonly isCertain: boolean
+}
+
+export const everything: Match = { names: [], isCertain: true }
+
+const ofName = /^(?:(?:req\.)?f?hdr(?:_(\w+))?\(host\)|(?:ssl_fc_sni|req[._]ssl_sni)(?:_(\w+))?)(?:,|$)/i
+const ofPath = /^(?:path|url)(?:_(\w+))?(?:,|$)/
+const mostAlternatives: number = 100
+
+export function fetchesName(sample: string): boolean {
+  return ofName.test(sample)
+}
+
+export function fetchesPath(sample: string): boolean {
+  return ofPath.test(sample)
+}
+
+/** The files that `-f` names in tests of the name. */
+export function listNameLists(line: Line): string[] {
+  return line.some(fetchesName) ? line.filter((_, at) => line[at - 1] === '-f') : []
+}
+
+/** Returns the reader for the rules of a section. Its result is empty if no request on this bind line meets a rule. */
+export function readConditions(
+  { lines }: Section,
+  bind: Bind | undefined,
+  lists: ReadonlyMap<string, string>,
+): (rule: Line) => Match[] {
+  const acls = Map.groupBy(select(lines, 'acl'), ([name]) => name)
+  const known = new Map<string, Match[]>()
+  const readAcl = (name: string): Match[] => {
+    if (name === 'TRUE' || name === 'FALSE') return name === 'TRUE' ? [everything] : []
+    const own = acls.get(name)?.flatMap(([, ...test]) => readTest(test, bind, lists))
+    return own === undefined ? [{ ...everything, isCertain: false }] : joinNames(own)
+  }
+  const readTerm = ({ isNegated, test }: Term): Match[] => {
+    const matches: Match[] =
+      typeof test === 'string' ? known.getOrInsertComputed(test, readAcl) : readTest(test, bind, lists)
+    return isNegated ? negate(matches) : matches
+  }
+  return rule => {
+    const start: number = rule.findIndex(word => word === 'if' || word === 'unless')
+    if (start < 0) return [everything]
+    const matches: Match[] = splitCondition(rule.slice(start + 1)).flatMap(terms =>
+      terms.map(readTerm).reduce(intersect, [everything]),
+    )
+    return rule[start] === 'if' ? matches : negate(matches)
+  }
+}
+
+interface Term {
+  readonly isNegated: boolean
+  /** The name of an ACL, or the words between braces. */
+  readonly test: string | Line
+}
+
+function splitCondition(words: Line): Term[][] {
+  const alternatives: Term[][] = [[]]
+  let isNegated: boolean = false
+  let inside: string[] | undefined
+  for (const written of words) {
+    if (inside !== undefined && written !== '}') {
+      inside.push(written)
+      continue
+    }
+    const word: string = written.replace(/^!/, '')
+    if (word !== written) isNegated = !isNegated
+    if (word === '||' || word === 'or') alternatives.push([])
+    else if (word === '{') inside = []
+    else if (word !== '') {
+      alternatives.at(-1)?.push({ isNegated, test: inside ?? word })
+      inside = undefined
+      isNegated = false
+    }
+  }
+  return alternatives
+}
+
+function readTest(
+  [sample = '', ...rest]: Line,
+  bind: Bind | undefined,
+  lists: ReadonlyMap<string, string>,
+): Match[] {
+  const values: string[] = rest.filter(
+    (word, at) => !word.startsWith('-') && !/^-[fmu]$/.test(rest[at - 1] ?? ''),
+  )
+  const other: Match[] = [{ ...everything, isCertain: false }]
+  const [isName, ofHeader, ofSni] = ofName.exec(sample) ?? []
+  const method: string | undefined = rest.includes('-m') ? rest[rest.indexOf('-m') + 1] : (ofHeader ?? ofSni)
+  if (isName !== undefined) {
+    const listed = listNameLists([sample, ...rest]).flatMap(
+      file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
+    )
+    const names: string[] = [...values, ...listed].flatMap(value => readName(value, method) ?? [])
+    return names.length === 0 ? other : [{ ...everything, names: [...new Set(names)] }]
+  }
+  if (fetchesPath(sample) && values.length > 0)
+    return values.slice(0, mostAlternatives).map(path => ({ ...everything, path }))
+  // This protocol renews certificates without HTTP.
+  if (/ssl_(?:fc_)?alpn$/.test(sample) && values.join() === 'acme-tls/1')
+    return [{ ...everything, path: acmePath }]
+  if (bind === undefined) return other
+  if (sample === 'ssl_fc' && rest.length === 0) return bind.usesTls ? [everything] : []
+  const [from, to] = bind.ports
+  if (sample === 'dst_port' && from === to && values.every(each => /^\d+$/.test(each)))
+    return values.includes(`${from}`) ? [everything] : []
+  return other
+}
+
+const acmePath: string = '/.well-known/acme-challenge/'
+
+/** @param method that of `-m` */
+export function readName(value: string, method: string | undefined): string | undefined {
+  if (method === 'beg') return readHostName(`${value}*`)
+  if (method === 'end') return readHostName(value.startsWith('.') ? `*${value}` : value)
+  return method === undefined || method === 'str' || method === 'dom' ? readHostName(value) : undefined
+}
+
+/** The lines of one ACL usually list the names of one website. */
+function joinNames(matches: readonly Match[]): Match[] {
+  const { named = [], others = [] } = Object.groupBy(matches, ({ names }) =>
+    names.length > 0 ? 'named' : 'others',
+  )
+  const names: string[] = [...new Set(named.flatMap(each => each.names))]
+  return [...(names.length > 0 ? [{ ...everything, names }] : []), ...others.slice(0, mostAlternatives)]
+}
+
+function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
+  const both = one.flatMap(first =>
+    other.map(second => ({
+      names: first.names.length > 0 ? first.names : second.names,
+      path: first.path ?? second.path,
+      isCertain: first.isCertain && second.isCertain,
+    })),
+  )
+  return both.slice(0, mostAlternatives)
+}
+
+/** The clients of a website never ask for the path of ACME, so its opposite holds for all of them. */
+function negate(matches: readonly Match[]): Match[] {
+  if (matches.some(isEverything)) return []
+  const isAcme = ({ path = '' }: Match): boolean => path.includes('.well-known')
+  return [{ ...everything, isCertain: matches.every(isAcme) }]
+}
+
+export function isEverything({ names, path, isCertain }: Match): boolean {
+  return isCertain && names.length === 0 && path === undefined
+}

@@ -1,0 +1,210 @@
+/** Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5). */
+import { parseAddress } from '../../core/address.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { findAskedRole } from '../../parsers/role.ts'
+import {
+  type ConfiguredPool,
+  type Entrance,
+  type ListedServer,
+  type ProxyConfig,
+  parseListening,
+} from '../proxy/proxy.ts'
+import type { Pool } from '../tree.ts'
+import type { Bind } from './conditions.ts'
+import { inherit, type Line, readSections, type Section, select } from './sections.ts'
+import { answersAll, followRules, listDetours, type Targets, type Way } from './websites.ts'
+
+/** @param lists the texts of the maps and lists that listNameFiles() has named */
+export function parseHaproxyConfig(
+  text: string,
+  lists: ReadonlyMap<string, string> = new Map(),
+): ProxyConfig {
+  const sections: Section[] = readSections(text)
+  const global: Line[] = sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []))
+  const fronts: Section[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
+  const backs: Section[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
+  const detours: ReadonlySet<string> = listDetours(fronts)
+  const pools = backs.flatMap(each => readPool(each, detours))
+  const targets: Targets = {
+    all: new Set(backs.map(({ name }) => name)),
+    pools: new Set(pools.map(({ name }) => name)),
+    lists,
+  }
+  const sockets = select(global, 'stats', 'socket').map(([address = '', ...options]) => ({
+    address: toTarget(address),
+    isAdmin: options.includes('admin') && address.includes('/'),
+  }))
+  const isQuiet: boolean = global.some(([key]) => key === 'quiet' || key === 'server-state-file')
+  return {
+    entrances: fronts.flatMap(each => readEntrances(each, targets)),
+    pools,
+    needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
+    statistics: [...fronts.flatMap(readPages), ...sockets],
+    isQuiet: isQuiet || undefined,
+  }
+}
+
+/** What all servers of a pool have in common. */
+interface Shared {
+  readonly needs: Pool['needs']
+  readonly triesOthers: boolean
+  readonly hasSource: boolean
+  readonly isRedis: boolean
+  /** use-server sends clients to these, although they have weight 0. */
+  readonly chosen: ReadonlySet<string | undefined>
+}
+
+/** A backend without servers, or with a rule that answers each request, is not a pool. */
+function readPool(section: Section, detours: ReadonlySet<string>): ConfiguredPool | [] {
+  const lines: Line[] = inherit(section)
+  const findOption = (name: string): Line | undefined => {
+    const last = lines.findLast(line => line.includes('option') && line.includes(name))
+    return last?.[0] === 'no' ? undefined : last
+  }
+  const redispatch: Line | undefined = findOption('redispatch')
+  const shared: Shared = {
+    needs: findNeed(lines),
+    triesOthers: redispatch !== undefined && redispatch[2] !== '0',
+    hasSource: select(lines, 'source').length > 0,
+    isRedis: select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? '')),
+    chosen: new Set(select(lines, 'use-server').map(([name]) => name)),
+  }
+  const servers: ListedServer[] = []
+  let usual: Line = []
+  for (const [key, ...words] of lines) {
+    if (key === 'default-server') usual = [...usual, ...words].slice(-200)
+    if (key === 'server') servers.push(readServer(words, usual, shared))
+  }
+  const isPartial: boolean = lines.some(
+    ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
+  )
+  if ((servers.length === 0 && !isPartial) || answersAll(section)) return []
+  return {
+    name: section.name,
+    servers,
+    needs: shared.needs,
+    usesAllBackups: findOption('allbackups') && true,
+    isPartial: isPartial || undefined,
+    hasDetour: detours.has(section.name) || undefined,
+  }
+}
+
+/** Only the path of a health check, its command, or the answer that it expects can name a role. */
+function findNeed(lines: readonly Line[]): Pool['needs'] {
+  const request: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
+  const paths: string[] = [
+    ...(request ?? []).filter(word => word.startsWith('/')).slice(0, 1),
+    ...select(lines, 'http-check', 'send').flatMap(line => findValue(line, 'uri') ?? []),
+  ].map(path => path.replace(/[?\s].*/s, ''))
+  for (const words of [...select(lines, 'http-check', 'expect'), ...select(lines, 'tcp-check', 'expect')]) {
+    const role = findAskedRole(findValue(words, 'string') ?? findValue(words, 'rstring') ?? '')
+    if (role !== undefined) return words.includes('!') ? 'follower' : role
+  }
+  const sent: string[] = select(lines, 'tcp-check', 'send').flatMap(
+    ([text = '']) => /^[A-Z]+ (\/\S*)/.exec(text)?.[1] ?? [],
+  )
+  const commands: string[] = select(lines, 'external-check', 'command').map(([path = '']) =>
+    path.replace(/.*\//, ''),
+  )
+  const named = [...paths, ...sent, ...commands].map(findAskedRole).findLast(Boolean)
+  // Patroni answers on port 8008. At its root, only the primary has the status 200.
+  const isPatroni: boolean = request !== undefined && lines.some(line => findValue(line, 'port') === '8008')
+  if (named !== undefined || !isPatroni) return named ?? 'any'
+  if (paths.every(path => path === '/')) return 'leader'
+  return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
+}
+
+function findValue(words: Line, key: string): string | undefined {
+  const at: number = words.lastIndexOf(key)
+  return at < 0 ? undefined : words[at + 1]
+}
+
+function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: Shared): ListedServer {
+  const words: Line = [...usual, ...own]
+  const has = (word: string, opposite = `no-${word}`): true | undefined =>
+    words.lastIndexOf(word) > words.lastIndexOf(opposite) || undefined
+  const weight: number = Math.min(256, Number(/^\d+$/.exec(findValue(words, 'weight') ?? '')?.[0] ?? 1))
+  const hasHealthCheck = has('check') ?? has('track') ?? has('agent-check')
+  const isDrained: boolean = weight === 0 && !pool.chosen.has(name)
+  const whyUnused = has('disabled', 'enabled') ? 'maintenance' : isDrained ? 'draining' : undefined
+  return {
+    name,
+    address: toTarget(address),
+    // An operator may change that while HAProxy runs.
+    inUse: whyUnused === undefined ? 'unknown' : 'no',
+    whyUnused,
+    alive: 'unknown',
+    role: pool.needs === 'any' ? 'none' : 'unknown',
+    weight,
+    isBackup: has('backup'),
+    isUnchecked: (!hasHealthCheck && !pool.triesOthers) || undefined,
+    link: {
+      checkSeconds: hasHealthCheck && readSeconds(findValue(words, 'inter') ?? '2s'),
+      isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
+      isRedis: pool.isRedis || undefined,
+      usesTls: has('ssl'),
+      proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
+    },
+  }
+}
+
+/** Without a unit, a time is in milliseconds. */
+function readSeconds(time: string): number {
+  const [, number = '2000', unit = 'ms'] = /^(\d{1,9})(us|ms|s|m|h|d)?$/.exec(time) ?? []
+  return Number(number) * ({ us: 1e-6, s: 1, m: 60, h: 3_600, d: 86_400 }[unit] ?? 1e-3)
+}
+
+/** `ipv4@*:80` becomes `127.0.0.1:80`, and `unix@/run/a.sock` its path. */
+function toTarget(written: string): string {
+  const address: string = written.replace(/^(?:ipv[46]|tcp[46]?|unix|uxst)@/, '')
+  const [, host, port] = /^\[?([^/]{0,255}?)\]?:(\d{1,5})$/.exec(address) ?? []
+  if (host === undefined) return address
+  const isAny: boolean = /^(?:|\*|0\.0\.0\.0|::)$/.test(host)
+  return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
+}
+
+function readEntrances(section: Section, targets: Targets): Entrance[] {
+  const ways = new Map<string, Way>()
+  return listBinds(section).flatMap(({ address, options }) => {
+    const listening = /^(?:quic|udp|abns|fd|sockpair|unix)|^\//.test(address)
+      ? undefined
+      : parseListening(address.replace(/^\w+@/, ''))
+    if (listening === undefined) return []
+    const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
+    const way: Way = ways.getOrInsertComputed(JSON.stringify(bind), () => followRules(section, bind, targets))
+    return { name: section.name, ...listening, ...way }
+  })
+}
+
+function listBinds({ lines }: Section): { readonly address: string; readonly options: Line }[] {
+  return select(lines, 'bind').flatMap(([list = '', ...options]) =>
+    list.split(',', 20).map(address => ({ address, options })),
+  )
+}
+
+/** Only a page that demands nothing: a refused request would be an error in the log. */
+function readPages(section: Section): ProxyConfig['statistics'] {
+  const { lines } = section
+  const page: string | undefined =
+    select(lines, 'stats', 'uri')[0]?.[0] ?? (select(lines, 'stats', 'enable')[0] && '/haproxy?stats')
+  const isGuarded: boolean = inherit(section).some(
+    ([key, next]) =>
+      (key === 'stats' && /^(?:auth|http-request|scope)$/.test(next ?? '')) ||
+      (/^(?:http-request|tcp-request|redirect)$/.test(key ?? '') && next !== 'use-service'),
+  )
+  if (page === undefined || isGuarded || !/^\/[\w/?.=-]*$/.test(page)) return []
+  return listBinds(section).flatMap(({ address, options }) =>
+    options.includes('ssl') || options.includes('accept-proxy') ? [] : { address: toTarget(address), page },
+  )
+}
+
+function listNeeds(line: Line, global: readonly Line[]): string[] {
+  return line.flatMap((word, at) => {
+    const key: string = line[0] === 'errorfile' && at === 2 ? 'errorfile' : (line[at - 1] ?? '')
+    if (!/^(?:crt|crt-list|ca-file|errorfile|-f|lua-load)$/.test(key)) return []
+    const base = word.startsWith('/')
+      ? undefined
+      : global.find(([each]) => each === `${key.split('-')[0]}-base`)
+    return base === undefined ? (word.startsWith('/') ? word : []) : `${base[1]}/${word}`
+  })
+}

@@ -1,0 +1,57 @@
+/** The syntax of haproxy.cfg (configuration.txt of HAProxy, chapter 2). */
+
+export type Line = readonly string[]
+
+export interface Section {
+  readonly kind: string
+  readonly name: string
+  readonly defaults: Section | undefined
+  readonly lines: Line[]
+}
+
+const sectionKinds =
+  /^(?:global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|program|cache|ring|http-errors|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/
+
+export function readSections(text: string): Section[] {
+  const sections: Section[] = []
+  const named = new Map<string, Section>()
+  let last: Section | undefined
+  let depth: number = 0
+  for (const row of text.split('\n')) {
+    const line: Line = splitLine(row)
+    const [kind, name = '', third] = line
+    if (kind === '.if' || kind === '.endif') depth = Math.max(0, depth + (kind === '.if' ? 1 : -1))
+    if (kind === undefined) continue
+    if (!sectionKinds.test(kind)) {
+      // The environment of HAProxy decides about such a line.
+      sections.at(-1)?.lines.push(depth > 0 ? ['.if', ...line] : line)
+      continue
+    }
+    const parent = line.at(-2) === 'from' ? named.get(line.at(-1) ?? '') : last
+    const lines: Line[] = third?.includes(':') ? [['bind', third]] : []
+    const section: Section = { kind, name, defaults: kind === 'defaults' ? undefined : parent, lines }
+    if (kind === 'defaults') {
+      if (line.includes('from')) lines.push(...(parent?.lines.slice(0, 200) ?? []))
+      named.set(name, section)
+      last = section
+    }
+    sections.push(section)
+  }
+  return sections
+}
+
+function splitLine(row: string): Line {
+  const words: string[] = row.slice(0, 4_000).match(/#.*|(?:\\.|"[^"]*"|'[^']*'|[^\s#"'\\])+/g) ?? []
+  return words.flatMap(word => (word.startsWith('#') ? [] : word.replace(/\\(.)|["']/g, '$1')))
+}
+
+/** The rest of each line that begins with these words. */
+export function select(lines: readonly Line[], ...start: readonly string[]): Line[] {
+  return lines.flatMap(line =>
+    start.every((word, at) => line[at] === word) ? [line.slice(start.length)] : [],
+  )
+}
+
+export function inherit({ defaults, lines }: Section): Line[] {
+  return [...(defaults?.lines.slice(0, 200) ?? []), ...lines]
+}

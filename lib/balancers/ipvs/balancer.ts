@@ -1,0 +1,14 @@
+import { fix } from '../../core/action.ts'
+import type { Balancer } from '../balancer.ts'
+
+export const ipvs: Balancer = {
+  name: 'IPVS',
+  noun: 'real server',
+  addHealthCheck: () => 'Add a health check such as TCP_CHECK to its real_server',
+  switchServers({ to, directors, subject }) {
+    if (to === 'maintenance') return undefined
+    if (to === 'ready') return fix(`Give ${subject} its weight back`)
+    const text: string = `Set the weight of ${subject} to 0 in keepalived.conf of ${directors}, then run there`
+    return fix(text, 'systemctl reload keepalived')
+  },
+}

@@ -1,0 +1,213 @@
+/** Reads from nginx.conf which ports lead to which websites and pools. */
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import {
+  type ConfiguredPool,
+  type Entrance,
+  isForAcme,
+  type ListedServer,
+  type ProxyConfig,
+  parseListening,
+  readHostName,
+  readPath,
+} from '../proxy/proxy.ts'
+import type { Route, Server } from '../tree.ts'
+
+export interface Directive {
+  readonly words: readonly string[]
+  /** undefined unless it has a block. */
+  readonly block?: Directive[]
+}
+
+const deepest: number = 30
+
+/** The directives of one file. undefined if its braces do not match. */
+export function parseNginxFile(text: string): Directive[] | undefined {
+  const top: Directive[] = []
+  const open: Directive[][] = [top]
+  let words: string[] = []
+  const tokens =
+    /#.*|"(?:\\.|[^"\\]){0,5000}"|'(?:\\.|[^'\\]){0,5000}'|[;{}]|(?:\$\{\w{1,99}\}|\\.|[^\s;{\\]){1,5000}/g
+  for (const [token] of text.matchAll(tokens)) {
+    if (token === '}') open.pop()
+    else if (token === ';') open.at(-1)?.push({ words })
+    else if (token === '{') {
+      const block: Directive[] = []
+      open.at(-1)?.push({ words, block })
+      open.push(block)
+    } else {
+      if (!token.startsWith('#')) words.push(token.replace(/^(["'])(.*)\1$/s, '$2'))
+      continue
+    }
+    words = []
+    if (open.length === 0 || open.length > deepest) return undefined
+  }
+  return open.length === 1 ? top : undefined
+}
+
+/** A `*_pass` directive. */
+interface Pass {
+  /** The words after `location`. */
+  readonly location: readonly string[]
+  readonly target: string
+}
+
+/** @param top with the directives of the included files in their places */
+export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
+  const pools = new Map<string, ConfiguredPool>()
+  const entrances: Entrance[] = []
+  const modules: Directive[] = [...select(top, 'http'), ...select(top, 'stream')]
+  for (const module of modules) {
+    const { block = [] } = module
+    const upstreams = new Map(select(block, 'upstream').map(each => [each.words[1], each.block ?? []]))
+    const hasSource: boolean = select(block, 'proxy_bind').length > 0
+    const own = select(block, 'server').flatMap(server =>
+      listEntrances(server, module, readServerBlock(server.block ?? [], { upstreams, hasSource }, pools)),
+    )
+    entrances.push(...markDefaults(own))
+  }
+  const logs = [...modules.map(({ block = [] }) => block), top].flatMap(each => select(each, 'error_log'))
+  const needs: string[] = flatten(top).flatMap(({ words: [key = '', path = ''] }) =>
+    /^ssl_(?:certificate|certificate_key|dhparam)$/.test(key) && /^\/[^$]*$/.test(path) ? path : [],
+  )
+  return {
+    entrances,
+    pools: [...pools.values()],
+    needs: [...new Set(needs)],
+    statistics: [],
+    errorLog: logs[0]?.words[1] ?? '/var/log/nginx/error.log',
+  }
+}
+
+function select(directives: readonly Directive[], key: string): Directive[] {
+  return directives.filter(({ words }) => words[0] === key)
+}
+
+function flatten(directives: readonly Directive[]): Directive[] {
+  return directives.flatMap(each => [each, ...flatten(each.block ?? [])])
+}
+
+/** A `return` ends each request before its block passes it on. */
+function listPasses(directives: readonly Directive[], location: readonly string[] = []): Pass[] {
+  const isAnswered: boolean = select(directives, 'return').length > 0
+  if (isAnswered && location.length === 0) return []
+  return directives.flatMap(({ words: [key = '', ...rest], block }): Pass | Pass[] => {
+    if (block !== undefined) return listPasses(block, key === 'location' ? rest : location)
+    const isPass: boolean = /^(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass$/.test(key)
+    return isPass && !isAnswered ? { location, target: rest[0] ?? '' } : []
+  })
+}
+
+type Way = Pick<Entrance, 'websites' | 'forAcme' | 'gaps'>
+
+interface Module {
+  readonly upstreams: ReadonlyMap<string | undefined, readonly Directive[]>
+  readonly hasSource: boolean
+}
+
+/** Adds its pools to those that are known. */
+function readServerBlock(
+  block: readonly Directive[],
+  module: Module,
+  pools: Map<string, ConfiguredPool>,
+): Way {
+  const all: Directive[] = flatten(block)
+  const names: string[] = select(block, 'server_name').flatMap(({ words }) =>
+    words.slice(1).flatMap(word => readHostName(word.replace(/^\./, '')) ?? []),
+  )
+  const passes: Pass[] = listPasses(block)
+  // After the failure of a pool, this location passes the request to another one.
+  const hasDetour: boolean = select(all, 'error_page').some(
+    ({ words }) => words.includes('502') && passes.some(({ location }) => location.at(-1) === words.at(-1)),
+  )
+  const routes: Route[] = []
+  const forAcme: string[] = []
+  const gaps: Way['gaps'][number][] = []
+  for (const { location, target } of passes) {
+    const pool: ConfiguredPool | undefined = readTarget(target, all, module)
+    const path: string = location.at(-1) ?? ''
+    if (isForAcme(path, pool?.name ?? '')) forAcme.push(pool?.name ?? 'ACME')
+    else if (pool === undefined)
+      gaps.push({
+        subject: `the back ends of ${names[0] ?? 'a server block of nginx'}`,
+        reason: 'a variable or a script chooses them for each request',
+      })
+    else {
+      if (hasDetour || !pools.has(pool.name))
+        pools.set(pool.name, { ...pool, ...(hasDetour && { hasDetour }) })
+      routes.push({ path: location[0]?.startsWith('~') ? undefined : readPath(path), pool: pool.name })
+    }
+  }
+  const servesRest: boolean = gaps.length === 0 && routes.every(({ path }) => path !== undefined)
+  return { websites: [{ names, routes: servesRest ? [...routes, {}] : routes }], forAcme, gaps }
+}
+
+/** undefined if the file does not name its servers. @param all the directives of its server block */
+function readTarget(
+  target: string,
+  all: readonly Directive[],
+  { upstreams, hasSource }: Module,
+): ConfiguredPool | undefined {
+  const [, scheme = '', name = '', rest = ''] =
+    /^(?:(\w+):\/\/)?(?:[^@/]*@)?(unix:[^:]+|[^/$]*)(.*)/s.exec(target) ?? []
+  const upstream = upstreams.get(name)
+  const isFixed: boolean = name !== '' && (!rest.startsWith('$') || /^\$\{?(?:request_)?uri\b/.test(rest))
+  if (upstream === undefined ? !isFixed : upstream.some(({ words }) => words[0]?.startsWith('balancer_by_')))
+    return undefined
+  const isOn = (key: string): boolean => select(all, key).some(({ words }) => words[1] === 'on')
+  const usesTls = isOn('proxy_ssl') || /^(?:http|grpc)s$/.test(scheme) || undefined
+  const link: ListedServer['link'] = {
+    isUntestable: hasSource || select(all, 'proxy_bind').length > 0 || undefined,
+    isHttp: (scheme === 'http' && !usesTls) || undefined,
+    usesTls,
+    proxyProtocol: isOn('proxy_protocol') ? 1 : undefined,
+  }
+  const lines =
+    upstream === undefined ? [[name]] : select(upstream, 'server').map(({ words }) => words.slice(1))
+  const usualPort: number = usesTls && upstream === undefined ? 443 : 80
+  const servers = lines.map(words => ({ ...readServer(words, usualPort), link }))
+  return { name, servers, needs: 'any', usesAllBackups: true }
+}
+
+function readServer([written = '', ...options]: readonly string[], usualPort: number): Server {
+  const endpoint = written.startsWith('unix:') ? undefined : parseEndpoint(written)
+  const address: string =
+    endpoint === undefined
+      ? written.replace(/^unix:/, '')
+      : formatEndpoint(endpoint.host, endpoint.port ?? usualPort)
+  const [, weight = '1'] = /(?:^| )weight=(\d{1,6})\b/.exec(options.join(' ')) ?? []
+  return {
+    name: address,
+    address,
+    ...(options.includes('down') ? { inUse: 'no', whyUnused: 'maintenance' } : { inUse: 'yes' }),
+    alive: 'unknown',
+    role: 'none',
+    weight: Number(weight),
+    isBackup: options.includes('backup') || undefined,
+  }
+}
+
+type Listening = Entrance & { readonly isDefault: boolean }
+
+function listEntrances({ block = [] }: Directive, module: Directive, way: Way): Listening[] {
+  const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
+  const lines = given.length === 0 && module.words[0] === 'http' ? [['80']] : given
+  return lines.flatMap(([written = '', ...options]) => {
+    if (written.startsWith('unix:') || options.includes('udp') || options.includes('quic')) return []
+    const listening = parseListening(/^[\d-]+$/.test(written) ? `:${written}` : written)
+    const own = listening ?? parseListening(`${written}:80`)
+    const isDefault: boolean = options.includes('default_server') || options.includes('default')
+    return own === undefined ? [] : { name: '', ...own, ...way, isDefault }
+  })
+}
+
+/** Without default_server, the first server block of a port gets the requests for unknown names. */
+function markDefaults(all: readonly Listening[]): Entrance[] {
+  return [...Map.groupBy(all, ({ address, ports }) => `${address} ${ports}`).values()].flatMap(same => {
+    const chosen = (same.find(({ isDefault }) => isDefault) ?? same[0])?.websites
+    return same.map(({ isDefault: _, ...each }) =>
+      each.websites === chosen
+        ? { ...each, websites: each.websites.map(website => ({ ...website, isDefault: true as const })) }
+        : each,
+    )
+  })
+}

@@ -1,0 +1,87 @@
+/** nginx has no health checks. A connection shows whether a server is alive, and the error log what clients have got. */
+import { limits } from '../../core/limits.ts'
+import { nameError } from '../../parsers/foreign/errors.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { connectToUnknown } from '../proxy/connect.ts'
+import {
+  type ConfiguredPool,
+  type ListedServer,
+  recentMs,
+  type Watched,
+  type WatchRequest,
+} from '../proxy/proxy.ts'
+import { isUsable } from '../tree.ts'
+
+/** So many errors of one upstream within a minute are not an accident, if the others have none. */
+const manyErrors: number = 3
+
+export async function observeNginx(
+  request: WatchRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Watched> {
+  const { errorLog = '' } = request.config
+  const end = errorLog.startsWith('/') ? await probes.readFileEnd(errorLog, limits.proxyLog) : undefined
+  const now: number = deadline.today()
+  const all: NginxError[] = parseNginxErrors(end?.ok ? end.value.bytes.toString() : '')
+  const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
+  const byServer = Map.groupBy(
+    recent.filter(each => each.time > now - 60_000 && /while reading response header/.test(each.text)),
+    ({ upstream }) => upstream,
+  )
+  const tried = new Set(all.map(({ upstream }) => upstream))
+  const pools = (await connectToUnknown(request, probes, deadline)).map((pool): ConfiguredPool => {
+    const hasHealthy: boolean = pool.servers.some(
+      each => isUsable(each) && !each.isBackup && !byServer.has(each.address),
+    )
+    const servers = pool.servers.map(each =>
+      markSlow(hasHealthy ? addErrors(each, byServer.get(each.address) ?? []) : each),
+    )
+    const hadClient: boolean = tried.has(pool.name) || servers.some(({ address }) => tried.has(address))
+    return { ...pool, servers, hadClient: hadClient || undefined }
+  })
+  // Each client can cause errors about files, certificates and sizes.
+  const last = recent.findLast(
+    each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
+  )
+  const error = last && {
+    text: nameError(last.text),
+    seconds: Math.max(0, Math.round((now - last.time) / 1000)),
+  }
+  return { pools, error }
+}
+
+function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedServer {
+  if (server.alive !== 'yes' || errors.length < manyErrors) return server
+  const kind = errors.some(({ text }) => text.includes('timed out')) ? 'late answers' : 'invalid answers'
+  return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no', defect: { kind } }
+}
+
+/** nginx only tries the next server after its timeout, and soon tries this one again. */
+function markSlow(server: ListedServer): ListedServer {
+  const kind = server.defect?.kind
+  const isSlow: boolean = kind === 'timeout' || kind === 'hangs' || kind === 'late answers'
+  return isSlow ? { ...server, isUnchecked: true } : server
+}
+
+/** A line of the error log of nginx. */
+export interface NginxError {
+  /** Milliseconds since the epoch. nginx writes the local time. */
+  readonly time: number
+  readonly text: string
+  /** `192.0.2.21:80` */
+  readonly upstream: string | undefined
+}
+
+export function parseNginxErrors(text: string): NginxError[] {
+  return text.split('\n').flatMap(whole => {
+    const line: string = whole.slice(0, 4_000)
+    const [, day, clock] = /^([\d/]{10}) ([\d:]{8}) \[(?:error|crit|alert|emerg)\]/.exec(line) ?? []
+    const time: number = Date.parse(`${day?.replaceAll('/', '-')}T${clock}`)
+    if (Number.isNaN(time)) return []
+    // A client chooses the words of its request, which come before.
+    const upstream = [...line.matchAll(/, upstream: "(?:\w+:\/\/)?([^/"]+)/g)].at(-1)?.[1]
+    return { time, text: line, upstream }
+  })
+}

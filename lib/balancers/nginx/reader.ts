@@ -1,0 +1,57 @@
+import { posix } from 'node:path'
+import { fix } from '../../core/action.ts'
+import { readCommandLine } from '../../probe/host/processes.ts'
+import { failure } from '../../probe/outcome.ts'
+import type { ProxyFiles } from '../proxy/files.ts'
+import type { ProxyReader } from '../proxy/proxy.ts'
+import { type Directive, parseNginxFile, readNginxConfig } from './config.ts'
+import { observeNginx } from './observe.ts'
+
+export const reader: ProxyReader = {
+  readCommand(line) {
+    if (!line[0]?.startsWith('nginx: master process')) return undefined
+    const words: string[] = line.join(' ').trim().split(' ').slice(3)
+    const named: string[] = words.filter((_, at) => words[at - 1] === '-c')
+    return { words, paths: named.length > 0 ? named : [findUsualFile(words[0] ?? '')] }
+  },
+  // nginx replaces a worker that has crashed, so the oldest one shows the last reload.
+  async findWorker(children, probes) {
+    for (const each of children.toReversed().slice(0, 500))
+      if ((await readCommandLine(each.pid, probes)).join('').trim() === 'nginx: worker process') return each
+    return undefined
+  },
+  readConfig: async ([main = ''], files) => readNginxConfig(await readDirectives(main, files)),
+  spellTest: paths => ({ usual: ['-t', '-c', ...paths], own: ['-e', 'stderr'] }),
+  observe: observeNginx,
+}
+
+function findUsualFile(program: string): string {
+  const [, prefix] = /^(\/.*\/nginx)\/sbin\/nginx$/.exec(program) ?? []
+  return prefix === undefined ? '/etc/nginx/nginx.conf' : `${prefix}/conf/nginx.conf`
+}
+
+/** With the directives of the included files in their places. */
+function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
+  const readFile = async (path: string, depth: number): Promise<Directive[]> => {
+    const directives = depth > 10 ? undefined : parseNginxFile(await files.read(path))
+    if (directives === undefined)
+      files.problem ??= failure('malformed', `the check does not understand ${path}`, [
+        fix('Test it', 'nginx -t'),
+      ])
+    return expand(directives ?? [], depth)
+  }
+  const expand = async (directives: readonly Directive[], depth: number): Promise<Directive[]> => {
+    const all: Directive[][] = []
+    for (const each of directives) {
+      const [key, pattern = ''] = each.words
+      if (key !== 'include')
+        all.push([each.block ? { ...each, block: await expand(each.block, depth) } : each])
+      // It is long, and only has the types of files.
+      else if (!pattern.endsWith('mime.types'))
+        for (const file of await files.expand(posix.resolve(posix.dirname(main), pattern)))
+          all.push(await readFile(file, depth + 1))
+    }
+    return all.flat()
+  }
+  return readFile(main, 0)
+}

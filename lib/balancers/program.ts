@@ -1,0 +1,71 @@
+/** The programs that serve VIPs on a director. */
+
+import { joinWords, plural } from '../core/text.ts'
+import type { LoggedError } from '../probe/host/unit-log.ts'
+import { describeDefect } from './defect.ts'
+import { type Pool, type Server, type serverStates, summarizeServer, type Tree } from './tree.ts'
+
+export interface OwnProgram {
+  /** That of its balancer, or else its unit. */
+  readonly name: string
+  readonly unit?: string | undefined
+  readonly services: readonly string[]
+  /** The socket at which root can give it orders. */
+  readonly socket?: string | undefined
+  /** It has not shown its statistics, so its queues and limits are unknown. */
+  readonly lacksStatistics?: true | undefined
+  /** It may lead these services to pools that are unknown. */
+  readonly hasUnknownPools?: true | undefined
+  /** The pools that only serve the renewal of certificates. No check looks at them. */
+  readonly skippedPools?: readonly string[] | undefined
+  /** The last one of the last minutes. */
+  readonly error?: LoggedError | undefined
+}
+
+/** With the keys that were published before 0.12.0. */
+export interface PublishedPool extends Pool {
+  readonly choosesRole?: true | undefined
+  readonly servers: readonly (Server & {
+    readonly state: (typeof serverStates)[number]
+    readonly reason?: string | undefined
+  })[]
+}
+
+export interface ProgramFacts extends OwnProgram, Tree {
+  readonly pools: readonly PublishedPool[]
+  /** The limits of connections that it has reached, at two looks in a row. */
+  readonly full?: readonly { readonly services: readonly string[]; readonly limit: number }[]
+  readonly change?: FailedChange | undefined
+  /** A notify script may start it. */
+  readonly isScripted?: boolean
+}
+
+/** The files of a proxy differ from those that it has loaded, and it does not accept them. */
+export interface FailedChange {
+  /** The command that tests them. */
+  readonly test: string
+  /** What that reports. */
+  readonly error: string | undefined
+  /** A reload has failed. Its reason may only be in the log. */
+  readonly reload: { readonly seconds: number; readonly error: string | undefined } | undefined
+}
+
+export function publishPool(pool: Pool): PublishedPool {
+  const servers = pool.servers.map(each => ({
+    ...each,
+    state: summarizeServer(each),
+    reason: each.defect && describeDefect(each.defect),
+  }))
+  return { ...pool, servers, choosesRole: pool.needs === 'any' ? undefined : true }
+}
+
+/** A sentence about the pools that no check looks at, if there are any. */
+export function describeSkipped(programs: readonly OwnProgram[]): string[] {
+  const names: string[] = [...new Set(programs.flatMap(({ skippedPools = [] }) => skippedPools))]
+  const subject: string = `the ${plural(names.length, 'pool', 'pools')} ${joinWords(names, 5)}`
+  return names.length === 0
+    ? []
+    : [
+        `skipped: ${subject}, which only ${plural(names.length, 'serves', 'serve')} the renewal of certificates`,
+      ]
+}

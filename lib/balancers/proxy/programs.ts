@@ -1,0 +1,218 @@
+/** Looks behind the ports that a director serves itself. */
+
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { formatCount, limits } from '../../core/limits.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { noteGap } from '../../probe/gaps.ts'
+import { listListeners } from '../../probe/host/listeners.ts'
+import { findLastError, readUnitLog } from '../../probe/host/unit-log.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { type ProgramFacts, publishPool } from '../program.ts'
+import { listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
+import { findEdit, testChange } from './change.ts'
+import {
+  type ConfiguredPool,
+  type Entrance,
+  type ListedServer,
+  type ProxyConfig,
+  type RunningProxy,
+  recentMs,
+} from './proxy.ts'
+import { type FoundProxy, findProxies } from './running.ts'
+
+/** A TCP service of this director. */
+export interface OwnPort {
+  /** As formatService() writes it. */
+  readonly key: string
+  readonly vip: string
+  readonly port: number
+  /** keepalived runs a script when its VIP arrives. */
+  readonly isScripted: boolean
+}
+
+const mostUnits: number = 5
+/** The names of one website, and the skipped pools. */
+const mostOfWebsite: number = 20
+
+export async function gatherPrograms(
+  ports: readonly OwnPort[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts[]> {
+  const proxies: FoundProxy[] = await findProxies(probes, deadline)
+  const owned = Map.groupBy(ports, port => findOwner(port, proxies))
+  const found = [...owned].map(async ([proxy, own]) => {
+    if (proxy?.config.ok) return gatherProxy(proxy, proxy.config.value, own, probes, deadline)
+    const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
+    return [...others, ...proxies.flatMap(each => describeUnread(each, own, others, probes))]
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/** A proxy with unreadable files may serve each port that no other program is known to have. */
+function describeUnread(
+  { name, unit, config }: FoundProxy,
+  ports: readonly OwnPort[],
+  others: readonly ProgramFacts[],
+  probes: Probes,
+): ProgramFacts | [] {
+  const foreign = new Set(
+    others.flatMap(each => (unit !== undefined && each.unit !== unit ? each.services : [])),
+  )
+  const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
+  if (config.ok || services.length === 0) return []
+  noteGap(`the back ends of ${name}`, config, probes)
+  return { name, services, websites: [], pools: [], hasUnknownPools: true }
+}
+
+/** The kernel prefers a socket on the VIP to one on each address. */
+function findEntrances({ vip, port }: OwnPort, { entrances }: ProxyConfig): Entrance[] {
+  const own: Entrance[] = entrances.filter(({ ports: [from, to] }) => from <= port && port <= to)
+  const bound: Entrance[] = own.filter(({ address }) => address === vip)
+  return bound.length > 0 ? bound : own.filter(({ address }) => address === undefined)
+}
+
+function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
+  const entrances = proxies.map(({ config }) =>
+    config.ok ? findEntrances(port, config.value)[0] : undefined,
+  )
+  return proxies.find((_, at) => entrances[at]?.address) ?? proxies.find((_, at) => entrances[at])
+}
+
+async function gatherProxy(
+  proxy: RunningProxy,
+  config: ProxyConfig & { readonly files: readonly string[] },
+  ports: readonly OwnPort[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts> {
+  const { name, unit } = proxy
+  const entrances = new Map(ports.map(each => [each.key, findEntrances(each, config)]))
+  const reached: Entrance[] = [...entrances.values()].flat()
+  for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
+    noteGap(subject, failure('missing', reason), probes)
+  const websites: Website[] = listWebsites(entrances)
+  const leading = new Map<string, Set<string>>()
+  for (const website of websites)
+    for (const pool of listPoolNames([website]))
+      for (const key of website.services) leading.getOrInsertComputed(pool, () => new Set()).add(key)
+  const used = config.pools.flatMap(pool => {
+    const first = ports.find(({ key }) => leading.get(pool.name)?.has(key))
+    return first === undefined ? [] : { ...pool, servers: pool.servers.map(each => addPort(each, first)) }
+  })
+  const edit = await findEdit(proxy, config, probes)
+  const request = { proxy, config, pools: cutPools(used, name, probes), isEdited: edit?.isOfConfig === true }
+  const [{ pools: watched, full = new Map(), ...rest }, change] = await Promise.all([
+    proxy.reader.observe(request, probes, deadline),
+    edit && testChange(proxy, edit.time, probes, deadline),
+  ])
+  const pools: Pool[] = cutPools(watched, name, probes).map(pool => ({
+    ...pool,
+    services: ports.flatMap(({ key }) => (leading.get(pool.name)?.has(key) ? key : [])),
+    servers: pool.servers.map(({ link: _, ...server }) => server),
+  }))
+  const skipped: string[] = [...new Set(reached.flatMap(({ forAcme }) => forAcme))].filter(
+    each => !leading.has(each),
+  )
+  const isCut: boolean = websites.length > limits.websites
+  if (isCut) noteGap(`some websites of ${name}`, exceed(limits.websites), probes)
+  return {
+    name,
+    unit,
+    services: ports.map(({ key }) => key),
+    websites: websites.slice(0, limits.websites),
+    pools: nameUniquely(pools).map(markBackups).map(publishPool),
+    hasUnknownPools: pools.length < used.length || undefined,
+    skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),
+    change,
+    ...rest,
+    full: [...full].flatMap(([frontend, limit]) => {
+      const services = [...entrances].flatMap(([key, own]) =>
+        own.some(each => frontend === '' || each.name === frontend) ? key : [],
+      )
+      return services.length === 0 ? [] : { services, limit }
+    }),
+    socket: config.statistics.find(({ isAdmin }) => isAdmin)?.address,
+    isScripted: ports.some(({ isScripted }) => isScripted),
+  }
+}
+
+/** A website that several services reach in the same way is listed once. @param entrances by the keys of services */
+function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Website[] {
+  const found = new Map<string, Website & { readonly services: string[] }>()
+  for (const [key, own] of entrances)
+    for (const whole of own.flatMap(({ websites }) => websites)) {
+      const routes = [...new Map(whole.routes.map(each => [`${each.path} ${each.pool}`, each])).values()]
+      const website = {
+        ...whole,
+        names: whole.names.slice(0, mostOfWebsite),
+        routes: routes.slice(0, limits.backEnds),
+      }
+      const { services } = found.getOrInsertComputed(JSON.stringify(website), () => ({
+        ...website,
+        services: [],
+      }))
+      if (!services.includes(key)) services.push(key)
+    }
+  return [...found.values()]
+}
+
+/** A server of HAProxy without a port gets that of the client. */
+function addPort(server: ListedServer, { port }: OwnPort): ListedServer {
+  const endpoint = server.address.startsWith('/') ? undefined : parseEndpoint(server.address)
+  return endpoint === undefined || endpoint.port !== undefined || endpoint.host.includes(':')
+    ? server
+    : { ...server, address: `${endpoint.host}:${port}` }
+}
+
+function exceed(limit: number): Failure {
+  return failure('malformed', `it has more than the limit of ${formatCount(limit)}`)
+}
+
+function cutPools(pools: readonly ConfiguredPool[], program: string, probes: Probes): ConfiguredPool[] {
+  let left: number = limits.backEnds
+  const kept: ConfiguredPool[] = pools.filter(({ servers }) => {
+    left -= Math.max(1, servers.length)
+    return left >= 0
+  })
+  if (left < 0) noteGap(`some back ends of ${program}`, exceed(limits.backEnds), probes)
+  return kept
+}
+
+/** A name stands for one host. If pools use it for different ones, it becomes `POOL/NAME`, as in HAProxy. */
+function nameUniquely(pools: readonly Pool[]): Pool[] {
+  const hosts = new Map<string, Set<string>>()
+  for (const { name, address } of pools.flatMap(({ servers }) => servers))
+    hosts.getOrInsertComputed(name, () => new Set()).add(address.replace(/:\d+$/, ''))
+  return pools.map(pool => ({
+    ...pool,
+    servers: pool.servers.map(each =>
+      hosts.get(each.name)?.size === 1 ? each : { ...each, name: `${pool.name}/${each.name}` },
+    ),
+  }))
+}
+
+/** Only its log shows what is wrong inside any other program. */
+async function gatherOthers(
+  ports: readonly OwnPort[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProgramFacts[]> {
+  if (!(await probes.describeFile('/run/systemd/system')).ok) return []
+  const listeners = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
+  const byUnit = Map.groupBy(ports, ({ port }) => {
+    const [only, other] = new Set(listeners.flatMap(each => (each.port === port ? [each.unit] : [])))
+    return other === undefined ? only : undefined
+  })
+  const found = [...byUnit].slice(0, mostUnits).map(async ([unit, own]): Promise<ProgramFacts[]> => {
+    if (unit === undefined) return []
+    const lines = await readUnitLog(unit, false, probes, deadline)
+    const now: number = deadline.today()
+    const services: string[] = own.map(({ key }) => key)
+    const isScripted: boolean = own.some(each => each.isScripted)
+    const error = findLastError(lines, now - recentMs, now)
+    return [{ name: unit, unit, services, websites: [], pools: [], error, isScripted }]
+  })
+  return (await Promise.all(found)).flat()
+}

@@ -1,0 +1,132 @@
+/** What all proxies have in common: a process, files with ports that lead to pools, and ways to observe their servers. */
+import { parseAddress } from '../../core/address.ts'
+import type { Gap } from '../../core/gap.ts'
+import type { Process } from '../../parsers/host/processes.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { LoggedError } from '../../probe/host/unit-log.ts'
+import type { Statistics } from '../../probe/net/statistics.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Pool, Server, Website } from '../tree.ts'
+import type { ProxyFiles } from './files.ts'
+
+/** The part of an adapter that runs on a director. */
+export interface ProxyReader {
+  /** The command line of its first process, and the files and folders that it names. undefined if it serves nobody. */
+  readCommand(line: readonly string[]): Pick<RunningProxy, 'words' | 'paths'> | undefined
+  /** The process whose start shows the last reload. @param children the newest first */
+  findWorker(children: readonly Process[], probes: Probes): Promise<Process | undefined>
+  readConfig(paths: readonly string[], files: ProxyFiles): Promise<ProxyConfig>
+  /** The arguments that test its files. Only the check needs those in `own`. */
+  spellTest(paths: readonly string[]): { readonly usual: readonly string[]; readonly own: readonly string[] }
+  observe(request: WatchRequest, probes: Probes, deadline: Deadline): Promise<Watched>
+}
+
+export interface RunningProxy {
+  /** That of its balancer. */
+  readonly name: string
+  readonly process: string
+  readonly reader: ProxyReader
+  readonly unit: string | undefined
+  readonly words: readonly string[]
+  readonly paths: readonly string[]
+  readonly isStartedByRoot: boolean
+  /** The process that serves the clients, or one of them. */
+  readonly worker: number
+  /** When that has started, in milliseconds since the epoch. */
+  readonly loaded: number
+}
+
+export interface ProxyConfig {
+  readonly entrances: readonly Entrance[]
+  readonly pools: readonly ConfiguredPool[]
+  /** Other files that the proxy needs for a start, such as certificates. */
+  readonly needs: readonly string[]
+  /** `isAdmin`: the socket also takes orders about servers. */
+  readonly statistics: readonly (Statistics & { readonly isAdmin?: boolean })[]
+  /** The file to which it logs its errors. */
+  readonly errorLog?: string | undefined
+  /** Its log does not show each server that is down. */
+  readonly isQuiet?: true | undefined
+}
+
+/** An address with ports on which the proxy listens. */
+export interface Entrance {
+  /** The frontend of HAProxy. */
+  readonly name: string
+  /** undefined: each address. */
+  readonly address: string | undefined
+  readonly ports: readonly [from: number, to: number]
+  readonly websites: readonly Omit<Website, 'services'>[]
+  /** The pools that only serve the renewal of certificates. */
+  readonly forAcme: readonly string[]
+  /** The parts of its way that the files do not show. */
+  readonly gaps: readonly Omit<Gap, 'actions'>[]
+}
+
+export interface ConfiguredPool extends Omit<Pool, 'services' | 'servers'> {
+  readonly servers: readonly ListedServer[]
+}
+
+/** A server with what its file says about the way to it. */
+export interface ListedServer extends Server {
+  readonly link: {
+    /** The seconds between two health checks. Absent without any. */
+    readonly checkSeconds?: number | undefined
+    /** A connection of the check would differ from that of the proxy, for example in its source. */
+    readonly isUntestable?: true | undefined
+    /** Its health check waits for the role of Redis, so a follower looks like a server that hangs. */
+    readonly isRedis?: true | undefined
+    /** It speaks HTTP without TLS, so it expects no goodbye. */
+    readonly isHttp?: true | undefined
+    readonly usesTls?: true | undefined
+    readonly proxyProtocol?: 1 | 2 | undefined
+  }
+}
+
+export interface WatchRequest {
+  readonly proxy: RunningProxy
+  readonly config: ProxyConfig
+  /** Those behind the ports of the VIPs. */
+  readonly pools: readonly ConfiguredPool[]
+  /** The proxy has not loaded these files. */
+  readonly isEdited: boolean
+}
+
+export interface Watched {
+  readonly pools: readonly ConfiguredPool[]
+  /** The limit of each entrance that has reached it. The empty name stands for the whole process. */
+  readonly full?: ReadonlyMap<string, number>
+  readonly error?: LoggedError | undefined
+  readonly lacksStatistics?: true | undefined
+}
+
+/** An older error says little about a request that fails now. */
+export const recentMs: number = 120_000
+
+/** Such a server only runs while a certificate is renewed. Its name alone proves nothing. */
+export function isForAcme(path: string, pool: string): boolean {
+  const isWellKnown: boolean = /^\^?\/\\?\.well-known/.test(path)
+  return isWellKnown && (path.includes('acme') || /acme|lets_?-?encrypt|certbot/i.test(pool))
+}
+
+/** `shop.example.com`, `*.example.com`. undefined for a pattern or an address. */
+export function readHostName(word: string): string | undefined {
+  const name: string = word.toLowerCase().replace(/:\d+$/, '')
+  return /^\*?[a-z\d._-]{1,253}\*?$/.test(name) && /[a-z]/.test(name) ? name : undefined
+}
+
+/** A path may contain a secret, so only up to two plain words of it leave the director. */
+export function readPath(word: string): string | undefined {
+  return /^(?:\/\.?[a-z][a-z_-]{0,19}\d?){1,2}(?=\/?$)/.exec(word)?.[0]
+}
+
+/** `*:80`, `:::80`, `[::1]:80`, `192.0.2.10:80-89`. A name counts as each address. undefined without a port. */
+export function parseListening(text: string): Pick<Entrance, 'address' | 'ports'> | undefined {
+  const [, host = '', from, to = from] = /^\[?(.{0,255}?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/.exec(text) ?? []
+  if (from === undefined) return undefined
+  const address: string | undefined = parseAddress(host)?.text
+  return {
+    address: address === '0.0.0.0' || address === '::' ? undefined : address,
+    ports: [Number(from), Number(to)],
+  }
+}

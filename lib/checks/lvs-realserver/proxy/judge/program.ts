@@ -1,0 +1,80 @@
+import { findBalancer } from '../../../../balancers/balancers.ts'
+import type { ProgramFacts } from '../../../../balancers/program.ts'
+import { listServing, type Server } from '../../../../balancers/tree.ts'
+import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import type { About, Finding } from '../../../../core/finding.ts'
+import { say, thisHost } from '../../../../core/phrase.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
+import type { Values } from '../../../../core/values.ts'
+import { report } from '../rules.ts'
+import { judgePools } from './pools.ts'
+import { describeAbout, listNames, nameServices } from './words.ts'
+
+/** @param held the services whose VIP this director has */
+export function judgeProgram(program: ProgramFacts, held: ReadonlySet<string>): Finding[] {
+  const { empty, others } = judgePools(program, findBalancer(program.name), { held })
+  return [...empty, ...judgeLimits(program, held), ...others, ...[judgeChange(program)].flat()]
+}
+
+function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
+  const describe = (about: About, values: Values) => ({
+    about,
+    clients: about.services?.some(key => held.has(key)) ? undefined : ('nothing yet' as const),
+    values: { role: 'proxy', ...values },
+  })
+  const queues = pools.flatMap(own => {
+    const { name: pool, services, queued } = own
+    const serving: Server[] = listServing(own)
+    if (!queued || serving.length === 0) return []
+    const limit: number = serving.reduce((sum, each) => sum + (each.limit ?? 0), 0)
+    const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
+    const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
+    const actions = [
+      elsewhere(look(`Find out why the back ends of ${pool} are slow`)),
+      orElse(fix('Raise their maxconn, or add a back end')),
+    ]
+    return report('proxy-full', text, {
+      ...describe(describeAbout([{ services }]), { pool, queued, limit }),
+      actions,
+    })
+  })
+  const limits = full.slice(0, 1).map(({ services, limit }) => {
+    const about: About = describeAbout([{ services }])
+    const text = say`${name} on ${thisHost} has reached its limit of ${count(limit, 'connection')} (maxconn), so new clients of ${joinWords(nameServices(about), 2)} wait`
+    const port: string = services[0]?.split(':').at(-1) ?? ''
+    const actions = [
+      look('See who has the connections', `ss -Htn state established sport = :${port}`),
+      fix('If they are real clients, raise maxconn, and reload'),
+    ]
+    return report('proxy-full', text, { ...describe(about, { limit }), actions })
+  })
+  return [...limits, ...queues]
+}
+
+function judgeChange({ name, unit, services, change }: ProgramFacts): Finding | [] {
+  if (change === undefined) return []
+  const { test, error, reload } = change
+  const facts = {
+    about: describeAbout([{ services }]),
+    values: { role: 'proxy', program: name, error: error ?? reload?.error },
+  }
+  const again: string = unit === undefined ? test : `${test} && systemctl reload ${quoteWord(unit)}`
+  if (error !== undefined) {
+    const start = reload
+      ? say`the last reload of ${name} on ${thisHost} has failed, and a restart would fail too`
+      : say`${name} on ${thisHost} would not start again`
+    return report('proxy-would-not-start', say`${start}: ${error}`, {
+      ...facts,
+      actions: [fix('Correct the error in its settings, then run', again)],
+    })
+  }
+  const text = say`the last reload of ${name} on ${thisHost} has failed, so it still uses its earlier files${reload?.error ? `: ${reload.error}` : ''}`
+  const { errorLog } = findBalancer(name)
+  const log: string =
+    errorLog === undefined ? `journalctl -n 30 _TRANSPORT=stdout -u ${quoteWord(unit)}` : `tail ${errorLog}`
+  return report('proxy-reload-failed', text, {
+    ...facts,
+    actions: [look('Read why', log), fix('Correct the error in its settings, then run', again)],
+  })
+}

@@ -1,0 +1,75 @@
+import { describeDefect, locateDefect } from '../../../../balancers/defect.ts'
+import { isUsable, type Pool, type Server } from '../../../../balancers/tree.ts'
+import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
+import { describeAge } from '../../../../core/days.ts'
+import { parseEndpoint } from '../../../../core/endpoint.ts'
+import type { About } from '../../../../core/finding.ts'
+import { shortenKey } from '../../../../core/service.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { joinWords, plural } from '../../../../core/text.ts'
+import { isLoopbackAddress } from '../../../../parsers/host/socket.ts'
+import { isBlocked, unblock } from '../../../blocked-host.ts'
+
+export function listNames(servers: readonly Server[]): string[] {
+  return [...new Set(servers.map(({ name }) => name))]
+}
+
+export function describeAbout(
+  pools: readonly Pick<Pool, 'services'>[],
+  servers: readonly Server[] = [],
+): About {
+  const services: string[] = [...new Set(pools.flatMap(each => each.services))]
+  const vips: string[] = [...new Set(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))]
+  return { vips, services, ...(servers.length > 0 && { backEnds: listNames(servers) }) }
+}
+
+/** `192.0.2.10:80 and :443` */
+export function nameServices({ services = [], vips = [] }: About): string[] {
+  return services.map((key, at) =>
+    at > 0 && vips.length === 1 ? key.slice(key.lastIndexOf(':')) : shortenKey(key),
+  )
+}
+
+/** `connection refused for 4 min` */
+export function describeReason(servers: readonly Server[]): string {
+  const ages: number[] = servers.flatMap(({ seconds }) => seconds ?? [])
+  const reason: string = servers[0]?.defect ? describeDefect(servers[0].defect) : 'no reason is known'
+  return `${reason}${ages.length === 0 ? '' : ` for ${describeAge(Math.min(...ages))}`}`
+}
+
+/** @param all those with the same defect get the same advice */
+export function adviseOnDefect(
+  { address, defect }: Server,
+  all: readonly Server[],
+  pools: readonly Pool[],
+): Action {
+  const locate = (target: string) =>
+    (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
+  const { host, port } = locate(address)
+  const alike = all.flatMap(each => (each.defect?.kind === defect?.kind ? locate(each.address) : []))
+  const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
+  const hosts: string[] = [...new Set(alike.flatMap(each => (each.port === port && each.host) || []))]
+  const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
+  const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
+  const place = (action: Action): Action => (isHere ? action : elsewhere(action))
+  const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
+  const failure = locateDefect(defect?.kind ?? 'check fails')
+  if (failure === 'name') return look('Look up its name', `getent hosts ${quoteWord(host)}`)
+  if (failure === 'port')
+    return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
+  if (isBlocked(defect?.detail ?? ''))
+    return place(unblock(isHere ? 'the database server' : joinWords(hosts, 3)))
+  if (failure === 'program') return place(look(`Read the log of ${service}`))
+  const passes = (each: Server): boolean =>
+    isUsable(each) && !each.isUnchecked && locate(each.address).host === host
+  if (pools.some(({ servers }) => servers.some(passes)))
+    return place(
+      look(
+        `Look for a firewall that blocks ${where} of ${host}. The host is running: it passes another health check`,
+      ),
+    )
+  return look(
+    `Check whether ${host} runs, and whether a firewall blocks ${where}`,
+    `ping -c 3 ${quoteWord(host)}`,
+  )
+}

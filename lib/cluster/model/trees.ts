@@ -1,0 +1,167 @@
+/** Lets each adapter turn the view of a director into trees, and finds the host of each server. */
+import { findBalancer } from '../../balancers/balancers.ts'
+import { ipvs } from '../../balancers/ipvs/balancer.ts'
+import { readVirtualServer } from '../../balancers/ipvs/tree.ts'
+import { type Pool, type Server, splitAddress, type Tree } from '../../balancers/tree.ts'
+import { parseAddress } from '../../core/address.ts'
+import { isLoopbackAddress } from '../../parsers/host/socket.ts'
+import type { AddressIndex } from '../site/address-index.ts'
+import type { Report, View } from '../wire/answer.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { Look } from '../wire/look.ts'
+import { readTree } from '../wire/older-trees.ts'
+import type { Branch, Director, OwnTree, Parts, Service, Vip } from './parts.ts'
+
+interface Sources extends Pick<Parts, 'directors' | 'realServers'> {
+  readonly index: AddressIndex
+  readonly findDirect: (key: string) => Service['findDirect']
+}
+
+export function listTrees(look: Look, sources: Sources): OwnTree[] {
+  const findHost = indexHosts(look, sources)
+  return sources.directors.flatMap(director => {
+    const view: View | undefined = look.views.find(({ host }) => host === director.name)
+    const reports: Report[] = look.reports.filter(({ host }) => host === director.name)
+    const proxies = (view?.programs ?? []).flatMap((program): OwnTree | [] => {
+      const { websites, pools } = readTree(program, reports)
+      const placed: Pool[] = pools.map(pool => ({
+        ...pool,
+        servers: pool.servers.map(each => ({ ...each, host: findHost(each.address, director.name) })),
+      }))
+      const { name, socket } = program
+      const own = { director: director.name, balancer: findBalancer(name), socket }
+      return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed }
+    })
+    return [...readIpvs(director, look.layout.services, reports, sources), ...proxies]
+  })
+}
+
+/** Returns the search for the host of a server. Each director has its own loopback and its own sockets. */
+function indexHosts(
+  { views }: Look,
+  { directors, realServers }: Sources,
+): (address: string, director: string) => string {
+  const hosts = new Map<string | undefined, string>()
+  for (const { name, addresses } of realServers) for (const each of addresses) hosts.set(each, name)
+  // All directors may have a floating address, or the address of a bridge for containers.
+  const claims = directors.flatMap(({ name, addresses, description }) => {
+    const seen = views.find(({ host }) => host === name)?.addresses ?? []
+    const own = new Set([
+      name,
+      description?.hostName,
+      ...addresses,
+      ...(description?.addresses ?? []),
+      ...seen,
+    ])
+    return [...own].map(each => ({ address: each, name }))
+  })
+  const owners = Map.groupBy(claims, ({ address }) => address)
+  return (address, director) => {
+    const { host } = splitAddress(address)
+    if (host === undefined || host === 'localhost' || isLoopbackAddress(host)) return director
+    const same =
+      owners.get(host) ?? (parseAddress(host) === undefined ? owners.get(host.split('.')[0]) : undefined)
+    return (same?.find(({ name }) => name === director) ?? same?.[0])?.name ?? hosts.get(host) ?? host
+  }
+}
+
+function readIpvs(
+  director: Director,
+  services: readonly VirtualService[],
+  reports: readonly Report[],
+  { index, findDirect }: Sources,
+): OwnTree[] {
+  const table = director.table.or(undefined)
+  if (table === undefined) return []
+  const loads = director.kernel.or(undefined)?.services
+  // The agent omits the virtual servers without an established connection.
+  const open = loads && new Map(loads.map(each => [each.key, each.open]))
+  const counters = new Map(director.counters.or([]).map(each => [each.key, each]))
+  const withOtherRole = new Set(reports.flatMap(({ observed }) => observed?.withOtherRole ?? []))
+  const configured = new Map(services.map(each => [each.key, each]))
+  const keys = new Set([
+    ...services.flatMap(({ key, scheduler }) => (scheduler === undefined ? [] : key)),
+    ...table.keys(),
+  ])
+  const pools: Pool[] = [...keys].map(key =>
+    readVirtualServer({
+      key,
+      scheduler: configured.get(key)?.scheduler,
+      configured: configured.get(key)?.servers ?? [],
+      row: table.get(key) ?? 'missing',
+      hasEntries: director.hasConnections,
+      open: open && (open.get(key) ?? []),
+      totals: counters.get(key)?.connections,
+      traffic: counters.get(key)?.traffic,
+      hasOtherRole: endpoint => withOtherRole.has(`${key} ${endpoint}`),
+      findDirect: findDirect(key),
+      nameOf: address => index.nameOf(address),
+    }),
+  )
+  return [{ director: director.name, balancer: ipvs, ...addWebsites(pools) }]
+}
+
+function addWebsites(pools: readonly Pool[]): Tree {
+  return {
+    pools,
+    websites: pools.map(({ name, services }) => ({ names: [], services, routes: [{ pool: name }] })),
+  }
+}
+
+/** A virtual server that no director has shown. */
+export function readConfigured(
+  { key, scheduler, servers }: VirtualService,
+  findDirect: Service['findDirect'],
+  index: AddressIndex,
+): Tree {
+  if (scheduler === undefined && servers.length === 0) return addWebsites([])
+  const finders = {
+    hasOtherRole: () => false,
+    findDirect,
+    nameOf: (address: string) => index.nameOf(address),
+  }
+  return addWebsites([readVirtualServer({ key, scheduler, configured: servers, row: undefined, ...finders })])
+}
+
+/** Returns the search for the parts of all trees that belong to a service. The director with its clients comes first. */
+export function indexBranches(
+  trees: readonly OwnTree[],
+  findDirector: Parts['findDirector'],
+): (key: string, vip: Vip) => Branch[] {
+  const indexed = trees.map(tree => ({
+    tree,
+    websites: groupByService(tree.websites),
+    pools: groupByService(tree.pools),
+  }))
+  return (key, { holders, instances }) => {
+    const isBusy = (director: string): boolean => findDirector(director)?.isActive === true
+    const rankOf = ({ director }: Branch): number =>
+      holders.includes(director) ? 0 : isBusy(director) ? 1 : 2
+    const branches = indexed.flatMap(({ tree, websites, pools }): Branch | [] => {
+      const isActive: boolean = instances.size > 0 ? holders.includes(tree.director) : isBusy(tree.director)
+      const own = { websites: websites.get(key) ?? [], pools: pools.get(key) ?? [] }
+      return own.websites.length + own.pools.length === 0 ? [] : { ...tree, ...own, isActive }
+    })
+    return branches.toSorted((one, other) => rankOf(one) - rankOf(other))
+  }
+}
+
+function groupByService<Part extends Pick<Pool, 'services'>>(parts: readonly Part[]): Map<string, Part[]> {
+  const groups = new Map<string, Part[]>()
+  for (const part of parts)
+    for (const key of part.services) groups.getOrInsertComputed(key, () => []).push(part)
+  return groups
+}
+
+/** A name stands for one server, or for a host with all servers on it. */
+export function isOn(name: string): (server: Server) => boolean {
+  return server => server.host === name || server.name === name
+}
+
+/** What the manuals of these balancers call their servers. */
+export function nameKind(trees: readonly Pick<OwnTree, 'balancer' | 'pools'>[]): string {
+  const [noun = ipvs.noun, other] = new Set(
+    trees.flatMap(({ balancer, pools }) => (pools.length > 0 ? balancer.noun : [])),
+  )
+  return other === undefined ? noun : 'server'
+}

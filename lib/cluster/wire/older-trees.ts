@@ -1,0 +1,90 @@
+/** Agents before 0.12.0 send one word and a sentence for each server. Only this file infers its observations from them. */
+import { type Defect, defectKinds, describeDefect } from '../../balancers/defect.ts'
+import { markBackups, type Pool, type Server, type Tree } from '../../balancers/tree.ts'
+import type { Report } from './answer.ts'
+import type { SentProgram } from './program.ts'
+
+type SentPool = SentProgram['pools'][number]
+
+/** @param reports those of its director */
+export function readTree({ name, pools, websites }: SentProgram, reports: readonly Report[]): Tree {
+  // Such an agent calls a server up if it accepts a connection.
+  const isBlind: boolean = reports.some(({ unchecked = [] }) =>
+    unchecked.some(({ subject }) => subject === `the health checks of ${name}`),
+  )
+  const routes = Map.groupBy(
+    websites === undefined ? pools.flatMap(pool => pool.services.map(key => ({ key, pool: pool.name }))) : [],
+    ({ key }) => key,
+  )
+  return {
+    pools: pools.map(each => readPool(each, name === 'nginx', isBlind)),
+    websites:
+      websites ??
+      [...routes].map(([key, own]) => ({
+        names: [],
+        services: [key],
+        routes: own.map(({ pool }) => ({ pool })),
+      })),
+  }
+}
+
+function readPool(
+  { choosesRole, needs, ...pool }: SentPool,
+  usesAllBackups: boolean,
+  isBlind: boolean,
+): Pool {
+  const hasSeveral: boolean = pool.servers.filter(({ state }) => state === 'up').length > 1
+  const own: Pool['needs'] = needs ?? (choosesRole ? (hasSeveral ? 'follower' : 'leader') : 'any')
+  const servers = pool.servers.map(({ state, reason, inUse, alive, role, ...server }): Server => {
+    const sent = inUse && alive && role && { inUse, alive, role }
+    return { ...server, ...(sent ?? inferObservations(state, reason, own, server.isUnchecked, isBlind)) }
+  })
+  if (needs !== undefined) return { ...pool, needs, servers }
+  return markBackups({ ...pool, needs: own, servers, usesAllBackups: usesAllBackups || undefined })
+}
+
+function inferObservations(
+  state: SentPool['servers'][number]['state'],
+  reason: string | undefined,
+  needs: Pool['needs'],
+  isUnchecked: true | undefined,
+  isBlind: boolean,
+): Pick<Server, 'inUse' | 'whyUnused' | 'alive' | 'defect' | 'role'> {
+  const role = needs === 'any' ? 'none' : 'unknown'
+  switch (state) {
+    case 'up':
+      return isBlind
+        ? { inUse: 'unknown', alive: 'yes', role }
+        : { inUse: 'yes', alive: 'yes', role: needs === 'any' ? 'none' : needs }
+    case 'down':
+      return {
+        ...(isUnchecked ? { inUse: 'yes' } : { inUse: 'no', whyUnused: 'failed' }),
+        alive: 'no',
+        defect: readDefect(reason ?? ''),
+        role,
+      }
+    case 'standby':
+      return {
+        inUse: 'no',
+        whyUnused: 'other role',
+        alive: 'yes',
+        role: needs === 'leader' ? 'follower' : 'unknown',
+      }
+    case 'maintenance':
+    case 'draining':
+      return { inUse: 'no', whyUnused: state, alive: 'unknown', role }
+    case 'unknown':
+      return { inUse: 'unknown', alive: 'unknown', role }
+  }
+}
+
+/** describeDefect() still has the words of these agents. */
+export function readDefect(reason: string): Defect {
+  const [, number, more] = /^the health check gets (?:status|error) (\d+)(?:, (.*))?$/.exec(reason) ?? []
+  const detail: string | undefined = more ?? /^[^(]* \((.*)\)$/.exec(reason)?.[1]
+  const code: number | undefined = number === undefined ? undefined : Number(number)
+  const known = defectKinds
+    .map(kind => ({ kind, code, detail }))
+    .find(each => describeDefect(each) === reason)
+  return known ?? { kind: 'no connection', detail: reason }
+}
