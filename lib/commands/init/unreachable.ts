@@ -31,12 +31,14 @@ export async function findUnreachable(
   const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
   const used = new Set(serving.flatMap(({ block }) => block.realServers.map(({ address }) => address)))
   const isSilent = async ({ value: [host = ''] = [] }: Entry<readonly string[]>): Promise<boolean> => {
+    const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
+    const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
+    // sshd and NRPE log a connection without a request, so it is the last resort.
+    if (reply.ok && reply.value.received > 0) return false
     const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
     if (opened.ok) return false
     if (opened.kind !== 'refused') return opened.kind === 'timeout' || opened.kind === 'unreachable'
     // A firewall on the way may refuse in its place.
-    const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
-    const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
     return reply.ok && reply.value.notices.some(({ from }) => from !== host)
   }
   const networks = Map.groupBy(servers, ({ value: [address = ''] = [] }) =>

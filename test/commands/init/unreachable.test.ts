@@ -21,6 +21,7 @@ interface Situation {
   readonly kinds: readonly FailureKind[]
   /** This router rejects ping. */
   readonly firewall?: string
+  readonly answersPing?: boolean
   readonly isServing?: boolean
   readonly yaml?: string
 }
@@ -33,6 +34,7 @@ test.each<[string, Situation, string[]]>([
     { kinds: ['refused', 'refused'], firewall: '192.0.2.1' },
     ['web1', 'web2'],
   ],
+  ['only the port of the agent is filtered', { kinds: ['timeout', 'timeout'], answersPing: true }, []],
   ['NRPE is not installed yet', { kinds: ['refused', 'refused'] }, []],
   ['one of them is down', { kinds: ['timeout', 'refused'] }, []],
   ['their service fails too', { kinds: ['timeout', 'timeout'], isServing: false }, []],
@@ -41,14 +43,21 @@ test.each<[string, Situation, string[]]>([
     { kinds: ['timeout', 'timeout'], yaml: 'transport: ssh\nssh: { options: [ProxyJump=d1] }' },
     [],
   ],
-])('the unreachable real servers if %s', async (_, { kinds, firewall, isServing = true, yaml }, expected) => {
-  const probes = {
-    tcp: async ({ target }: { target: { host: string } }) =>
-      failure(kinds[servers.findIndex(({ value }) => value.includes(target.host))] ?? 'timeout', ''),
-    ping: async () => success({ notices: firewall === undefined ? [] : [{ from: firewall }] }),
-  } as unknown as Probes
-  const found = await within(10, deadline =>
-    findUnreachable(servers, isServing ? serving : [], siteOf(yaml), probes, deadline),
-  )
-  expect(found).toEqual(expected)
-})
+])(
+  'the unreachable real servers if %s',
+  async (_, { kinds, firewall, answersPing, isServing = true, yaml }, expected) => {
+    const probes = {
+      tcp: async ({ target }: { target: { host: string } }) =>
+        failure(kinds[servers.findIndex(({ value }) => value.includes(target.host))] ?? 'timeout', ''),
+      ping: async () =>
+        success({
+          received: answersPing ? 1 : 0,
+          notices: firewall === undefined ? [] : [{ from: firewall }],
+        }),
+    } as unknown as Probes
+    const found = await within(10, deadline =>
+      findUnreachable(servers, isServing ? serving : [], siteOf(yaml), probes, deadline),
+    )
+    expect(found).toEqual(expected)
+  },
+)
