@@ -3,12 +3,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../support/until.ts'
 import { makeRandom } from '../random.ts'
 import { type Design, makeDesign } from './design.ts'
-import { makePair, type Pair } from './pair.ts'
+import { makePair } from './pair.ts'
+import { makePoolsDesign, type PoolsDesign } from './pools/design.ts'
+import { makeProxyPair } from './pools/pair.ts'
+import type { Pair } from './stage.ts'
 
 export interface Result {
-  readonly design: Design
+  readonly design: Design | PoolsDesign
   readonly verdict: string
-  /** Clients lack an answer in the end, or two directors have a VIP. */
+  /** Clients lack an answer in the end, or two directors have a VIP. With a proxy, only a website that had answers counts. */
   readonly isHurt: boolean
   readonly judgement: 'right' | 'false all-clear' | 'false alarm' | 'cannot tell'
   readonly report: string
@@ -19,20 +22,32 @@ const times = { settled: 9_000, longest: 33_000 }
 /** More than are open at once, because a stall of the client can fail all of those. */
 const requests = 6
 
-export async function playDesign(design: Design): Promise<Result> {
-  await using pair = await makePair(design)
-  const before = await listHarm(pair)
-  const { stdout, stderr } = await pair.predict()
-  const verdict = /^(?:safe|degraded|not safe|cannot tell)(?=:)/.exec(stdout)?.[0]
+export async function playDesign(design: Design | PoolsDesign): Promise<Result> {
+  const hasProxy = 'proxy' in design
+  await using pair = await (hasProxy ? makeProxyPair(design) : makePair(design))
+  const before = await listHarm(pair, 'some')
+  // One dead server without a health check only hurts a share of the clients.
+  const measure = async (): Promise<string[]> =>
+    hasProxy ? (await listHarm(pair, 'every')).filter(each => !before.includes(each)) : listHarm(pair, 'some')
+  const claims = (await pair.listFalseClaims?.()) ?? []
+  const { stdout, stderr, exitCode } = await pair.predict()
+  // A hidden source may be the only one that names a server.
+  const isUnnamed = hasProxy && design.blindSpot !== undefined && exitCode === 3
+  const verdict =
+    /^(?:safe|degraded|not safe|cannot tell)(?=:)/.exec(stdout)?.[0] ??
+    (isUnnamed ? 'cannot tell' : undefined)
   if (verdict === undefined) throw new Error(`what-if has no verdict: ${stdout}${stderr}`)
   const began = Date.now()
   await pair.happen()
   await sleep(times.settled)
-  let harm = await listHarm(pair)
-  const contradicts = () => verdict !== 'cannot tell' && (verdict === 'not safe') !== harm.length > 0
+  let harm = await measure()
+  // "Not safe" is also right if it says that a website stays down.
+  const staysDown = before.length > 0 && /^not safe: .* still fails?, as now/.test(stdout)
+  const contradicts = () =>
+    verdict !== 'cannot tell' && !(hasProxy && staysDown) && (verdict === 'not safe') !== harm.length > 0
   // A busy machine may delay a failover or a page, so a contradiction must last.
   for (let round = 0; contradicts() && (round < 5 || Date.now() < began + times.longest); round++)
-    harm = await listHarm(pair)
+    harm = await measure()
   const isHurt = harm.length > 0
   const wrong = isHurt ? 'false all-clear' : 'false alarm'
   const report = [
@@ -40,18 +55,29 @@ export async function playDesign(design: Design): Promise<Result> {
     `before: ${before.join(', ') || 'all are served'}`,
     `during: the longest wait for a page was ${findLongestWait(pair, began).toFixed(1)} s`,
     `after: ${harm.join(', ') || 'all are served'}`,
-    stdout,
+    ...claims,
+    stdout + stderr,
   ].join('\n')
-  const judgement = verdict === 'cannot tell' ? verdict : contradicts() ? wrong : 'right'
+  const judgement =
+    claims.length > 0
+      ? 'false all-clear'
+      : verdict === 'cannot tell'
+        ? verdict
+        : contradicts()
+          ? wrong
+          : 'right'
   return { design, verdict, isHurt, judgement, report }
 }
 
-/** It counts requests, not seconds, so a slow machine hurts no client. */
-async function listHarm({ answers, listShared }: Pair): Promise<string[]> {
+/**
+ * It counts requests, not seconds, so a slow machine hurts no client.
+ * @param needed how many of the requests must get a page
+ */
+async function listHarm({ answers, listShared }: Pair, needed: 'some' | 'every'): Promise<string[]> {
   const marks = [...answers].map(([target, all]) => ({ target, all, first: all.length }))
   const haveEnded = () => marks.every(({ all, first }) => all.length >= first + requests) || undefined
   await until('the requests of the client', haveEnded, 300)
-  const silent = marks.filter(({ all }) => !all.slice(-requests).some(({ isServed }) => isServed))
+  const silent = marks.filter(({ all }) => !all.slice(-requests)[needed](({ isServed }) => isServed))
   const shared = await listShared()
   return [
     ...silent.map(({ target }) => `${target} does not answer`),
@@ -71,9 +97,12 @@ function findLongestWait({ answers }: Pair, began: number): number {
   return Math.max(...waits) / 1000
 }
 
-export function listDesigns(seed: number, count: number): Design[] {
+/** @param share of the pairs with a proxy */
+export function listDesigns(seed: number, count: number, share: number = 0.6): Result['design'][] {
   const random = makeRandom(seed)
-  return Array.from({ length: count }, () => makeDesign(random))
+  return Array.from({ length: count }, () =>
+    random.chance(share) ? makePoolsDesign(random) : makeDesign(random),
+  )
 }
 
 export function describeResults(results: readonly Result[]): string {
@@ -83,6 +112,7 @@ export function describeResults(results: readonly Result[]): string {
   return [
     `${results.length} events, of which ${results.filter(({ isHurt }) => isHurt).length} have hurt clients`,
     `${count('right')} right, ${count('false all-clear')} false all-clears, ${count('false alarm')} false alarms, ${count('cannot tell')} cannot tell`,
+    `${results.filter(({ design }) => 'proxy' in design).length} with a proxy, ${results.filter(({ design }) => design.blindSpot).length} with a hidden source`,
     `cannot tell in healthy clusters: ${count('cannot tell', healthy)} of ${healthy.length}`,
   ].join('\n')
 }

@@ -1,17 +1,8 @@
-/** Two directors with keepalived and web servers, and a monitoring host that is their switch and their client too. */
-import { spawn } from 'node:child_process'
+/** A pair whose directors serve their VIPs themselves. */
 import { writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { createInterface } from 'node:readline'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
-import { type Run, runProgram } from '../../../support/binary.ts'
-import type { Host } from '../../../support/hosts/host.ts'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
 import { makeHosts } from '../../../support/hosts/network.ts'
 import { makeFolder } from '../../../support/temporary.ts'
-import { until } from '../../../support/until.ts'
-import { urgently } from '../testbed.ts'
 import {
   addresses,
   type Design,
@@ -22,29 +13,8 @@ import {
   renderConfig,
   renderSite,
 } from './design.ts'
+import { act, die, file, imitateSsh, type Pair, runOnMonitor, settle, start, startClient } from './stage.ts'
 
-const dist = process.env.LAB_PROGRAM
-  ? dirname(process.env.LAB_PROGRAM)
-  : fileURLToPath(new URL('../../../../dist', import.meta.url))
-const file = '/etc/keepalived/keepalived.conf'
-
-interface Answer {
-  readonly isServed: boolean
-  readonly time: number
-}
-
-export interface Pair extends AsyncDisposable {
-  /** For each VIP with its port: the requests that have ended. */
-  readonly answers: ReadonlyMap<string, readonly Answer[]>
-  /** Asks the built program about the event. */
-  predict(): Promise<Run>
-  happen(): Promise<void>
-  /** The VIPs that two directors have. */
-  listShared(): Promise<string[]>
-}
-
-const start = `setsid ${urgently(20).join(' ')} keepalived -nP </dev/null >/dev/null 2>&1 &
-until [ -s /run/vrrp.pid ]; do sleep 0.1; done`
 const stop = 'kill $(cat /run/keepalived.pid); while [ -e /run/keepalived.pid ]; do sleep 0.1; done'
 const killServer = 'kill $(cat /run/web0/pid) || :'
 
@@ -58,17 +28,10 @@ export async function makePair(design: Design): Promise<Pair> {
   }
   const { m, d1, d2 } = stack.use(await makeHosts(namespaces, plan))
   const hosts = { d1, d2 }
-  // The stand-in for ssh needs pids of this machine.
-  const inNetwork = ['nsenter', '--target', String(m.pid), '--net', '--']
   for (const name of directors) writeFileSync(hosts[name].path(file), renderConfig(design, name))
   await Promise.all(directors.map(name => act(hosts[name], prepare(design, name))))
   const answers = startClient(m, listTargets(design), stack)
-  const listVips = (name: Name) =>
-    act(hosts[name], 'ip -4 -oneline address show dev eth0 up').then(
-      text => text.match(/(?<=inet )[\d.]+\.\d\d(?=\/)/g) ?? ([] as string[]),
-    )
-  const listAll = () => Promise.all(directors.map(listVips))
-  await waitUntilCalm(async () => JSON.stringify(await listAll()))
+  const listShared = await settle(hosts)
   const { event, blindSpot, edit } = design
   const hidden =
     blindSpot &&
@@ -77,10 +40,10 @@ export async function makePair(design: Design): Promise<Pair> {
   const next = renderConfig(design, event.on, edit)
   folder.write('shop.yaml', renderSite(design))
   folder.write('new.conf', next)
-  folder.write('ssh', imitateSsh(design, hosts), 0o755)
+  folder.write('ssh', imitateSsh(hosts, blindSpot?.kind === 'no login' ? [blindSpot.on] : []), 0o755)
   const write = (text: string) => `cat >${file} <<'END'\n${text}END`
   const [question, script] = {
-    dies: [['--fail', event.on], 'ip link set eth0 down; ip -4 address flush dev eth0'],
+    dies: [['--fail', event.on], die],
     link: [['--fail', `${event.on}:eth0`], 'ip link set eth0 down'],
     tracker: [['--fail', `${event.on}:web0`], `${killServer}; rm -f /run/web0/up`],
     stop: [['--stop', event.on], stop],
@@ -90,26 +53,11 @@ export async function makePair(design: Design): Promise<Pair> {
   const owned = stack.move()
   return {
     answers,
-    predict: () => {
-      const replace = '[ ! -e /usr/bin/ssh ] || mount --bind ssh /usr/bin/ssh; exec "$@"'
-      const inside = [...inNetwork, 'unshare', '--mount', 'sh', '-ec', replace, 'sh']
-      const env = { PATH: `${folder.path}:/usr/sbin:/usr/bin`, LVS_CHECKS_CACHE: '/dev/null' }
-      const words = [`${dist}/lvs-checks`, 'what-if', '--site', 'shop.yaml', '-t', '200', ...question]
-      return runProgram(words, { inside, env, cwd: folder.path, seconds: 220 })
-    },
+    predict: () => runOnMonitor(m, folder.path, ['what-if', ...question]),
     happen: async () => void (await act(hosts[event.on], script)),
-    listShared: async () => {
-      const [own = [], other = []] = await listAll()
-      return own.filter(vip => other.includes(vip))
-    },
+    listShared,
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   }
-}
-
-async function act(host: Host, script: string): Promise<string> {
-  const { exitCode, stdout, stderr } = await host.run([...urgently(5), 'sh', '-ec', script], { seconds: 120 })
-  if (exitCode !== 0) throw new Error(`${host.name}: ${script}\n${stderr}`)
-  return stdout
 }
 
 function prepare({ instances, promoting, fault }: Design, name: Name): string {
@@ -134,48 +82,4 @@ ip address add ${addresses[name]}/24 dev eth0; ip link set eth0 up; ip route add
 ${servers.join('\n')}
 ${scripts[own] ?? ''}
 ${own === 'stopped' ? '' : start}`
-}
-
-/** A failover needs less than 4 s, so the roles are final if the VIPs have not moved for longer. */
-async function waitUntilCalm(read: () => Promise<string>): Promise<void> {
-  await sleep(5_000)
-  let last = await read()
-  await until(
-    'calm roles',
-    async () => {
-      const earlier = last
-      await sleep(5_000)
-      last = await read()
-      return last === earlier || undefined
-    },
-    120,
-  )
-}
-
-function startClient(m: Host, targets: readonly string[], stack: AsyncDisposableStack): Pair['answers'] {
-  const answers = new Map(targets.map(each => [each, [] as Answer[]]))
-  const [program = '', ...words] = [
-    ...m.enter,
-    ...urgently(4),
-    process.execPath,
-    `${import.meta.dirname}/client.ts`,
-    ...targets,
-  ]
-  const client = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] })
-  createInterface({ input: client.stdout }).on('line', line => {
-    const [target = '', isServed, time] = line.split(' ')
-    answers.get(target)?.push({ isServed: isServed === 'true', time: Number(time) })
-  })
-  stack.defer(() => void client.stdin.on('error', () => undefined).end())
-  return answers
-}
-
-/** A real login would double the cost of an event. */
-function imitateSsh({ blindSpot }: Design, hosts: Readonly<Record<Name, Host>>): string {
-  const cases = directors.map(name => {
-    const isRefused = blindSpot?.on === name && blindSpot.kind === 'no login'
-    const enter = `shift; [ "$1" != -- ] || shift; PATH=${dist}:/usr/sbin:/usr/bin exec ${hosts[name].enter.join(' ')} sh -c "$*"`
-    return `  ${addresses[name]} | *@${addresses[name]}) ${isRefused ? 'echo "Permission denied (publickey)." >&2; exit 255' : enter} ;;`
-  })
-  return `#!/bin/sh\nwhile [ $# -gt 0 ]; do\n  case $1 in\n${cases.join('\n')}\n  esac\n  shift\ndone\nexit 255\n`
 }

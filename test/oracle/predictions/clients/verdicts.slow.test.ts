@@ -8,6 +8,8 @@ need(
   'keepalived',
   'busybox',
   'nft',
+  'haproxy',
+  'nginx',
   'binaries',
 )('real clients and the verdict of what-if', () => {
   test('agree in 40 random events', { timeout: 1_200_000 }, async () => {

@@ -1,4 +1,4 @@
-/** `npm run verdicts -- [COUNT] [--seed N] [--lanes N] [--verbose]` lets real clients judge the built what-if. It needs root. */
+/** `npm run verdicts -- [COUNT] [--seed N] [--lanes N] [--proxies PERCENT] [--verbose]` lets real clients judge the built what-if. It needs root. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { stayOffline } from '../../../support/offline.ts'
@@ -12,6 +12,8 @@ const { values, positionals } = parseArgs({
     seed: { type: 'string', default: String(randomInt(1_000_000)) },
     /** Pairs at the same time. */
     lanes: { type: 'string', default: '20' },
+    /** The share of the pairs that have HAProxy or nginx with several pools. */
+    proxies: { type: 'string', default: '60' },
     /** Also print each "cannot tell". */
     verbose: { type: 'boolean' },
   },
@@ -21,7 +23,7 @@ if (![count, seed + 1, lanes].every(each => Number.isInteger(each) && each > 0))
   throw new Error('COUNT, --seed and --lanes must be whole numbers')
 
 console.log(`seed ${seed}`)
-const designs = listDesigns(seed, count).entries()
+const designs = listDesigns(seed, count, Number(values.proxies) / 100).entries()
 const results: Result[] = []
 const isWrong = ({ judgement }: Result): boolean => judgement.startsWith('false')
 async function work(): Promise<void> {
