@@ -197,3 +197,8 @@ export function splitAddress(address: string): { readonly host?: string; readonl
   const [, host = address, port] = /^\[?([^[\]]*?)\]?:(\d{1,5})$/.exec(address) ?? []
   return { host, port: port === undefined ? undefined : Number(port) }
 }
+
+/** It has had a server or a client, so somebody needs it. */
+export function showsUse({ hadServer, hadClient, servers }: Pool): boolean {
+  return Boolean(hadServer || hadClient) || servers.some(each => each.alive === 'yes' && !isPaused(each))
+}

@@ -2,7 +2,7 @@
 
 import { fix } from '../core/action.ts'
 import { advise } from '../core/nearest.ts'
-import { joinWords, quote } from '../core/text.ts'
+import { quote } from '../core/text.ts'
 import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
@@ -20,9 +20,8 @@ import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predi
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictRestart } from './predict/restart.ts'
-import { listBackEnds, predictBackEndFailure } from './predict/services/back-ends.ts'
-import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
-import { predictBackEndStop } from './predict/services/stop/back-end.ts'
+import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
+import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
 import type { ClusterOptions } from './site/options.ts'
 import { Refusal } from './site/refusal.ts'
 import type { Look } from './wire/look.ts'
@@ -87,7 +86,7 @@ async function predict(
   const predictions = await answer(questions, cluster, found, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
   // The maintenance mode of its proxy excuses a back end.
-  if (!isWork || findBackEnd(questions.stop ?? '', cluster) !== undefined) return predictions
+  if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
   return predictions.map(each => ({
     ...each,
     steps: [scheduleDowntime([each.question.host], cluster), ...(each.steps ?? [])],
@@ -112,15 +111,12 @@ async function answer(
   if (restart !== undefined)
     return [predictRestart(cluster, findHost('--restart', restart, cluster, true).name)]
   const [failing = '', other] = fail
-  const backEnd: string | undefined = findBackEnd(
-    stop ?? reboot ?? (other === undefined ? failing : ''),
-    cluster,
-  )
-  if (backEnd !== undefined) {
+  const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
+  if (subject !== undefined) {
     if (reboot !== undefined)
-      throw new Refusal(`--reboot must ask the host, but a back end has no agent: use --stop ${backEnd}`)
+      throw new Refusal(`--reboot must ask the host, but a back end has no agent: use --stop ${subject.name}`)
     return addDirectors(
-      [(stop === undefined ? predictBackEndFailure : predictBackEndStop)(cluster, backEnd)],
+      [(stop === undefined ? predictServerFailure : predictServerStop)(cluster, subject)],
       cluster,
     )
   }
@@ -194,23 +190,14 @@ function listNames({ directors, realServers }: Cluster): Map<string, Named> {
   )
 }
 
-/** By its name, or by an address that only this one has. */
-function findBackEnd(word: string, cluster: Cluster): string | undefined {
-  if (listNames(cluster).has(word)) return undefined
-  const named = listBackEnds(cluster).filter(({ name }) => name === word)
-  const found =
-    named.length > 0 ? named : listBackEnds(cluster).filter(({ addresses }) => addresses.includes(word))
-  const names: string[] = found.map(({ name }) => name)
-  if (names.length > 1) throw new Refusal(`${word} has several back ends: name one of ${joinWords(names)}`)
-  return names[0]
+function findWithoutAgent(word: string, cluster: Cluster): Subject | undefined {
+  return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
 }
 
 function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
-  const { directors, realServers } = cluster
-  const backEnds = listBackEnds(cluster)
-  const names = [...directors, ...(mustBeDirector ? [] : [...realServers, ...backEnds])].map(
+  const names = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))].map(
     each => each.name,
   )
   const advice = advise(name, names, 'lvs-checks status shows their names')

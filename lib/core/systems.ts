@@ -4,7 +4,7 @@ export const families = ['debian', 'redhat'] as const
 export type Family = (typeof families)[number]
 
 /** Programs of the checks, and tools that grant access. */
-export type Program =
+export type Tool =
   | 'arping'
   | 'check_nrpe'
   | 'ip'
@@ -29,7 +29,7 @@ export interface System {
   /** The words of the installer that upgrade one package. */
   readonly upgrade: string
   /** The package of each program. */
-  readonly packages: Readonly<Record<Program, string>>
+  readonly packages: Readonly<Record<Tool, string>>
   readonly plugins: string
   readonly nrpe: { readonly folder: string; readonly unit: string; readonly user: string }
   readonly nagios: {
@@ -134,6 +134,6 @@ export function writeFor(family: Family | undefined, write: BySystem): string {
 }
 
 /** The command that installs these programs. */
-export function install(...programs: readonly Program[]): BySystem {
+export function install(...programs: readonly Tool[]): BySystem {
   return ({ installer, packages }) => `${installer} install ${programs.map(each => packages[each]).join(' ')}`
 }

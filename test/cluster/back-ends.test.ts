@@ -6,7 +6,6 @@ import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { parts } from '../../plugins/parts.ts'
 import { ask } from './pager/support.ts'
-import { withReports } from './support.ts'
 
 /** `status --save` wrote these looks at a pair with a real HAProxy. */
 const pathOf = (name: string) => `${import.meta.dirname}/../fixtures/proxy/look-${name}.json`
@@ -62,14 +61,4 @@ test('what-if --stop prints commands that a shell accepts', async () => {
     /next +On d1 and d2, .*: echo 'set server web\/app2 state drain' \| socat - \/run\/haproxy\/admin.sock\n/,
   )
   expect(await run(runWhatIf, 'app2-down', '--stop', 'app1')).toMatch(/not safe: if you stop app1/)
-})
-
-test('a back end that leaves one pool empty and another one smaller is one alarm', () => {
-  const [one, both] = [readLook('app2-down'), readLook('both-down')]
-  const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:443'], backEnds: ['app2'] }
-  const empty = both.reports
-    .filter(({ check }) => check === 'check_lvs_realserver')
-    .map(report => ({ ...report, problems: report.problems.map(each => ({ ...each, about })) }))
-  const look = withReports(one, ...empty)
-  expect(['clients', 'redundancy'].map(each => ask(look, '--about', each).state)).toEqual(['CRITICAL', 'OK'])
 })

@@ -71,7 +71,7 @@ async function compareFailover(shape: Shape, { looks, afterFailover }: Scene): P
   const status: string = showStatus(openLook(afterFailover.looks.nrpe ?? ''))
   const [dead = ''] = listHosts(shape, 'director')
   const [firstLine = ''] = status.split('\n')
-  if (!firstLine.includes(dead) || /clients (?:may )?get no/i.test(firstLine))
+  if (!firstLine.includes(dead) || /clients (?:may )?get no|overloaded/i.test(firstLine))
     problems.push(`status: ${status}`)
   for (const [way, look] of Object.entries(looks)) {
     const { predictions } = JSON.parse(await askWhatIf(look, ['--fail', dead, '--output', 'json']))

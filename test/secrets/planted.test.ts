@@ -109,6 +109,7 @@ test('nothing from the log of a service that works is stored', async () => {
     unit: 'app.service',
     services: [`TCP ${vip}:8080`],
     pools: [],
+    websites: [],
   })
 })
 
@@ -135,7 +136,9 @@ test('in the facts of the checks of a host', () =>
 
 test('in the answer of an agent of 0.11.0', async () => {
   const known: string = 'No space left on device'
-  const sent: string = (await askAgent(`failed: ${known}`)).replace(/"version":"[^"]*"/, '"version":"0.11.0"')
+  const sent: string = (await askAgent(`failed: ${known}`))
+    .replace(/"version":"[^"]*"/, '"version":"0.11.0"')
+    .replaceAll(/"defect":\{[^}]*\},/g, '')
   await search(errors.slice(1, 4), 1, error => watchCluster(answering(sent.replaceAll(known, () => error))))
 })
 

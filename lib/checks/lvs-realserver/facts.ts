@@ -10,7 +10,7 @@ import type { DefaultRoute } from '../../parsers/host/route.ts'
 import type { Socket } from '../../parsers/host/socket.ts'
 import type { Method } from '../../parsers/keepalived/model.ts'
 import type { Unit } from '../../probe/host/idle-units.ts'
-import type { Program } from '../../probe/host/listeners.ts'
+import type { ListeningProgram } from '../../probe/host/listeners.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Losses } from '../kernel/facts.ts'
 import type { FirewallFacts } from '../packet-filter/facts.ts'
@@ -172,7 +172,7 @@ export interface SocketFacts {
   /** What connections from this host came to, for TCP ports without a visible socket: `192.0.2.10:80`. */
   readonly asked: Readonly<Record<string, Answer>>
   /** Who listens on a port that has a problem. */
-  readonly programs?: readonly Program[]
+  readonly programs?: readonly ListeningProgram[]
   /** Services of systemd that may explain a port without a socket. */
   readonly units?: readonly Unit[]
 }

@@ -5,7 +5,7 @@ import { quote } from '../../core/text.ts'
 import { listVipsWithoutVrrp } from '../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readModel } from '../../probe/host/config-model.ts'
-import { type Look, prepareLook } from '../../probe/host/look-ahead.ts'
+import { type FindFirstHop, prepareLook } from '../../probe/host/look-ahead.ts'
 import { findOwnAddresses } from '../../probe/host/own-address.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -47,7 +47,10 @@ export async function gatherPing(
 const mostLooks = 5
 
 /** Looks at the own path of this host to targets that do not answer. */
-async function lookAtSilent(targets: readonly TargetFacts[], look: Look): Promise<readonly TargetFacts[]> {
+async function lookAtSilent(
+  targets: readonly TargetFacts[],
+  look: FindFirstHop,
+): Promise<readonly TargetFacts[]> {
   const silent = targets.filter(each => isSilent(each) && !isOfLoopback(addressOf(each))).slice(0, mostLooks)
   if (silent.length === 0) return targets
   const looks = silent.map(async each => [each, await look(addressOf(each))] as const)

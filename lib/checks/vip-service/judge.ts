@@ -1,6 +1,6 @@
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, group, override, statementsOf, worstImpact } from '../../core/finding.ts'
+import { type About, type Finding, group, override, statementsOf } from '../../core/finding.ts'
 import type { RequestResult } from '../../core/observed.ts'
 import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
@@ -23,7 +23,7 @@ import type { HttpGiven } from './http/options.ts'
 import { addressOf, portOf } from './http/request.ts'
 import type { ServiceOptions } from './options.ts'
 import { judgeRealServers } from './real-servers/judge.ts'
-import { report } from './rules.ts'
+import { report, withholdsAnswer } from './rules.ts'
 import { judgeTcp } from './tcp/judge.ts'
 import { type TcpGiven, vipOf } from './tcp/options.ts'
 import { judgeSample, judgeSamples } from './tls/judge/old-certificates.ts'
@@ -141,7 +141,7 @@ function observeRequest(
 ): RequestResult {
   const servers = direct.flatMap(({ name, address, finding, seconds }) => {
     const answers: boolean = finding.state === 'OK' && seconds !== undefined
-    const fails: boolean = hasFailed(finding) && worstImpact(statementsOf(finding)) !== undefined
+    const fails: boolean = statementsOf(finding).some(each => hasFailed(each) && withholdsAnswer(each.rule))
     return answers || fails ? { address, port: parseEndpoint(name)?.port, answers, seconds } : []
   })
   const seconds: number | undefined = findMedianTime(throughVip)

@@ -25,6 +25,12 @@ export const serviceRules = {
 
 export const report = makeReporter(serviceRules)
 
+/** Otherwise clients still get their answer, as with a certificate that expires soon. */
+export function withholdsAnswer(rule: string | undefined): boolean {
+  const rules: Rules = serviceRules
+  return rules[rule ?? '']?.clients === 'all fail'
+}
+
 /** What one connection to any server can show. check_lvs_realserver has these rules too, with its own links and options. */
 export const serverRules = {
   ...connectionRules,

@@ -1,5 +1,6 @@
 import type { Parts, Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import type { Fault, Harm, Target } from './fault.ts'
 
 /** Returns the search for the worst harm to each target. Its result is empty if clients do not feel a fault. */
@@ -20,12 +21,19 @@ export function indexHarms({
       place === 'service' ? 'seen' : 'expected',
     )
     const harms = new Map<Target, Harm>()
+    const findPart = (target: Target): Harm['part'] => {
+      const { websites, pools } =
+        hurting.find(
+          each => each.rule === 'no-back-end' && typeof target !== 'string' && each.services?.has(target),
+        )?.about ?? {}
+      return (websites ?? pools) && { websites, pools }
+    }
     const add = (statement: Statement, state: Harm['state'], targets: readonly Target[]) => {
       for (const target of targets) {
         const known = harms.get(target)
         const isSeen = statement.place === 'service'
         if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
-          harms.set(target, { target, state, statement, isSeen })
+          harms.set(target, { target, state, statement, isSeen, part: findPart(target) })
       }
     }
     for (const each of seen) {
@@ -40,7 +48,10 @@ export function indexHarms({
         seen.length > 0 &&
         (isVague || (each.clients === 'all fail' && typeof target !== 'string' && target.test === 'asked'))
       const targets = listTargets(each).filter(target => !isRefuted(target))
-      add(each, each.clients === 'all fail' ? 'CRITICAL' : 'WARNING', targets)
+      // A tree shows what clients get, also if no request asks for their website.
+      const isCertain =
+        each.clients === 'all fail' || (hasTrait(each.rule, 'of back end') && each.state === 'CRITICAL')
+      add(each, isCertain ? 'CRITICAL' : 'WARNING', targets)
     }
     // Ping is the only witness for a VIP whose services nobody asks.
     for (const each of [...alike, ...consequences])

@@ -32,7 +32,8 @@ function expectPlanned(cluster: Cluster): (statement: Statement) => boolean {
   const planned = new Set(names.filter(name => name !== last || others.length > 0 || isOneHost))
   const isAnyPlanned = (...names: readonly (string | undefined)[]) =>
     names.some(name => planned.has(name ?? ''))
-  return ({ rule, host, peer, place, servers }) => {
+  return ({ rule, host, peer, place, servers, values }) => {
+    if (values.downtime !== undefined) return true
     if (hasTrait(rule, 'unexpected role')) return isAnyPlanned(...able, ...unknown, ...absent)
     // Each restart of a director changes the roles of the others, but its absence does not.
     if (rule === 'flapping' && isAnyPlanned(...able)) return true

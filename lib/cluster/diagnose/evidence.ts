@@ -6,7 +6,6 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { readDefect } from '../wire/older-trees.ts'
 import type { CutOff, Fault, SignOfLife } from './fault.ts'
 import { listUsed } from './health-checks.ts'
 import { traceOrigins } from './trace.ts'
@@ -47,8 +46,7 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
     return !isKnown && (place === 'director' || place === 'real server') ? [host] : []
   }
   const isSilence: boolean = hasTrait(rule, 'of back end')
-    ? values.witnesses === undefined &&
-      locateDefect(values.defect ?? readDefect(`${values.cause}`).kind) === 'way'
+    ? values.witnesses === undefined && values.defect !== undefined && locateDefect(values.defect) === 'way'
     : check === 'check_ipvs_drift' &&
       values.reachedByOtherDirector === undefined &&
       `${values.failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))

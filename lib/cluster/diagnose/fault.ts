@@ -1,3 +1,4 @@
+import type { About } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import type { Service } from '../model/parts.ts'
@@ -37,6 +38,8 @@ export type Target = Service | string
 export interface Harm {
   readonly target: Target
   readonly state: 'CRITICAL' | 'WARNING'
+  /** Only these websites or pools of the service fail. */
+  readonly part?: Pick<About, 'websites' | 'pools'> | undefined
   /** The statement that shows it. */
   readonly statement: Statement
   /** A connection through the VIP has shown it. Otherwise another check expects it. */

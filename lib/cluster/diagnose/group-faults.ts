@@ -22,7 +22,8 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Statement)
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
-    const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, cluster))
+    const felt = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
+    const hurting = felt.filter(each => doesHurt(each, consequences, cluster))
     const hurtsUsers = hurting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
@@ -51,7 +52,11 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Statement)
   )
   const shown = new Set(open.flatMap(({ consequences }) => consequences))
   const hidden = new Set(
-    excused.flatMap(({ consequences }) => consequences.filter(each => !isExpected(each))),
+    excused.flatMap(({ alike, consequences }) =>
+      consequences.filter(
+        each => !isExpected(each) && !(each.place === 'service' && alike.some(isWebsiteInDowntime)),
+      ),
+    ),
   ).difference(shown)
   const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
     (one, other) =>
@@ -70,6 +75,11 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Statement)
     const harms = listHarms({ ...draft, consequences })
     return { ...draft, consequences, harms, state: stateOf(draft.cause, consequences) }
   })
+}
+
+/** Only such a downtime also excuses the requests that fail. */
+function isWebsiteInDowntime({ values }: Statement): boolean {
+  return values.downtime === 'website' && values.isHeld === true
 }
 
 /** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
@@ -105,7 +115,9 @@ function keyOf(statement: Statement): string {
   if (shows === 'service' && rule !== 'wrong-source')
     return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
-  return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
+  return check === 'check_keepalived_config'
+    ? rule
+    : `${place} ${rule} ${variant} ${about} ${statement.about.pools ?? ''}`
 }
 
 /** What the checks of services have seen counts more than what other checks expect. */

@@ -5,6 +5,7 @@ import { describeFailure } from '../agent/summarize.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
+import type { SentProgram } from '../wire/program.ts'
 
 /**
  * Finds the hosts of --planned and --downtimes in the cluster. Only a name that a person has typed must be known: a
@@ -16,7 +17,8 @@ export function findPlannedHosts(
 ): Pick<Look, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
-  const backEnds: NamedHost[] = listBehindProxies(views)
+  const programs = views.flatMap(each => each.programs ?? [])
+  const backEnds: NamedHost[] = listBehindProxies(programs)
   const hosts = [...own, ...backEnds]
   const names = new Map([
     ...own.flatMap(({ name, addresses }) =>
@@ -27,6 +29,12 @@ export function findPlannedHosts(
     ),
     ...hosts.map(({ name }) => [name, name] as const),
   ])
+  const websites = new Set(
+    programs.flatMap(({ websites = [], pools }) => [
+      ...websites.flatMap(each => each.names),
+      ...pools.map(({ name }) => name),
+    ]),
+  )
   const findAll = (word: string): string[] => {
     const addresses = [word, ...(own.find(({ name }) => name === names.get(word))?.addresses ?? [])]
     // A monitoring system may know a back end with its domain. Several of them may run on one host.
@@ -34,21 +42,20 @@ export function findPlannedHosts(
       each =>
         [word, word.split('.')[0]].includes(each.name) || each.addresses.some(one => addresses.includes(one)),
     )
-    return [names.get(word) ?? [], behind.map(({ name }) => name)].flat()
+    return [names.get(word) ?? [], behind.map(({ name }) => name), websites.has(word) ? word : []].flat()
   }
   const unknown = planned.find(each => findAll(each).length === 0)
   if (unknown === undefined) return { planned: [...new Set([...planned, ...downtimes].flatMap(findAll))] }
   const advice = advise(
     unknown,
-    hosts.map(({ name }) => name),
+    [...hosts.map(({ name }) => name), ...websites],
     'lvs-checks status shows their names',
   )
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
 }
 
 /** The servers that the agents have reported. Each name once, with its addresses: with and without their ports. */
-function listBehindProxies(views: Look['views']): NamedHost[] {
-  const programs = views.flatMap(each => each.programs ?? [])
+function listBehindProxies(programs: readonly SentProgram[]): NamedHost[] {
   const servers = programs.flatMap(({ pools }) => pools.flatMap(each => each.servers))
   return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
     name,

@@ -25,6 +25,7 @@ import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { runPlan } from './run-plan.ts'
 import { Survey, type Urgency } from './survey.ts'
+import { recallUsedPools } from './used-pools.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
 const beforeChecks = { first: 2_000, others: 500 }
@@ -88,6 +89,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       sources: directors.map(each => toSource(each, deadline.today())),
       preferences: [...site.preferences, ...options.preference],
       failoverTested: site['failover-tested'],
+      unusedPools: site['unused-pools'],
+      usedPools: await recallUsedPools(gathered, options, context.probes),
       ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),

@@ -23,7 +23,7 @@ import { indexVips } from './vips.ts'
 export interface Cluster
   extends Parts,
     Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age'>,
-    Required<Pick<Look, 'planned' | 'preferences' | 'accepted' | 'naming' | 'notes'>> {
+    Required<Pick<Look, 'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes'>> {
   /** Why nothing was checked. */
   readonly failure: Look['problem']
   /** In the order of the configuration. An answer of a service has removed those that it refutes. */
@@ -58,6 +58,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
     age,
+    unusedPools: look.unusedPools ?? [],
     failure: look.problem,
     problems,
     results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),

@@ -13,7 +13,6 @@ import { followOwnServers } from './own-servers.ts'
 import type { Parts } from './parts.ts'
 import type { Statement } from './problem.ts'
 import { judgeAnnouncements } from './problems/announcements.ts'
-import { blameRefusedProxy, compareBackEnds } from './problems/back-ends.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
 import { judgeGateways } from './problems/gateways.ts'
@@ -22,11 +21,14 @@ import { reportLapses } from './problems/lapses.ts'
 import { isOfFollower, judgeLeaderships } from './problems/leaders.ts'
 import { addLocalServices } from './problems/local-services.ts'
 import { judgeMovedAddresses } from './problems/moved-addresses.ts'
+import { blameRefusedProxy } from './problems/refused-proxy.ts'
 import { listStatements, toReport } from './problems/statements.ts'
 import { addStoppers, blameOwnService } from './problems/stoppers.ts'
 import { isLeftToScript } from './problems/table-scripts.ts'
+import { judgeTrees } from './problems/trees.ts'
 import { compareTunnels } from './problems/tunnels.ts'
 import { addOwnership } from './problems/vip-ownership.ts'
+import { addWitnesses } from './problems/witnesses.ts'
 import { joinTwinMarks } from './twin-marks.ts'
 
 /** One check sees one host. These passes correct what it could not know. */
@@ -59,8 +61,9 @@ export function listProblems(
 ): readonly Statement[] {
   if (look.problem !== undefined) return [reportUnreadable(look.problem)]
   const judges: readonly ((reports: readonly Report[]) => readonly Report[])[] = [
-    // It replaces the guesses of agents.
+    // These two replace what agents have judged alone.
     reports => compareTunnels({ ...look, reports }, parts),
+    reports => judgeTrees({ ...look, reports }, parts),
     // These only read facts, so their order does not matter.
     reports => [
       ...reports,
@@ -86,7 +89,7 @@ export function listProblems(
     all => all.map(each => blameRefusedProxy(each, parts)),
     all => addLocalServices(all, look, parts, states),
     // It removes problems that explain the failure of a standby, so it comes after that search.
-    all => compareBackEnds(all, parts),
+    all => addWitnesses(all, parts),
   ]
   return passes.reduce<readonly Statement[]>(
     (known, pass) => pass(known),

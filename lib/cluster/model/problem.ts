@@ -82,3 +82,8 @@ export function doesHurt(
     !(services?.size && each.services?.isDisjointFrom(services))
   return place !== 'real server' || !others.some(isRemoval)
 }
+
+/** A standby has no server in a pool that works on the director with the clients. */
+export function lacksPool({ rule, values }: Statement): boolean {
+  return rule === 'no-back-end' && values.role === 'standby'
+}

@@ -2,7 +2,7 @@
 import { findBalancer } from '../../balancers/balancers.ts'
 import { ipvs } from '../../balancers/ipvs/balancer.ts'
 import { readVirtualServer } from '../../balancers/ipvs/tree.ts'
-import { type Pool, type Server, splitAddress, type Tree } from '../../balancers/tree.ts'
+import { hasServer, listPoolNames, type Pool, splitAddress, type Tree } from '../../balancers/tree.ts'
 import { parseAddress } from '../../core/address.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { AddressIndex } from '../site/address-index.ts'
@@ -153,9 +153,29 @@ function groupByService<Part extends Pick<Pool, 'services'>>(parts: readonly Par
   return groups
 }
 
-/** A name stands for one server, or for a host with all servers on it. */
-export function isOn(name: string): (server: Server) => boolean {
-  return server => server.host === name || server.name === name
+/** The websites that the director with the clients serves from a pool, but that a standby does not know. */
+export function listMissingWebsites(
+  { branches }: Service,
+  standby: string,
+  directors: readonly Director[],
+): string[] {
+  const now: Branch | undefined = branches.find(({ isActive }) => isActive)
+  const next: Branch | undefined = branches.find(({ director }) => director === standby)
+  if (now === undefined || next === undefined || now === next) return []
+  const known = new Set(next.websites.flatMap(({ names }) => names))
+  const forAnyName = new Set(
+    listPoolNames(next.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
+  )
+  const working = new Set(now.pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.name)))
+  // Each director may have a website under its own name.
+  const isOwn = (name: string): boolean =>
+    directors.some(each => each.name.split('.')[0] === name.split('.')[0])
+  return now.websites.flatMap(website => {
+    const isServed = listPoolNames([website]).some(pool => working.has(pool) && !forAnyName.has(pool))
+    return isServed && !website.names.some(name => known.has(name) || isOwn(name))
+      ? (website.names[0] ?? [])
+      : []
+  })
 }
 
 /** What the manuals of these balancers call their servers. */

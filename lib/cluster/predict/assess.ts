@@ -33,7 +33,7 @@ import {
   stateOf,
 } from './prediction.ts'
 import { judgePresent } from './present.ts'
-import { findLeaders } from './services/places.ts'
+import { findLeaders } from './services/leading.ts'
 import { listScripts } from './way/handicaps.ts'
 import { judgeWays } from './way/judge.ts'
 
@@ -122,7 +122,7 @@ export function addServers(
   const services = new Map<string, ServiceCourse>()
   for (const course of [main, ...losses].flatMap(each => each.services)) {
     const director = findSimulated(situation, course.director)
-    const place = `${course.director} ${director && translateKey(course.key, director, situation)}`
+    const place = `${course.director} ${director && translateKey(course.key, director, situation)} ${course.pool}`
     const earlier = services.get(place)
     services.set(place, earlier === undefined ? course : joinCourses(earlier, course))
   }

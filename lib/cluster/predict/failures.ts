@@ -1,7 +1,9 @@
 /** Unplanned failures. */
 
 import { elsewhere } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
 import { joinWords } from '../../core/text.ts'
+import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -11,10 +13,12 @@ import { addDirectors, addServers, assess } from './assess.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
-import { listBackEnds, predictBackEndFailure } from './services/back-ends.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
-import { predictServerFailure } from './services/real-server.ts'
+import { predictServerFailure } from './services/server.ts'
+import { listSubjects } from './services/subjects.ts'
+import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
+import { cannotPredict } from './words.ts'
 
 /** A director dies, or one of its trackers fails. */
 export interface Failure {
@@ -22,7 +26,7 @@ export interface Failure {
   readonly tracker?: Tracked
 }
 
-/** Every single failure: each director, all that it tracks, each real server and each back end. */
+/** Every single failure: each director, all that it tracks, each server, and each host with several servers. */
 export function predictFailures(cluster: Cluster): Prediction[] {
   const ofDirectors = cluster.situation.directors.flatMap(director =>
     listFailures(director).map(each => predictFailure(cluster, [each])),
@@ -30,19 +34,15 @@ export function predictFailures(cluster: Cluster): Prediction[] {
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
-  const ofServers = cluster.realServers.flatMap(each =>
+  const ofServers = listSubjects(cluster).flatMap(each =>
     both.has(each.name) ? [] : predictServerFailure(cluster, each),
-  )
-  const own = new Set([...cluster.directors, ...cluster.realServers].map(({ name }) => name))
-  const ofBackEnds = listBackEnds(cluster).flatMap(({ name }) =>
-    own.has(name) ? [] : predictBackEndFailure(cluster, name),
   )
   // Each failure would end a split brain, but the cluster is not safe.
   const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
   return [
     ...(stateOf(present) === 'CRITICAL' ? [present] : []),
     ...ofDirectors,
-    ...addDirectors([...ofServers, ...ofBackEnds], cluster),
+    ...addDirectors(ofServers, cluster),
   ]
 }
 
@@ -73,17 +73,40 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   ])
   const condition = joinWords(failures.map(each => describeQuestion({ kind: 'fail', ...each })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
+  const rest = { ...cluster, situation: after }
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,
+    ...failures.flatMap(each => judgeLostLink(each, rest)),
+    ...dead.flatMap(each => judgeUnknownPools(rest, each)),
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const rest = { ...cluster, situation: after }
   const servers = dead.flatMap(each => findUsedServer(each, rest) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(each => predictServerFailure(rest, each)),
     cluster,
+  )
+}
+
+/** Without its interface, the servers on a director are lost too. But it may have them on another one. */
+function judgeLostLink({ host, tracker }: Failure, rest: Cluster): Problem[] {
+  const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
+  if (subject === undefined) return []
+  const own = rest
+    .findDirector(host)
+    ?.description?.addresses.filter(each => familyOf(each) === 4 && !isLoopbackAddress(each))
+  const concerns = predictServerFailure(rest, subject).concerns.filter(({ rule }) => rule !== 'table-unknown')
+  if (own?.length === 1) return concerns
+  return concerns.flatMap(({ state, text, because, about }) =>
+    state === 'OK' || state === 'WARNING'
+      ? []
+      : cannotPredict(`${because}, and the other directors may reach it through ${tracker?.name}`, [], {
+          text: state === 'UNKNOWN' ? text : `it is unknown whether ${text}`,
+          about,
+          values: { reason: 'link of servers' },
+          isByDesign: true,
+        }),
   )
 }
 

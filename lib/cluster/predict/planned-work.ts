@@ -16,30 +16,33 @@ import {
 } from './prediction.ts'
 import type { Return } from './reboot/judge.ts'
 import { findUsedServer } from './services/places.ts'
-import { predictServerStop } from './services/real-server.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
+import { predictServerStop } from './services/server.ts'
 import { findProgress } from './services/stop/progress.ts'
-import { listDrainSteps } from './services/stop/steps.ts'
+import { listDrainSteps, listReturnSteps } from './services/stop/steps.ts'
+import { judgeUnknownPools } from './services/takeover.ts'
 import { fitToHost } from './words.ts'
 
 export function predictStop(cluster: Cluster, host: string): Prediction {
-  const [down, up] = stopAndStart(cluster, { kind: 'stop', host })
+  const [stopped, up] = stopAndStart(cluster, { kind: 'stop', host })
+  const { undo: _, ...down } = stopped
   const back = `when it starts again, ${up.vips.some(hasMoved) ? up.outcome : 'no VIP moves'}`
   return {
     ...down,
-    steps: listSteps(cluster, down, fix('Do your work, then start keepalived', daemon.start)),
+    steps: listSteps(cluster, stopped, fix('Do your work, then start keepalived', daemon.start)),
     notes: [...down.notes, ...(isAllowed(down) ? [back] : [])],
   }
 }
 
 /** @param restored what its agent has found out about its next boot */
 export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
-  const [down, up] = stopAndStart(cluster, { kind: 'reboot', host })
+  const [stopped, up] = stopAndStart(cluster, { kind: 'reboot', host })
+  const { undo: _, ...down } = stopped
   const returned = addReturn(down, restored)
   const concerns = [...up.concerns, ...judgeSchedulers(cluster, host)]
   const whole = restored.startsKeepalived ? addStart(returned, down, { ...up, concerns }) : returned
   const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
-  return { ...whole, steps: listSteps(cluster, down, last, whole) }
+  return { ...whole, steps: listSteps(cluster, stopped, last, whole) }
 }
 
 function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
@@ -66,20 +69,29 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
   }
 }
 
-/** keepalived starts again with the files on its disk. The steps of `down` drain the real server that the director is too. */
-function stopAndStart(cluster: Cluster, question: Question): [down: Prediction, up: Prediction] {
+/** Its steps drain the servers that run on the director, and `undo` brings them back. */
+type Stopped = Prediction & { readonly undo: readonly Step[] }
+
+/** keepalived starts again with the files on its disk. */
+function stopAndStart(cluster: Cluster, question: Question): [down: Stopped, up: Prediction] {
   const { host } = question
   const { after, ...own } = assess(cluster, question, [{ kind: 'stops', director: host }])
   const stopped = { ...cluster, situation: after }
   const [only, other] = after.directors.filter(({ keepalived }) => keepalived === 'running')
   const alone: string = only?.model.instances.length === 0 ? 'is the only director' : 'has no standby'
   const notes = [...own.notes, ...(only && !other ? [`${only.name} ${alone} meanwhile`] : [])]
-  const concerns = sortConcerns([...own.concerns, ...judgeOtherWork(own, cluster)])
+  const concerns = sortConcerns([
+    ...own.concerns,
+    ...judgeOtherWork(own, cluster),
+    ...judgeUnknownPools(stopped, host),
+  ])
   const server = findUsedServer(host, stopped)
   const lost: Prediction[] = server === undefined ? [] : [predictServerStop(stopped, server)]
-  const steps = server && listDrainSteps(findProgress(stopped, server), !cluster.isFilesOnly)
+  const progress = server && findProgress(stopped, server)
+  const steps = progress && listDrainSteps(progress, !cluster.isFilesOnly)
+  const undo: Step[] = progress === undefined ? [] : listReturnSteps(progress)
   return [
-    { ...addServers({ ...own, notes, concerns }, lost, cluster), steps },
+    { ...addServers({ ...own, notes, concerns }, lost, cluster), steps, undo },
     assessStart(stopped, question, cluster.findDirector(host)?.next),
   ]
 }
@@ -111,7 +123,7 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
 }
 
 /** @param whole with the return of the director. No step may begin the work unless its verdict allows that */
-function listSteps(cluster: Cluster, down: Prediction, last: Action, whole = down): Step[] {
+function listSteps(cluster: Cluster, down: Stopped, last: Action, whole: Prediction = down): Step[] {
   const { host } = down.question
   const { keepalived } = findSimulated(cluster.situation, host) ?? {}
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
@@ -129,8 +141,6 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole = dow
     { status: isStopped ? 'done' : isReady ? 'next' : 'later', action: fitToHost(cluster, host, stop) },
     ...drain,
     { status: isStopped && isReady && isDrained ? 'next' : 'later', action: fitToHost(cluster, host, last) },
-    ...(drain.length > 0
-      ? [{ status: 'later', action: elsewhere(fix(`Give ${host} its weight back`)) } as const]
-      : []),
+    ...down.undo,
   ]
 }

@@ -1,11 +1,13 @@
 /** "Safe" would be false if clients are hurt already, and the event does not cure that. */
 
 import { elsewhere } from '../../core/action.ts'
+import { joinAbout } from '../../core/finding.ts'
 import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement, nameService } from '../model/names.ts'
 import { doClientsNotice, doesHurt, type Problem, type Statement } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause } from './words.ts'
 
@@ -55,7 +57,13 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   if (first === undefined) return []
   const shown = (lasts.length > 0 ? lasts : unknown).filter(({ place }) => place === 'service')
   const services = [...new Set(shown.flatMap(each => [...(each.services ?? [])]))]
-  const names = services.map(nameService)
+  const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
+  const names =
+    websites.length + pools.length === 0
+      ? services.map(nameService)
+      : websites.length > 0
+        ? websites
+        : pools.map(each => `the pool ${each}`)
   const common = {
     because: describeStatement(first, cluster, 'short'),
     actions: [elsewhere(findCause)],
@@ -76,7 +84,9 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
 /** The one real server behind a problem. Health checks keep clients away from it when it is gone. */
 function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
   const { place, servers, clients } = problem
-  if (place === 'service' && clients === 'all fail') return undefined
+  // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
+  if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of back end'))
+    return undefined
   const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
   const names = new Set(reasons.flatMap(each => [...(each.servers ?? [undefined])]))
   return names.size === 1 ? [...names][0] : undefined

@@ -28,9 +28,11 @@ export function formatPlace(
   return `${isThere ? `${director}:` : ''}${file}:${line}`
 }
 
-/** `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1` */
-export function nameServices(services: readonly { readonly key: string }[]): string {
-  const names = services.map(({ key }) => shortenKey(key).replace(/^FWM /, 'fwmark '))
+/** `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1`, or the names of their websites. */
+export function nameServices(services: readonly Pick<ServiceCourse, 'key' | 'websites'>[]): string {
+  const names = services.flatMap(
+    ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
+  )
   return joinWords([...new Set(names)], 3)
 }
 

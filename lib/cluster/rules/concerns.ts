@@ -65,6 +65,8 @@ export type ReasonId =
   | 'not the leader'
   | 'not run'
   | 'drop rule stays'
+  | 'pools unseen'
+  | 'link of servers'
   | 'back end role'
   | 'back end unproven'
 

@@ -181,6 +181,13 @@ export const siteSchema = z.strictObject({
     .describe(
       'Tracked scripts that only the leader of a database passes: they fail on each standby on purpose.',
     ),
+  'unused-pools': z
+    .array(text.max(300))
+    .max(1000)
+    .optional()
+    .describe(
+      'Pools of HAProxy or nginx that no client uses, by their names there. They may be without a server.',
+    ),
   options: z
     .record(z.string(), options)
     .default({})

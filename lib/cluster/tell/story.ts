@@ -1,3 +1,4 @@
+import { describeSkipped } from '../../balancers/program.ts'
 import { type About, aboutAll } from '../../core/finding.ts'
 import { type Folded, longestFirstLine } from '../../core/fold.ts'
 import type { NonEmpty } from '../../core/group-alike.ts'
@@ -103,6 +104,7 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
       ...describeShares(cluster),
       ...adviseOnServices(cluster),
       ...describeUnchecked(cluster),
+      ...describeSkipped(cluster.directors.flatMap(({ programs }) => programs)),
       ...(causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : []),
     ],
     unknowns: describeUnknown(cluster),

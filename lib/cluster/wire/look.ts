@@ -109,6 +109,9 @@ export const lookSchema = z.object({
   failoverTested: names.optional(),
   /** Tracked scripts that only the leader of a database passes. */
   leaderScripts: names.optional(),
+  /** The pools that the site file calls unused, and those that earlier looks have seen in use. */
+  unusedPools: names.optional(),
+  usedPools: names.optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */
   accepted: names.optional(),
   /** The words that name this cluster on a command line: `--site shop.yaml`. */

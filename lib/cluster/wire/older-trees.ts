@@ -79,7 +79,7 @@ function inferObservations(
 }
 
 /** describeDefect() still has the words of these agents. */
-export function readDefect(reason: string): Defect {
+function readDefect(reason: string): Defect {
   const [, number, more] = /^the health check gets (?:status|error) (\d+)(?:, (.*))?$/.exec(reason) ?? []
   const detail: string | undefined = more ?? /^[^(]* \((.*)\)$/.exec(reason)?.[1]
   const code: number | undefined = number === undefined ? undefined : Number(number)

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { nftShortcuts } from '../../core/permissions.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sudoersRule, sudoersUser, withTimeout } from '../../core/sudoers-word.ts'
-import { listSystems, type Program, systems } from '../../core/systems.ts'
+import { listSystems, systems, type Tool } from '../../core/systems.ts'
 import { usualUsers } from './account.ts'
 import type { Agent } from './agent.ts'
 import type { Barrier } from './barrier.ts'
@@ -128,7 +128,7 @@ function addShortcuts(words: readonly string[]): (readonly string[])[] {
 }
 
 function installPrograms(programs: readonly string[], { family }: Host): string[] {
-  const missing: readonly Program[] = programs.filter(isNeeded)
+  const missing: readonly Tool[] = programs.filter(isNeeded)
   if (missing.length === 0) return []
   if (family === undefined) return [`# Install these programs: ${missing.join(' ')}`]
   const { installer, packages } = systems[family]

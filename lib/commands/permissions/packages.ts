@@ -1,6 +1,6 @@
-import type { Program } from '../../core/systems.ts'
+import type { Tool } from '../../core/systems.ts'
 
-export const neededPrograms: readonly Program[] = [
+export const neededPrograms: readonly Tool[] = [
   'arping',
   'ip',
   'ipvsadm',
@@ -13,6 +13,6 @@ export const neededPrograms: readonly Program[] = [
 ]
 
 /** Programs of the checks, and tools that grant access. The checks do without all other programs. */
-export function isNeeded(program: string): program is Program {
+export function isNeeded(program: string): program is Tool {
   return neededPrograms.some(each => each === program)
 }

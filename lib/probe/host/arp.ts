@@ -1,6 +1,6 @@
 import { fix, type Hint, orElse, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import type { Program } from '../../core/systems.ts'
+import type { Tool } from '../../core/systems.ts'
 import {
   type ArpingKind,
   type ArpingRequest,
@@ -158,7 +158,7 @@ function readAnswer(
 }
 
 /** Adds the package to install if the program is missing. */
-async function withPackage(problem: Failure, program: Program, probes: Asking): Promise<Failure> {
+async function withPackage(problem: Failure, program: Tool, probes: Asking): Promise<Failure> {
   if (problem.kind !== 'missing') return problem
   return { ...problem, hint: [fix('Install it', await installCommand(program, probes))] }
 }

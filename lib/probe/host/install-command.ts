@@ -1,8 +1,8 @@
-import { install, type Program, writeFor } from '../../core/systems.ts'
+import { install, type Tool, writeFor } from '../../core/systems.ts'
 import type { Probes } from '../probes.ts'
 
 /** The command that installs a program on this host. */
-export async function installCommand(program: Program, probes: Pick<Probes, 'thisHost'>): Promise<string> {
+export async function installCommand(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<string> {
   const { family } = await probes.thisHost()
   return writeFor(family, install(program))
 }

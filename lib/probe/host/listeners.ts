@@ -11,7 +11,7 @@ import { readTextFile } from './text-file.ts'
 type Asking = Pick<Probes, 'command' | 'readFile'>
 
 /** The program that listens on a TCP port, as far as this user can see it. */
-export interface Program {
+export interface ListeningProgram {
   readonly port: number
   readonly name?: string
   readonly unit?: string
@@ -40,9 +40,9 @@ export async function findPrograms(
   ports: ReadonlySet<number>,
   probes: Asking,
   deadline: Deadline,
-): Promise<Program[]> {
+): Promise<ListeningProgram[]> {
   const byPort = Map.groupBy(await listListeners(ports, probes, deadline), ({ port }) => port)
-  const found = [...byPort].map(async ([port, same]): Promise<Program[]> => {
+  const found = [...byPort].map(async ([port, same]): Promise<ListeningProgram[]> => {
     const processes = same.flatMap(each => each.processes).slice(0, processLimit)
     const pids = [...new Set(processes.map(({ pid }) => pid))]
     const [name, ...otherNames] = new Set(processes.map(each => each.name))

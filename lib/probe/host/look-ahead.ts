@@ -4,7 +4,7 @@ import { waitAtMost } from '../pause.ts'
 import type { Probes } from '../probes.ts'
 import type { FirstHop } from './first-hop.ts'
 
-export type Look = (address: string) => Promise<FirstHop | undefined>
+export type FindFirstHop = (address: string) => Promise<FirstHop | undefined>
 
 /** Milliseconds. By then the kernel has found the neighbour, or has given up. */
 const searchMs = 3_100
@@ -19,7 +19,7 @@ export function prepareLook(
   answer: Promise<object>,
   probes: Probes,
   deadline: Deadline,
-): Look {
+): FindFirstHop {
   const look = async (address: string) =>
     (await import('./first-hop.ts')).findFirstHop(address, probes, deadline)
   const known = deadline.isHurried && target !== undefined ? parseAddress(target)?.text : undefined

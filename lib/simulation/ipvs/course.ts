@@ -6,6 +6,10 @@ export interface ServiceCourse {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
+  /** Only behind a proxy. `before` and `after` then have the names of the servers. */
+  readonly pool?: string
+  /** Those of the pool, if they have names. */
+  readonly websites?: readonly string[]
   readonly director: string
   /** The director that had its clients, if that is another one. */
   readonly from?: string
@@ -64,6 +68,10 @@ export type OutcomeReason =
   | 'ha_suspend'
   | 'start'
   | 'alpha'
+  /** Of `unknown`: the database must first choose another leader, nothing shows that another server works, or the pool is unknown. */
+  | 'leader'
+  | 'unproven'
+  | 'pool unseen'
   /** Of `missing`: its file lacks the virtual server too. */
   | 'not configured'
 

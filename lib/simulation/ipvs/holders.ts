@@ -39,6 +39,16 @@ export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMa
   return placed
 }
 
+/** The directors that may run, and among them those that get the clients of a VIP or an instance. */
+export function indexHolders({ directors }: Situation): {
+  alive: readonly Director[]
+  find(leader: string): readonly Director[]
+} {
+  const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
+  const held = new Map(alive.map(each => [each, listHeld(each)]))
+  return { alive, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
+}
+
 /** Its VIPs, and the names of their instances. */
 function listHeld({ model, instances }: Director): ReadonlySet<string> {
   const own = model.instances.filter(

@@ -129,7 +129,7 @@ export function listLikely(
   return [...new Set(vips)]
 }
 
-type Server = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
+type ExpectedServer = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
   Partial<Pick<DescribedRealServer, 'checkers'>> &
   Pick<Target, 'tunnel'>
 
@@ -137,8 +137,9 @@ type Server = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
 function serversHere(
   { realServers, sorryServer }: DescribedVirtualServer,
   own: ReadonlySet<string>,
-): Server[] {
-  const all: readonly Server[] = sorryServer === undefined ? realServers : [...realServers, sorryServer]
+): ExpectedServer[] {
+  const all: readonly ExpectedServer[] =
+    sorryServer === undefined ? realServers : [...realServers, sorryServer]
   return all.filter(({ address }) => own.has(address))
 }
 
@@ -153,7 +154,7 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
 
 /** Only if all health checks use one other port of the real server. */
 function findCheckPort(
-  { checkers = [] }: Pick<Server, 'checkers'>,
+  { checkers = [] }: Pick<ExpectedServer, 'checkers'>,
   service: ServicePort | undefined,
 ): Pick<Target, 'checkPort'> {
   const [port, ...others] = new Set(
@@ -167,7 +168,7 @@ function findCheckPort(
 /** The port that must be open. If the kernel balances every port, those of the options or of the health checks. */
 function portsOf(
   { protocol }: DescribedVirtualServer,
-  { method, port: own, checkers = [] }: Omit<Server, 'address'>,
+  { method, port: own, checkers = [] }: Omit<ExpectedServer, 'address'>,
   service: Service,
   named: readonly ServicePort[],
 ): readonly (ServicePort | undefined)[] {

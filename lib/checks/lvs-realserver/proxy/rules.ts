@@ -18,6 +18,8 @@ export interface PoolValues {
   readonly seconds?: number
   readonly pool?: string
   readonly isHeld?: boolean
+  /** What has a downtime that excuses it. */
+  readonly downtime?: 'website' | 'servers'
 }
 
 export const proxyRules = {

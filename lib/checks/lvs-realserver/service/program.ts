@@ -4,7 +4,7 @@ import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Unit } from '../../../probe/host/idle-units.ts'
-import type { Program } from '../../../probe/host/listeners.ts'
+import type { ListeningProgram } from '../../../probe/host/listeners.ts'
 import { commandToSet, commandToStart, keepSysctls, type Setting } from '../../lasting.ts'
 import type { SocketFacts } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
@@ -13,14 +13,14 @@ import type { ServicePort } from '../option-types.ts'
 export function programOf(
   ports: readonly ServicePort[],
   { programs = [] }: SocketFacts,
-): Program | undefined {
+): ListeningProgram | undefined {
   const [first, ...others] = ports.map(({ protocol, port }) =>
     programs.find(each => protocol === 'TCP' && each.port === port),
   )
   return others.every(each => nameProgram(each) === nameProgram(first)) ? first : undefined
 }
 
-export function nameProgram(program: Program | undefined): string {
+export function nameProgram(program: ListeningProgram | undefined): string {
   return program?.unit ?? program?.name ?? 'the service'
 }
 

@@ -1,3 +1,4 @@
+import { ipvs } from '../../../balancers/ipvs/balancer.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
@@ -7,8 +8,9 @@ import type { Problem } from '../../model/problem.ts'
 import { findTableScript } from '../../model/problems/table-scripts.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, checkDrift, formatPlace, formatSeconds, nameServices } from '../words.ts'
+import { findTreePool } from './lose.ts'
 import { judgeLosses } from './losses.ts'
-import { type Group, judgeGroups, judgeOutcomes, listWrong } from './outcomes.ts'
+import { aboutCourses, type Group, judgeGroups, judgeOutcomes, listWrong } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 
 /** What gets worse for the clients of virtual servers that move to another director. */
@@ -89,27 +91,30 @@ function judgeDrained(group: Group, cluster: Cluster): Problem {
 }
 
 /** A sorry server does not count as a lost real server. */
-function listLacking({ before, after, was }: ServiceCourse): string[] {
+export function listLacking({ before, after, was }: ServiceCourse): string[] {
   if (was === 'sorry server' || before.length === 0) return []
   const remaining = new Set(after)
   return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
 }
 
-function judgeFewer(group: Group, cluster: Cluster): Problem {
-  const [{ director, from }] = group
+export function judgeFewer(group: Group, cluster: Cluster): Problem {
+  const [{ director, from, pool }] = group
+  const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs
   const lacking = [...new Set(group.flatMap(listLacking))]
   const names = nameServers(cluster, lacking)
   return {
     rule: 'fewer-servers-would-remain',
     state: 'WARNING',
-    text: `fewer real servers remain for ${nameServices(group)}`,
+    text: `fewer ${noun}s remain for ${nameServices(group)}`,
     because: `${withVerb(names, 'gets', 'get', 3)} clients from ${from}, but none from ${director}`,
     actions: [
       cluster.isFilesOnly
         ? elsewhere(fix('Use the same real servers and weights on all directors'))
-        : checkDrift(director),
+        : pool === undefined
+          ? checkDrift(director)
+          : elsewhere(fix(`Compare the ${noun}s of ${director} with those of ${from}`)),
     ],
-    about: aboutServices(group, director, lacking),
+    about: aboutCourses(group, lacking),
   }
 }
 

@@ -1,14 +1,20 @@
 /** Virtual servers that do not serve all new clients after an event. */
 
-import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { ipvs } from '../../../balancers/ipvs/balancer.ts'
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type About, joinAbout } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
+import type { ReasonId } from '../../rules/concerns.ts'
+import { toSiteKey } from '../../site/service-key.ts'
 import { aboutServices, checkDrift, expireTemplates, formatPlace, nameServices } from '../words.ts'
+import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
+import { isPartOf } from './subjects.ts'
 
 export type Group = NonEmpty<ServiceCourse>
 type Words = Pick<Problem, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
@@ -55,6 +61,7 @@ export function judgeOutcomes(
   const keyOf = (course: ServiceCourse) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
+    if (isUntestable(course) && cluster.isVouched(cluster.index.findServices(course.key)[0])) return undefined
     // No check reports these refusals, so they count although they are not new.
     const isUnreported =
       cause === 'hash' &&
@@ -72,15 +79,21 @@ export function judgeOutcomes(
       gateway?.address,
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(course, cluster, server),
+      course.pool === undefined,
     ].join()
   }
   return judgeGroups(courses, keyOf, group => {
-    const [{ director, outcome, cause, quorum }] = group
+    const [{ outcome, cause, quorum }] = group
     return {
       ...describe(group, cluster, server),
       state: outcome === 'served' ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL',
-      about: aboutServices(group, director, listWrong(group)),
-      values: { outcome, cause, quorum: quorum?.weight ? quorum.needed : undefined },
+      about: aboutCourses(group, listWrong(group), server),
+      values: {
+        outcome,
+        cause,
+        quorum: quorum?.weight ? quorum.needed : undefined,
+        reason: untestable.get(cause)?.reason,
+      },
     }
   })
 }
@@ -102,24 +115,67 @@ export function judgeGroups(
   })
 }
 
+/** @param servers their addresses, or their names behind a proxy */
+export function aboutCourses(group: Group, servers: readonly string[], subject?: string): About {
+  const [{ director, pool }] = group
+  if (pool === undefined) return aboutServices(group, director, servers)
+  const backEnds: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]
+  const { websites, pools } = joinAbout(
+    group.map(each => ({ websites: each.websites, pools: [each.pool ?? ''] })),
+  )
+  return { ...aboutServices(group, director), backEnds, websites, pools }
+}
+
+const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; readonly because: string }>([
+  ['leader', { reason: 'back end role', because: 'the database must first give its role to another one' }],
+  [
+    'unproven',
+    { reason: 'back end unproven', because: 'no check shows that another one is in use and answers' },
+  ],
+  [
+    'pool unseen',
+    { reason: 'pools unseen', because: 'the director with the clients has not shown its pools' },
+  ],
+])
+
+function isUntestable({ cause }: ServiceCourse): boolean {
+  return untestable.has(cause)
+}
+
 export function listWrong(group: Group): string[] {
   return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
 }
 
-function isOnlyServer(
-  { director, key }: ServiceCourse,
-  cluster: Cluster,
-  server: string | undefined,
-): boolean {
+function isOnlyServer(course: ServiceCourse, cluster: Cluster, server: string | undefined): boolean {
+  const { director, key, pool } = course
   if (server === undefined) return false
+  if (pool !== undefined)
+    return (
+      findTreePool(cluster, course)?.pool.servers.every(isPartOf({ name: server, addresses: [] })) === true
+    )
   const addresses = findPool(cluster, director, key)?.block.realServers.map(({ address }) => address) ?? []
   const names = nameServers(cluster, addresses)
   return names.length === 1 && names[0] === server
 }
 
+function describeUntestable(group: Group, noun: string): Words {
+  const [{ cause }] = group
+  const keys: string[] = [...new Set(group.map(({ key }) => `"${toSiteKey(key)}"`))]
+  const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
+  return {
+    rule: 'cannot-predict',
+    text: `it is unknown whether another ${noun} serves ${nameServices(group)}`,
+    because: untestable.get(cause)?.because,
+    actions: [elsewhere(cause === 'pool unseen' ? look('See why', 'lvs-checks status') : fix(test))],
+    isByDesign: true,
+  }
+}
+
 function describe(group: Group, cluster: Cluster, server: string | undefined): Words {
   const [first] = group
   const { outcome, cause, director, gateway, quorum } = first
+  const { noun, addHealthCheck } = findTreePool(cluster, first)?.balancer ?? ipvs
+  if (isUntestable(first)) return describeUntestable(group, noun)
   const services = nameServices(group)
   const wrong = joinWords(nameServers(cluster, listWrong(group)), 3)
   const pool = findPool(cluster, director, first.key)
@@ -178,10 +234,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
     return {
       rule: 'failure-would-go-unnoticed',
       text: `${director} keeps sending clients of ${services} to ${wrong}, where they get no answer`,
-      ...editBlock(
-        `${wrong} has no health check there`,
-        'Add a health check such as TCP_CHECK to its real_server',
-      ),
+      ...editBlock(`${wrong} has no health check there`, addHealthCheck?.() ?? 'Let the balancer skip it'),
     }
   if (outcome === 'served')
     return {
@@ -199,6 +252,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
       : { ...words, because, actions: [compare] }
   }
   if ((quorum?.weight ?? 0) > 0) return { ...words, ...ofQuorum }
+  if (first.pool !== undefined) return { ...words, ...explainLast(first, server, noun, cluster) }
   if (isOnlyServer(first, cluster, server)) {
     const because = `${server} is ${plural(group.length, 'its', 'their')} only real server`
     return { ...words, ...editBlock(because, 'Add a second real server'), isByDesign: true }
@@ -208,6 +262,25 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
     ...(cluster.isFilesOnly ? [] : [compare]),
   ]
   return { ...words, because: `${server} is the last real server that gets their clients`, actions }
+}
+
+/** For a pool with a name. */
+function explainLast(
+  course: ServiceCourse,
+  subject: string,
+  noun: string,
+  cluster: Cluster,
+): Omit<Words, 'rule' | 'text'> {
+  const { before, pool } = course
+  const isOnly: boolean = isOnlyServer(course, cluster, subject)
+  const isItself: boolean = before.length === 1 && before[0] === subject
+  const last: string = `the ${isOnly ? 'only' : 'last working'} ${noun}${plural(before.length, '', 's')} of ${pool}`
+  const add: string = isItself ? `Add a second ${noun} on all directors` : `Add a ${noun} on another host`
+  return {
+    because: isItself ? `${subject} is ${last}` : `${subject} runs ${joinWords(before, 3)}, ${last}`,
+    actions: [elsewhere(fix(isOnly ? add : `Bring another ${noun} back first`))],
+    isByDesign: isOnly || undefined,
+  }
 }
 
 export function describeQuorum(quorum: ServiceCourse['quorum']): string {

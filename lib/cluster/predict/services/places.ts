@@ -1,4 +1,4 @@
-import { type Leaders, type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
+import { type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
 import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import type { Situation } from '../../../simulation/situation.ts'
@@ -6,30 +6,16 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { RealServer, Service } from '../../model/parts.ts'
 import { serversOf } from '../../site/directors.ts'
 import type { NamedHost } from '../../wire/layout.ts'
-import { findFollowers, findSimulated } from '../moves.ts'
+import { findSimulated } from '../moves.ts'
+import { findLeaders } from './leading.ts'
+import { listMemberships, type Subject } from './subjects.ts'
 
 /** Each failure asks for these. */
-const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
 const knownPlaces = new WeakMap<Situation, ReadonlyMap<string, readonly Placed[]>>()
 const knownNames = new WeakMap<Cluster['realServers'], ReadonlyMap<string, string>>()
 
-/** Only the site file knows the VIPs of firewall marks, and which instance a floating address follows. */
-export function findLeaders(cluster: Cluster): Leaders {
-  return knownLeaders.getOrInsertComputed(cluster.services, () => {
-    const floating = new Map(
-      [...findFollowers(cluster)].flatMap(([name, vips]) => vips.map(({ address }) => [address, name])),
-    )
-    const leaders = new Map<string, string>()
-    for (const { key, vip } of cluster.services) {
-      const leader = vip && (floating.get(vip) ?? (key.startsWith('FWM') ? vip : undefined))
-      if (leader) leaders.set(key, leader)
-    }
-    return leaders
-  })
-}
-
 /** The virtual servers of a real server, on all directors. */
-export function listPlaces(cluster: Cluster, { addresses }: NamedHost): Placed[] {
+export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'addresses'>): Placed[] {
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
   )
@@ -53,10 +39,14 @@ export function findServerOn(
   )
 }
 
-/** The same, but only if a director whose keepalived runs may send clients there. */
-export function findUsedServer(director: string, cluster: Cluster): RealServer | undefined {
-  const server = findServerOn(director, cluster)
-  return server && listPlaces(cluster, server).length > 0 ? server : undefined
+/** The servers on a director, if a director whose keepalived runs may send clients there. */
+export function findUsedServer(director: string, cluster: Cluster): Subject | undefined {
+  const host: RealServer | undefined = findServerOn(director, cluster) ?? cluster.findDirector(director)
+  const subject: Subject | undefined = host && { ...host, host: director }
+  const isUsed = (each: Subject): boolean =>
+    listPlaces(cluster, each).length > 0 ||
+    listMemberships(cluster, each).some(({ tree }) => tree.balancer.proxy)
+  return subject && isUsed(subject) ? subject : undefined
 }
 
 export function findPool({ situation }: Cluster, director: string, key: string): SimulatedPool | undefined {

@@ -1,6 +1,8 @@
 /** The evidence for each hop at a director. Without any, a hop is unknown. */
 
+import { hasServer, type Pool } from '../../../balancers/tree.ts'
 import { daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
+import { joinWords } from '../../../core/text.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
 import { serve } from '../../../simulation/ipvs/outcome.ts'
@@ -134,7 +136,7 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   if (service === undefined || isProven) return yes
   if (service.scheduler === undefined)
     return service.answersOn(name).or(true) || hasAnswered(service, name)
-      ? yes
+      ? checkPools(visit, service)
       : doubt(name, 'own address', `${name} fails the request at its own address`, { isUntestable: true })
   // checkService() has the doubt: the real servers come with the virtual server.
   if (findTableScript(director, after.table) !== undefined) return yes
@@ -170,6 +172,33 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   return doubt(name, 'servers unseen', 'no health check, request or agent shows that a real server answers', {
     actions: [fix('Add a health check to each real_server')],
     isUntestable: true,
+  })
+}
+
+/** A request only shows one pool. For the others, the tree of the director must show a server. */
+function checkPools({ cluster, director: { name, programs }, from }: Visit, service: Service): Hop {
+  if (from.includes(name) || cluster.isFilesOnly) return yes
+  const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
+  const open: Pool[] = pools.filter(
+    each => hasServer(each) === 'unknown' && !cluster.unusedPools.includes(each.name),
+  )
+  const unread = programs.find(each => each.hasUnknownPools && each.services.includes(service.key))
+  if (
+    unread === undefined &&
+    (open.length === 0 || (pools.length === 1 && !service.onlyConnects && hasAnswered(service, name)))
+  )
+    return yes
+  const because: string = unread
+    ? `${unread.name} on ${name} has not shown all its pools`
+    : `no check on ${name} shows a working server of ${joinWords(
+        open.map(each => each.name),
+        3,
+      )}`
+  const gap = cluster.gaps.find(each => each.host === name && each.check === 'check_lvs_realserver')
+  return doubt(name, 'pools unseen', because, {
+    actions: gap?.actions.slice(0, 1) ?? [],
+    isUntestable: true,
+    isByDesign: true,
   })
 }
 

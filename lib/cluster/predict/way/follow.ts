@@ -9,8 +9,8 @@ import type { Problem, Statement } from '../../model/problem.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listHurting } from '../present.ts'
-import { judgeLostBackEnds } from '../services/back-ends.ts'
 import { judgeServices } from '../services/judge.ts'
+import { judgeTakeover } from '../services/takeover.ts'
 import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
 import { judgeHandicaps } from './handicaps.ts'
@@ -131,7 +131,7 @@ function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Obj
     holder: judgeVips(vips, cluster),
     filter: judgeStaleDrops(vips, after, cluster),
     service: [...judgeHandicaps(vips, cluster), ...entries],
-    server: [...servers, ...judgeLostBackEnds(vips, cluster)],
+    server: [...servers, ...judgeTakeover(vips, cluster)],
   }
 }
 

@@ -7,7 +7,7 @@ import type { Part } from '../../../core/part.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement, nameService } from '../../model/names.ts'
-import type { Problem, Statement } from '../../model/problem.ts'
+import { lacksPool, type Problem, type Statement } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { makeGap } from '../words.ts'
@@ -28,9 +28,10 @@ export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Proble
   return cluster.problems.flatMap(each => judgeHandicap(each, arrivals.get(each.host), cluster))
 }
 
-function isHandicap({ rule, check, place, state, breaks = [] }: Statement): boolean {
+function isHandicap(statement: Statement): boolean {
+  const { rule, check, place, state, breaks = [] } = statement
   if (place !== 'director' || state === 'UNKNOWN') return false
-  if (rule === 'standby-unready' || rule === 'standby-failed' || rule === 'no-back-end') return true
+  if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(statement)) return true
   // The election knows about interfaces and sync groups.
   return (
     check === 'check_lvs_director' &&
@@ -55,7 +56,10 @@ function judgeHandicap(
     rule === 'standby-failed'
       ? concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt))
       : rule === 'standby-unready' || findRule(check, rule)?.state === 'CRITICAL'
-  const names = joinWords(concerned.length > 0 ? concerned.map(nameService) : vips, 3)
+  const names = joinWords(
+    problem.about.websites ?? (concerned.length > 0 ? concerned.map(nameService) : vips),
+    3,
+  )
   return {
     rule: 'service-would-fail',
     state: isHarmful ? 'CRITICAL' : 'WARNING',

@@ -1,6 +1,7 @@
 import { mentionGaps } from '../../../core/gap.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
+import { joinWords } from '../../../core/text.ts'
 import { isDoubt, listAsked } from '../../diagnose/clients.ts'
 import type { Harm, Target } from '../../diagnose/fault.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -37,6 +38,10 @@ export interface PagerAnswer extends Present {
 const wholeCluster = 'cluster'
 /** A second key of a service. Many clients are CRITICAL already, but it is news if all of them fail. */
 const forAll = ' for all'
+/** The same for each website or pool that fails. */
+const forPart = ' for part '
+const mostParts: number = 20
+const keyOfService = (key: string): string => key.split(' for ', 1)[0] ?? key
 const keyOfTarget = (target: Target): string => (typeof target === 'string' ? target : target.key)
 
 /** Do clients get their service? */
@@ -53,17 +58,19 @@ export function askAboutClients(story: Story): PagerAnswer {
     alarms,
     levels,
     stateOf: some => findWorst(some.values()),
-    isHidden: key => levels.has(wholeCluster) || levels.get(key.replace(forAll, '')) === 'UNKNOWN',
+    isHidden: key => levels.has(wholeCluster) || levels.get(keyOfService(key)) === 'UNKNOWN',
     describeWho: some => describeWho(some, cluster),
     describeCause: cause => describeCause(cause, cluster),
     allClear:
       describeAsked(cluster) +
       mentionGaps(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
     describeEnd(keys, who) {
+      const parts = [...new Set(keys.flatMap(key => key.split(forPart)[1] ?? []))]
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
-      return back.length === 0
+      const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
+      return names === ''
         ? describeMove(who)
-        : `Clients get answers from ${listTargets(back)} again. Not over yet: ${who}`
+        : `Clients get answers from ${names} again. Not over yet: ${who}`
     },
   }
 }
@@ -76,7 +83,12 @@ export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
       const { clients: impact, values } = harm.statement
       // Some clients accept any certificate.
       const isTotal = harm.isSeen && impact === 'all fail' && !hasTrait(values.reason, 'certificate')
-      const keys = isTotal ? [key, key + forAll] : [key]
+      const parts = harm.part?.websites ?? harm.part?.pools?.map(name => `the pool ${name}`) ?? []
+      const keys = [
+        key,
+        ...(isTotal ? [key + forAll] : []),
+        ...parts.slice(0, mostParts).map(each => key + forPart + each),
+      ]
       return keys.map(each => ({ key: each, level: harm.state, cause, harm }))
     }),
   )

@@ -1,11 +1,16 @@
 /** The two questions of the pager, in words that are short enough for a wall screen. */
 
+import { hasServer } from '../../../balancers/tree.ts'
+import { joinAbout } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import { listAsked } from '../../diagnose/clients.ts'
 import type { Harm } from '../../diagnose/fault.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import { findRole } from '../../model/hosts.ts'
+import type { Branch, Service } from '../../model/parts.ts'
+import { lacksPool } from '../../model/problem.ts'
+import { listMissingWebsites } from '../../model/trees.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
@@ -66,6 +71,10 @@ function judgeClients(answer: PagerAnswer, { cluster }: Story): Verdict {
 }
 
 function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
+  const { websites = [], pools = [] } = joinAbout(harms.map(({ part }) => part))
+  const down: number = websites.length || pools.length
+  if (harms.every(({ part }) => part !== undefined) && down > 0)
+    return down === 1 ? 'A website is down' : 'Websites are down'
   const seen = harms.filter(({ isSeen }) => isSeen)
   if (seen.length === 0) return 'Clients are at risk'
   if (seen.every(({ statement }) => statement.clients === 'slow')) return 'Clients wait too long'
@@ -121,16 +130,26 @@ function judgeReserve(
   return say('Reserve is ready', `${standing}. ${rest}`, false)
 }
 
-/** The directors that are BACKUP of an instance, and that no fault keeps from taking over. */
+/** The directors that are BACKUP of an instance, and that would serve what the MASTER serves now. */
 function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(findRole)
     const isUnready = problems.some(
-      ({ host, rule }) => host === name && (hasTrait(rule, 'cannot take over') || rule === 'no-back-end'),
+      each => each.host === name && (hasTrait(each.rule, 'cannot take over') || lacksPool(each)),
     )
-    const fails = services.some(each => each.direct.length > 0 && !each.answersOn(name).or(true))
+    const fails = services.some(
+      each =>
+        (each.direct.length > 0 && !each.answersOn(name).or(true) && !failsAlike(each, name)) ||
+        listMissingWebsites(each, name, directors).length > 0,
+    )
     return roles.includes('BACKUP') && !roles.includes('FAULT') && !isPlanned && !isUnready && !fails
       ? name
       : []
   })
+}
+
+/** The request fails on the MASTER too, because both lack the same pool. */
+function failsAlike({ answers, branches }: Service, standby: string): boolean {
+  const hasEmptyPool = ({ pools }: Branch): boolean => pools.some(each => hasServer(each) === 'no')
+  return !answers.or(true) && branches.some(each => each.director === standby && hasEmptyPool(each))
 }

@@ -1,3 +1,4 @@
+import { joinAbout } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
@@ -7,6 +8,7 @@ import { listAsked } from '../../diagnose/clients.ts'
 import type { Harm, Target } from '../../diagnose/fault.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { keyForClients } from '../../site/address-index.ts'
@@ -28,15 +30,26 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
   const ranked = harms.toSorted(
     (one, other) => severity(one.state) - severity(other.state) || Number(other.isSeen) - Number(one.isSeen),
   )
-  return groupAlike(ranked, describeEffect).map(own => {
+  return groupAlike(ranked, each => `${describeEffect(each)} ${each.part === undefined}`).map(own => {
     const targets: Target[] = [...new Set(own.map(({ target }) => target))]
     const effect: string = describeEffect(own[0])
+    const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
+    const { state } = own[0]
+    if (websites.length > 0) {
+      const brief = websites.length > 1 ? `${effect} ${count(websites.length, 'website')}` : undefined
+      return { state, text: `${effect} ${joinWords(websites, 2)}`, brief }
+    }
     const names: string = listTargets(targets)
-    const brief =
-      targets.length > 1 && names.length > shortList
-        ? `${effect} ${count(targets.length, nounOf(targets))}`
-        : undefined
-    return { state: own[0].state, text: `${effect} ${names}`, brief }
+    if (pools.length > 0) {
+      const brief: string = `${effect} the ${plural(pools.length, 'pool', 'pools')} ${joinWords(pools, 2)}`
+      return { state, text: `${brief} of ${names}`, brief }
+    }
+    const isLong: boolean = targets.length > 1 && names.length > shortList
+    return {
+      state,
+      text: `${effect} ${names}`,
+      brief: isLong ? `${effect} ${count(targets.length, nounOf(targets))}` : undefined,
+    }
   })
 }
 
@@ -44,7 +57,9 @@ function nounOf(targets: readonly Target[]): string {
   return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
 }
 
-function describeEffect({ statement: { rule, clients, values }, isSeen }: Harm): string {
+function describeEffect({ statement: { rule, clients, values }, isSeen, part }: Harm): string {
+  if (rule === 'several-leaders') return 'Clients write to several leaders at'
+  if (rule === 'no-back-end' && part !== undefined) return 'Clients get errors from'
   if (rule === 'sorry-server-active') return 'Clients only get the sorry server at'
   if (clients === 'slow') return isSeen ? 'Clients wait too long for' : 'Clients may wait too long for'
   const who = clients === 'some fail' ? 'Some clients' : 'Clients'
@@ -95,7 +110,17 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
     return active.length === 0
       ? `The VIPs ${still}accept connections`
       : `${withVerb(active, `${still}accepts`, `${still}accept`, 3)} connections`
-  return `Clients are ${still}served${active.length === 0 ? '' : ` by ${joinWords(active, 3)}`}`
+  const down: string[] = listInDowntime(cluster)
+  const rest: string = down.length === 0 ? '' : `, except those of ${joinWords(down, 2)}`
+  return `Clients are ${still}served${active.length === 0 ? '' : ` by ${joinWords(active, 3)}`}${rest}`
+}
+
+/** The websites, or else the pools, that are down on purpose. */
+export function listInDowntime({ problems }: Cluster): string[] {
+  const names = problems.flatMap(({ about, values }) =>
+    values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],
+  )
+  return [...new Set(names)]
 }
 
 /** No check has got more than a connection. */
@@ -104,14 +129,20 @@ export function onlyConnects(cluster: Cluster): boolean {
 }
 
 /** The evidence for describeServed(). */
-export function describeAsked({ services }: Cluster): string {
+export function describeAsked({ services, problems }: Cluster): string {
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
   const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
-  const { open, answering } = Object.groupBy(asked ?? [], each => (each.onlyConnects ? 'open' : 'answering'))
+  const isExcused = (service: Service): boolean =>
+    !service.answers.or(true) &&
+    problems.some(each => each.values.downtime === 'website' && each.services?.has(service))
+  const { open, answering, excused } = Object.groupBy(asked ?? [], each =>
+    isExcused(each) ? 'excused' : each.onlyConnects ? 'open' : 'answering',
+  )
   const answer: string = [
     answering && `${listTargets(answering)} ${plural(answering.length, 'answers', 'answer')}`,
     open &&
       `${listTargets(open)} ${answering ? plural(open.length, 'accepts connections', 'accept connections') : plural(open.length, 'is open', 'are open')}`,
+    excused && `${listTargets(excused)} ${plural(excused.length, 'fails', 'fail')} as planned`,
   ]
     .filter(Boolean)
     .join(', and ')

@@ -1,10 +1,10 @@
 import { isUsable } from '../../../balancers/tree.ts'
 import { spell } from '../../../core/phrase.ts'
-import { count, joinWords, plural } from '../../../core/text.ts'
+import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
-import { describeUnconfirmed, listTargets, onlyConnects } from './clients.ts'
+import { describeUnconfirmed, listInDowntime, listTargets, onlyConnects } from './clients.ts'
 import { mentionUnchecked } from './gaps.ts'
 import { describeReservation } from './local-services.ts'
 import { describeLack } from './unchecked-services.ts'
@@ -42,7 +42,11 @@ function describeRunning(cluster: Cluster): string {
   ]
   const rest = none === undefined || isOneHost ? '' : `, but no request was sent to ${listTargets(none)}`
   const doubt = unconfirmed === undefined ? '' : `. ${describeUnconfirmed(unconfirmed)}`
-  return (parts.join(', and ') || `${count(results.length, 'check')} found no problem`) + rest + doubt
+  const down: string[] = listInDowntime(cluster)
+  const planned = down.length === 0 ? '' : `, but ${withVerb(down, 'is', 'are', 2)} down as planned`
+  return (
+    (parts.join(', and ') || `${count(results.length, 'check')} found no problem`) + rest + planned + doubt
+  )
 }
 
 function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] {

@@ -45,11 +45,12 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   if (rule === 'service-not-on-vip') return `the service on ${hosts} does not listen on ${address}`
   if (rule === 'not-accepted' && Number(values.waiting) > 0)
     return `the service on ${hosts} hangs or is overloaded`
-  if (rule === 'no-back-end' && names.length > 0) {
+  if (rule === 'no-back-end' && names.length > 0 && values.summary !== undefined) {
     const same: string[] = hostsOf(alike.filter(each => each.values.cause === values.cause))
-    const reasons: string = joinWords([...new Set(`${values.cause}`.split(/,(?! )/))], 2)
-    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${reasons}`
+    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'back end', 'back ends')} ${joinWords(names, 3)}: ${values.summary}`
   }
+  if (rule === 'several-leaders')
+    return `${joinWords(names, 3)} pass the health check for the leader on ${hosts}`
   if (
     (values.reason ?? rule) === 'service-down' &&
     values.unit &&

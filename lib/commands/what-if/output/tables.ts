@@ -55,7 +55,14 @@ function summarize(prediction: Prediction): string[] {
 function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {
   if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
   const least = left.reduce((one, other) => Math.min(one, other))
-  return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, 'real server')}`
+  return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, nameServers(services))}`
+}
+
+function nameServers(services: readonly ServiceCourse[]): string {
+  const [noun = 'real server', other] = new Set(
+    services.map(({ pool }) => (pool === undefined ? 'real server' : 'back end')),
+  )
+  return other === undefined ? noun : 'server'
 }
 
 function nameSome(names: readonly string[], noun: string): string {
@@ -101,9 +108,13 @@ export function renderServices({ services }: Prediction, { realServers }: Cluste
   }
   const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
   const rows = shown.map(([servers, same]) =>
-    [listSome([...new Set(same.map(({ key }) => nameService({ key, servers: [] })))], limit), servers].map(
-      clean,
-    ),
+    [
+      listSome(
+        [...new Set(same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] })))],
+        limit,
+      ),
+      servers,
+    ].map(clean),
   )
-  return [...alignColumns(['service', 'real servers afterwards'], rows), ...rest]
+  return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { predictFailure } from '../../../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
-import { predictServerFailure } from '../../../../lib/cluster/predict/services/real-server.ts'
+import { predictServerFailure } from '../../../../lib/cluster/predict/services/server.ts'
 import type { Link } from '../../../../lib/simulation/situation.ts'
 import {
   fromFiles,

@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
-import {
-  predictServerFailure,
-  predictServerStop,
-} from '../../../../lib/cluster/predict/services/real-server.ts'
+import { predictServerFailure, predictServerStop } from '../../../../lib/cluster/predict/services/server.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
 

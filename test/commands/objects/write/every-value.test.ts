@@ -87,12 +87,13 @@ const isDoubted = (yaml: string): boolean => siteOf(yaml).notes !== undefined
 
 describe('each text of the site file', () => {
   const texts = places.filter(([, { type }]) => type === 'string')
-  /** Quoted paths, and names that the plan must know. Every other text needs a narrower kind in the schema. */
+  /** Quoted paths, and names that must match those of other programs. Every other text needs a narrower kind in the schema. */
   const free = [
     'directors[].file',
     'directors[].config',
     'directors[].copy',
     'vips.*.instance',
+    'unused-pools[]',
     'nrpe.plugins',
     'notes-url',
   ]

@@ -73,3 +73,5 @@ export function adviseOnDefect(
     `ping -c 3 ${quoteWord(host)}`,
   )
 }
+
+export const askDatabase: Action = elsewhere(look('Ask the database which host is its leader'))

@@ -10,7 +10,7 @@ import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirec
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
-import { keepsClients, type Progress, type Share } from './progress.ts'
+import { keepsClients, type Progress, type Share, spellCount, type Use } from './progress.ts'
 
 function describe(shares: readonly Share[], { host }: Progress) {
   const pools = shares.map(({ pool }) => pool)
@@ -21,33 +21,71 @@ function describe(shares: readonly Share[], { host }: Progress) {
   }
 }
 
+function describeUses(uses: readonly Use[], { host }: Progress) {
+  const services = uses.flatMap(each => each.services)
+  const isBehindProxy: boolean = uses.some(({ membership }) => membership)
+  return {
+    services: nameServices(services),
+    directors: [...new Set(uses.map(({ director }) => director))],
+    about: {
+      ...aboutServices(services, undefined, host.addresses),
+      ...(isBehindProxy && { backEnds: [host.name] }),
+    },
+  }
+}
+
+/** A drain takes the writers away from a leader, but gives them no other one. */
+export function* judgeLeading({ host, leading }: Progress): Generator<Problem> {
+  const services = leading.flatMap(each => (each.isCertain ? each.services : []))
+  if (services.length === 0) return
+  yield {
+    rule: harms['no server'].rule,
+    state: 'CRITICAL',
+    text: harms['no server'].tell(nameServices(services)),
+    because: `${host.name} is the leader, and a drain does not promote another server`,
+    actions: [elsewhere(fix('Make another server the leader of the database first'))],
+    about: aboutServices(services, undefined, host.addresses),
+    values: { outcome: 'no server', cause: 'leader' },
+  }
+}
+
 /** It still gets new clients, or would get them after a failover. */
 export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Problem> {
-  const { host, serving } = progress
-  const setWeight = (shares: readonly Share[]) =>
-    elsewhere(fix(`Set the weight of ${host.name} to 0 on ${describe(shares, progress).directors} first`))
-  if (serving.active.length > 0) {
-    const { services, directors, about } = describe(serving.active, progress)
-    const senders = new Set(serving.active.map(({ director }) => director.name))
+  const { host, uses } = progress
+  const { active = [], standby = [] } = Object.groupBy(
+    uses.filter(({ isServing }) => isServing),
+    ({ isActive }) => (isActive ? 'active' : 'standby'),
+  )
+  const hasWeights: boolean = [...active, ...standby].every(({ share }) => share)
+  const where: string = joinWords(describeUses([...standby, ...active], progress).directors)
+  const drain = elsewhere(
+    fix(hasWeights ? `Set the weight of ${host.name} to 0 on ${where} first` : `Drain ${host.name} first`),
+  )
+  if (active.length > 0) {
+    const { services, directors, about } = describeUses(active, progress)
     const seconds = courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? 0), 0)
     const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
     yield {
       rule: 'server-not-drained',
       state: 'WARNING',
-      text: `some new clients of ${services} fail${time}`,
-      because: `${directors} ${senders.size === 1 ? 'sends' : 'send'} them to ${host.name} until a health check has failed`,
-      actions: [setWeight([...serving.standby, ...serving.active])],
+      text: hasWeights
+        ? `some new clients of ${services} fail${time}`
+        : `some requests to ${services} may fail`,
+      because: hasWeights
+        ? `${withVerb(directors, 'sends', 'send')} them to ${host.name} until a health check has failed`
+        : `${host.name} is not drained on ${where}`,
+      actions: [drain],
       about,
       values: { seconds: seconds || undefined },
     }
-  } else if (serving.standby.length > 0) {
-    const { services, directors, about } = describe(serving.standby, progress)
+  } else if (standby.length > 0) {
+    const { services, about } = describeUses(standby, progress)
     yield {
       rule: 'standby-not-drained',
       state: 'WARNING',
       text: `a failover may send clients of ${services} to ${host.name}`,
-      because: `it still has a weight on ${directors}`,
-      actions: [setWeight(serving.standby)],
+      because: hasWeights ? `it still has a weight on ${where}` : `it is not drained on ${where}`,
+      actions: [drain],
       about,
     }
   }
@@ -55,13 +93,22 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
 
 /** Clients that it has, or that come back although it has weight 0. */
 export function* judgeClients(progress: Progress): Generator<Problem> {
-  const { host, shares, open, flows, sticky, remembered, reusable } = progress
-  const busy = shares.filter(({ isActive, own }) => isActive && own.some(({ entries }) => entries > 0))
-  const { directors, about } = describe(busy, progress)
+  const { host, uses, open, flows, sticky, remembered, reusable } = progress
+  const busy = uses.filter(
+    ({ isActive, share, open }) =>
+      isActive && (share ? share.own.some(({ entries }) => entries > 0) : open !== 0),
+  )
+  const { directors: names, about } = describeUses(busy, progress)
+  const directors: string = joinWords(names)
   const wait = elsewhere(fix('Wait, and ask again'))
-  const list = elsewhere(look(`List the connections on ${directors}`, 'ipvsadm -Lnc'))
-  const uncounted = `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
-  if (open === undefined) yield reportUncounted(uncounted, about, list, wait)
+  const list = elsewhere(look(`List the connections on ${directors}`, spellCount(busy) ?? 'ipvsadm -Lnc'))
+  const proxy: Use | undefined = busy.find(({ membership, open }) => membership && open === undefined)
+  const uncounted: string = proxy
+    ? `${proxy.balancer.name} does not show the agent its connections`
+    : `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
+  // Before the drain, the connections of a proxy would be a needless doubt.
+  if (open === undefined && !(proxy && uses.some(({ isServing }) => isServing)))
+    yield reportUncounted(uncounted, about, list, wait)
   const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
   if (left.some(Boolean))
     yield {

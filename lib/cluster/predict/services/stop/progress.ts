@@ -1,18 +1,41 @@
+import type { Balancer } from '../../../../balancers/balancer.ts'
+import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
+import { listChosen, listServing, nameWebsites } from '../../../../balancers/tree.ts'
+import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
-import type { RealServer } from '../../../model/parts.ts'
 import { addUp } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
+import { listMemberships, type Membership, type Subject } from '../subjects.ts'
 
 /** A virtual server on one director, with the entries of the real server in it. */
 export interface Share extends Placed {
   readonly own: readonly Member[]
 }
 
-/** How far the removal of a real server has come. */
+/** One pool of one director that has the server, with any balancer. */
+export interface Use {
+  readonly director: string
+  readonly isActive: boolean
+  readonly balancer: Balancer
+  readonly services: readonly Pick<ServiceCourse, 'key' | 'vip' | 'websites'>[]
+  /** It gets new clients there, or may. */
+  readonly isServing: boolean
+  /** The established connections. undefined if they are unknown. */
+  readonly open: number | undefined
+  /** One of the two: the entries in a table of IPVS, or the pool of a proxy. */
+  readonly share?: Share
+  readonly membership?: Membership
+}
+
+/** How far the removal of a server has come. */
 export interface Progress {
-  readonly host: RealServer
+  readonly host: Subject
+  readonly uses: readonly Use[]
+  /** The pools for writers in which it is the leader, or may be. */
+  readonly leading: readonly (Pick<Use, 'services'> & { readonly isCertain: boolean })[]
+  /** The rest is about IPVS, apart from `open`. */
   readonly shares: readonly Share[]
   /** The virtual servers in which it has a weight above 0. */
   readonly serving: { readonly active: readonly Share[]; readonly standby: readonly Share[] }
@@ -32,7 +55,7 @@ export interface Progress {
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
 
-export function findProgress(cluster: Cluster, host: RealServer): Progress {
+export function findProgress(cluster: Cluster, host: Subject): Progress {
   const shares = listPlaces(cluster, host).map(place => ({
     ...place,
     own: place.pool.members.filter(({ address }) => host.addresses.includes(address)),
@@ -40,13 +63,18 @@ export function findProgress(cluster: Cluster, host: RealServer): Progress {
   const active = shares.filter(({ isActive }) => isActive)
   const serving = shares.filter(({ own }) => own.some(isServing))
   const drained = active.filter(({ own }) => own.some(({ weight }) => weight === 0))
-  const { udp = [], tcp = [] } = Object.groupBy(active, ({ pool }) =>
-    pool.key.startsWith('UDP') ? 'udp' : 'tcp',
-  )
-  const counts = tcp.map(({ own }) => countOpen(own) ?? (countEntries(own) === 0 ? 0 : undefined))
+  const udp = active.filter(({ pool }) => pool.key.startsWith('UDP'))
+  const memberships: Membership[] = listMemberships(cluster, host)
+  const uses: Use[] = [
+    ...shares.map(describeShare),
+    ...memberships.flatMap(each => (each.tree.balancer.proxy ? describeMembership(each, cluster) : [])),
+  ]
+  const counts = uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))
   const reusing = drained.filter(({ director }) => director.kernel?.settings.conn_reuse_mode === 0)
   return {
     host,
+    uses,
+    leading: memberships.flatMap(each => findLeading(each, cluster)),
     shares,
     serving: {
       active: serving.filter(({ isActive }) => isActive),
@@ -65,11 +93,63 @@ export function findProgress(cluster: Cluster, host: RealServer): Progress {
   }
 }
 
+function describeShare(share: Share): Use {
+  const { director, isActive, pool, own } = share
+  const isIdle: boolean =
+    pool.key.startsWith('UDP') || (countOpen(own) === undefined && countEntries(own) === 0)
+  const open: number | undefined = isIdle ? 0 : countOpen(own)
+  return {
+    director: director.name,
+    isActive,
+    balancer: ipvs,
+    services: [pool],
+    isServing: own.some(isServing),
+    open,
+    share,
+  }
+}
+
+function describeMembership(membership: Membership, cluster: Cluster): Use {
+  const { tree, pool, own, active } = membership
+  const chosen = new Set(listChosen(pool))
+  const counts = own.map(({ connections, alive }) => connections ?? (alive === 'no' ? 0 : undefined))
+  return {
+    director: tree.director,
+    isActive: active.length > 0,
+    balancer: tree.balancer,
+    services: listServices(membership, cluster),
+    isServing: own.some(each => chosen.has(each)),
+    open: counts.includes(undefined) ? undefined : addUp(counts, each => each),
+    membership,
+  }
+}
+
+function listServices({ tree, pool }: Membership, { index }: Cluster): Use['services'] {
+  const names: string[] = pool.name === '' ? [] : nameWebsites(tree.websites, new Set([pool.name]))
+  return pool.services.map(key => ({
+    key,
+    vip: index.findServices(key)[0]?.vip,
+    websites: names.length > 0 ? names : undefined,
+  }))
+}
+
+/** Another leader can only be chosen if the pool has another server. */
+function findLeading(membership: Membership, cluster: Cluster): Progress['leading'] {
+  const { pool, own, active, unseen } = membership
+  const serving = new Set(listServing(pool))
+  const leaders = own.filter(each => serving.has(each) && each.role !== 'follower')
+  const isLeading: boolean = pool.needs === 'leader' && leaders.length > 0 && own.length < pool.servers.length
+  if (!isLeading || active.length + unseen.length === 0) return []
+  return [
+    { services: listServices(membership, cluster), isCertain: leaders.some(({ inUse }) => inUse === 'yes') },
+  ]
+}
+
 function countEntries(members: readonly Member[]): number {
   return addUp(members, ({ entries }) => entries)
 }
 
-function countMarkedFlows(active: readonly Share[], { addresses }: RealServer): number {
+function countMarkedFlows(active: readonly Share[], { addresses }: Subject): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
   const flows = [...new Set(marks.map(({ director }) => director))].flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
@@ -83,7 +163,7 @@ export function keepsClients({ director, pool }: Share): boolean {
 
 function findRemembered(
   drained: readonly Share[],
-  { addresses }: RealServer,
+  { addresses }: Subject,
 ): Pick<Progress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
   const samples = [...new Set(sticky.map(({ director }) => director.kernel?.sample))]
@@ -100,7 +180,7 @@ function findRemembered(
 
 function readAgent(
   { services, isFilesOnly }: Cluster,
-  host: RealServer,
+  host: Subject,
   active: readonly Share[],
 ): Pick<Progress, 'service' | 'vips' | 'binding'> {
   const isDirect = ({ real, isSorry }: Member, { pool }: Share) =>
@@ -111,10 +191,16 @@ function readAgent(
   const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
   const passes =
     !isFilesOnly && active.some(({ own }) => own.some(each => isChecked(each) && isServing(each)))
-  const listens = host.listens.or(passes || undefined)
+  const listens = host.listens?.or(undefined) ?? (passes || undefined)
   return {
     service: listens === undefined ? 'unknown' : listens ? 'runs' : 'stopped',
     vips,
-    binding: host.binding.or('unknown'),
+    binding: host.binding?.or('unknown') ?? 'unknown',
   }
+}
+
+/** The command that lists the connections of a proxy to the server. */
+export function spellCount(uses: readonly Use[]): string | undefined {
+  const address: string = uses.find(({ membership }) => membership)?.membership?.own[0]?.address ?? ''
+  return /^[\w.:[\]-]+$/.test(address) ? `ss -Htn state established dst ${address}` : undefined
 }

@@ -1,12 +1,17 @@
+import type { Switch } from '../../../../balancers/balancer.ts'
+import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
+import { isPaused } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { count, joinWords, plural } from '../../../../core/text.ts'
+import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown } from '../../../../simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
 import { formatSeconds, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
-import type { Progress, Share } from './progress.ts'
+import { type Progress, type Share, spellCount, type Use } from './progress.ts'
 
 /** `isDone` is undefined if nobody can see it. */
 type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
@@ -14,18 +19,24 @@ type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: str
 interface Findings {
   /** The tables of all directors are known. */
   readonly isSeen: boolean
-  /** The other real servers cannot serve its clients. */
-  readonly isNeeded: boolean
+  /** The other servers of these pools cannot serve its clients. */
+  readonly short: readonly ServiceCourse[]
+  readonly hasStandby: boolean
 }
 
-/** The order in which no client notices: the standby, the active director, the connections, the service, the VIP, the files. */
+/** The order in which no client notices: the leader, the standby, the active director, the connections, the service, the VIP, the files. */
 export function listSteps(progress: Progress, findings: Findings): Step[] {
   return toSteps([...draftSteps(progress, findings)])
 }
 
 /** Only the steps before the service stops. */
 export function listDrainSteps(progress: Progress, isSeen: boolean): Step[] {
-  return toSteps([...draftDrain(progress, isSeen)])
+  return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen)])
+}
+
+/** The steps that undo a drain. */
+export function listReturnSteps({ host, uses }: Progress): Step[] {
+  return switchAll(uses, 'ready', host.name).map(action => ({ status: 'later', action: elsewhere(action) }))
 }
 
 function toSteps(drafts: readonly Draft[]): Step[] {
@@ -37,33 +48,86 @@ function toSteps(drafts: readonly Draft[]): Step[] {
   }))
 }
 
+function* draftLeader({ host, leading }: Progress): Generator<Draft> {
+  if (leading.length === 0) return
+  const isCertain: boolean = leading.some(each => each.isCertain)
+  const change: string = 'another server the leader of the database, and wait until its pool uses that one'
+  yield isCertain
+    ? [false, fix(`Make ${change}`)]
+    : [undefined, fix(`If ${host.name} is the leader, make ${change}`)]
+}
+
+/** One action for each balancer. */
+function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] {
+  return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
+    const [{ balancer, membership }] = same
+    const servers = same.flatMap(
+      ({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [],
+    )
+    const directors: string = joinWords([...new Set(same.map(({ director }) => director))])
+    return balancer.switchServers({ to, directors, subject, servers, socket: membership?.tree.socket }) ?? []
+  })
+}
+
 function* draftDrain(progress: Progress, isSeen: boolean): Generator<Draft> {
-  const { host, shares, serving, open } = progress
+  const { host, uses, shares, serving, open } = progress
   const { active = [], standby = [] } = Object.groupBy(shares, ({ isActive }) =>
     isActive ? 'active' : 'standby',
   )
   yield* drain(standby, serving.standby, host.name)
   yield* drain(active, serving.active, host.name)
+  const ofProxies: Use[] = uses.filter(({ membership }) => membership)
+  const undrained: Use[] = ofProxies.filter(({ membership }) => !membership?.own.every(isPaused))
+  for (const action of switchAll(undrained.length > 0 ? undrained : ofProxies, 'drain', host.name))
+    yield [undrained.length === 0, action]
   const left = describeLeft(progress)
-  const isIdle = serving.active.length === 0 && left === undefined
+  const isDrained: boolean = serving.active.length === 0 && undrained.length === 0
+  const counted: Use[] = ofProxies.filter(({ isActive }) => isActive)
+  const where: string =
+    counted.length === 0 ? '' : ` on ${joinWords([...new Set(counted.map(({ director }) => director))])}`
+  const isIdle = isSeen && open !== undefined ? isDrained && left === undefined : undefined
   yield [
-    isSeen && open !== undefined ? isIdle : undefined,
-    fix('Wait until its connections have ended'),
+    undrained.length > 0 ? false : isIdle,
+    fix(`Wait until its connections${where} have ended`, spellCount(counted)),
     left,
   ]
+  const isOff: boolean = ofProxies.every(({ membership }) =>
+    membership?.own.every(({ whyUnused }) => whyUnused === 'maintenance'),
+  )
+  for (const action of switchAll(ofProxies, 'maintenance', host.name)) yield [isOff, action]
 }
 
-function* draftSteps(progress: Progress, { isSeen, isNeeded }: Findings): Generator<Draft> {
-  const { host, service, binding, vips } = progress
-  if (isNeeded) yield [false, fix('Make sure that the other real servers can serve all clients')]
+function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings): Generator<Draft> {
+  const { host, uses, shares, leading, service, binding, vips } = progress
+  yield* draftLeader(progress)
+  const lacking = short.filter(
+    ({ key }) => !leading.some(({ services }) => services.some(each => each.key === key)),
+  )
+  if (lacking.length > 0) yield [false, fix(describeNeed(lacking, uses))]
   yield* draftDrain(progress, isSeen)
-  yield [service === 'unknown' ? undefined : service === 'stopped', fix(`Stop the service on ${host.name}`)]
+  const ofProxies: Use[] = uses.filter(({ membership }) => membership)
+  if (shares.length === 0 && ofProxies.length > 0) yield [false, fix(`Do your work on ${host.name}`)]
+  else
+    yield [service === 'unknown' ? undefined : service === 'stopped', fix(`Stop the service on ${host.name}`)]
   const text = `Remove the ${plural(vips.length, 'VIP', 'VIPs')} from ${host.name}`
   const remove = host.hasVipsElsewhere
     ? fix(`${text}: delete the address, or the rule that redirects it`)
     : fix(text, removeVips(vips))
   if (vips.length > 0) yield [binding === 'unknown' ? undefined : binding === 'removed', remove]
-  yield [false, fix(`If ${host.name} leaves for good, remove it from keepalived.conf, on the standby first`)]
+  for (const action of switchAll(ofProxies, 'ready', host.name)) yield [false, action]
+  const order: string = hasStandby ? ', on the standby first' : ''
+  if (shares.length > 0 || ofProxies.length === 0)
+    yield [false, fix(`If ${host.name} leaves for good, remove it from keepalived.conf${order}`)]
+}
+
+function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]): string {
+  const names: string[] = [
+    ...new Set(
+      lacking.flatMap(({ websites, pool }) => websites?.map(each => each.replace(/\/.*/, '')) ?? pool ?? []),
+    ),
+  ]
+  const rest: string = names.length === 0 ? '' : `, or schedule a downtime for ${joinWords(names, 3)}`
+  return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
 }
 
 function drain(shares: readonly Share[], serving: readonly Share[], host: string): Draft[] {
@@ -82,9 +146,9 @@ function drain(shares: readonly Share[], serving: readonly Share[], host: string
     }),
     serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
   ]
-  const text = `Set the weight of ${host} to 0 in keepalived.conf of ${directors}, then run there`
+  const action = ipvs.switchServers({ to: 'drain', directors, subject: host, servers: [] })
   const detail = details.filter(Boolean).join('; ') || undefined
-  return [[serving.length === 0, fix(text, 'systemctl reload keepalived'), detail]]
+  return action === undefined ? [] : [[serving.length === 0, action, detail]]
 }
 
 /** undefined if nothing is left. */

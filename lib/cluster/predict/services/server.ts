@@ -1,36 +1,39 @@
-/** A real server dies, or is stopped. */
+/** A server dies, or is stopped: a real server of IPVS, a back end of a proxy, or a host with several of them. */
 
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import { count } from '../../../core/text.ts'
+import { count, joinWords } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
-import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { RealServer } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { formatSeconds, makeGap } from '../words.ts'
 import { judgeFlows } from './flows.ts'
 import { judgeUnread } from './judge.ts'
+import { findTreePool, listActivePlaces, loseSubject } from './lose.ts'
 import { reportUncounted } from './losses.ts'
 import { judgeOutcomes } from './outcomes.ts'
-import { listPlaces } from './places.ts'
-import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights } from './stop/concerns.ts'
+import {
+  advisePersistence,
+  judgeClients,
+  judgeLeading,
+  judgeOrder,
+  judgeOthers,
+  judgeWeights,
+} from './stop/concerns.ts'
 import { findProgress, type Progress } from './stop/progress.ts'
 import { listSteps } from './stop/steps.ts'
+import type { Subject } from './subjects.ts'
 
-/** What the clients of the active directors get if a real server stops answering. */
-export function predictServerFailure(cluster: Cluster, host: RealServer): Prediction {
-  const addresses = new Set(host.addresses)
-  const active = listPlaces(cluster, host).filter(({ isActive }) => isActive)
-  // If several directors may have the clients, the first one is the busiest.
-  const first = groupAlike(active, ({ pool }) => pool.key).map(([busiest]) => busiest)
-  const services = first.map(place => loseServer(place, addresses))
+/** What the clients of the active directors get if a server stops answering. */
+export function predictServerFailure(cluster: Cluster, host: Subject): Prediction {
+  const first: Placed[] = listActivePlaces(cluster, host)
+  const services: ServiceCourse[] = loseSubject(cluster, host)
   const question: Question = { kind: 'fail', host: host.name }
   return makePrediction(question, {
-    outcome: describeRemoval(services, host),
+    outcome: describeLoss(services, host, cluster),
     concerns: [
       ...judgeOutcomes(cluster, services, host.name),
       ...judgeFlows(services, host.name),
@@ -42,8 +45,8 @@ export function predictServerFailure(cluster: Cluster, host: RealServer): Predic
   })
 }
 
-/** Whether the service of a real server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
-export function predictServerStop(cluster: Cluster, host: RealServer): Prediction {
+/** Whether the service of a server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
+export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   const { name, addresses } = host
   const { isFilesOnly } = cluster
   const progress = findProgress(cluster, host)
@@ -53,7 +56,11 @@ export function predictServerStop(cluster: Cluster, host: RealServer): Predictio
     ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
     : judgeTables(cluster, progress.shares)
   const isSeen = unread.length === 0
-  const isReported = isFilesOnly || (progress.binding !== 'unknown' && progress.service !== 'unknown')
+  const isReported =
+    isFilesOnly ||
+    addresses.length === 0 ||
+    (progress.shares.length === 0 && progress.uses.length > 0) ||
+    (progress.binding !== 'unknown' && progress.service !== 'unknown')
   const check = elsewhere(look(`On ${name}, run`, 'check_lvs_realserver'))
   const gap = makeGap(`the service and the VIPs on ${name}`, 'no agent has reported them', check)
   const question: Question = { kind: 'stop', host: name }
@@ -61,10 +68,8 @@ export function predictServerStop(cluster: Cluster, host: RealServer): Predictio
     outcome: describeProgress(progress, isSeen),
     concerns: [
       ...judgeOrder(progress),
-      // After a drain, judgeClients() counts the UDP flows that are left.
-      ...concerns.filter(
-        each => each.rule !== 'table-unknown' && !(isOfFlows(each) && progress.serving.active.length === 0),
-      ),
+      ...judgeLeading(progress),
+      ...concerns.filter(each => !isJudgedAgain(each, progress)),
       ...judgeWeights(progress, services),
       ...(isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
@@ -73,17 +78,47 @@ export function predictServerStop(cluster: Cluster, host: RealServer): Predictio
     ],
     services,
     broken: isSeen ? progress.open : undefined,
-    steps: listSteps(progress, { isSeen, isNeeded: services.some(isLeftShort) }),
+    steps: listSteps(progress, {
+      isSeen,
+      short: services.filter(isLeftShort),
+      hasStandby: cluster.instances.length > 0 && cluster.directors.length > 1,
+    }),
     unseen: isReported ? unseen : [...unseen, gap],
   })
+}
+
+/** These concerns of a failure have their own wording for planned work, or a drain avoids them. */
+function isJudgedAgain(concern: Problem, { serving, leading }: Progress): boolean {
+  const { rule, values, about } = concern
+  if (rule === 'failure-would-go-unnoticed') return about.backEnds !== undefined
+  const led = new Set(
+    leading.flatMap(({ isCertain, services }) => (isCertain ? services.map(({ key }) => key) : [])),
+  )
+  const isOfLeader: boolean =
+    values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
+  // After a drain, judgeClients() counts the UDP flows that are left.
+  return rule === 'table-unknown' || isOfLeader || (isOfFlows(concern) && serving.active.length === 0)
 }
 
 function isOfFlows({ rule, values }: Problem): boolean {
   return rule === 'clients-would-stay' && values?.cause !== 'persistence'
 }
 
+function describeLoss(courses: readonly ServiceCourse[], subject: Subject, cluster: Cluster): string {
+  const { simulated = [], named = [] } = Object.groupBy(courses, ({ pool }) =>
+    pool === undefined ? 'simulated' : 'named',
+  )
+  const changed = named.filter(({ before, after }) => before.some(each => !after.includes(each)))
+  if (changed[0] === undefined) return describeRemoval(simulated, subject)
+  const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
+  const left: string[] = [...new Set(changed.flatMap(({ after }) => after))]
+  const text: string =
+    left.length === 0 ? `no ${noun} remains` : `${name} sends its clients to ${joinWords(left, 3)}`
+  return simulated.length === 0 ? text : `${describeRemoval(simulated, subject)}; ${text}`
+}
+
 /** `health checks remove web2 within 5 s, and 3 real servers remain` */
-function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: RealServer): string {
+function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: Subject): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`
   const seconds = own.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
@@ -119,9 +154,10 @@ function isLeftShort({ outcome, was, cause }: ServiceCourse): boolean {
   return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
 }
 
-function describeProgress({ host, serving, open, flows, sticky, shares }: Progress, isSeen: boolean): string {
-  if (shares.length === 0) return `no running director has ${host.name} as a real server`
-  if (serving.active.length > 0) return `${host.name} still gets new clients`
+function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen: boolean): string {
+  if (uses.length === 0) return `no running director has ${host.name} as a real server`
+  if (uses.some(({ isActive, isServing }) => isActive && isServing))
+    return `${host.name} still gets new clients`
   if (!isSeen || open === undefined) return `${host.name} should get no new clients`
   const isIdle = open + flows + sticky.length === 0
   return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`

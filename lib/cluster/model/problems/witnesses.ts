@@ -1,46 +1,43 @@
 /** Compares what the directors report about the same back ends. */
 
 import { isUsable, type Server } from '../../../balancers/tree.ts'
-import { type Action, fix, look } from '../../../core/action.ts'
+import { type Action, look } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import { namesAddress } from '../../../parsers/exchange/standing.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
-import { findLinks, hasTrait } from '../../rules/rule-index.ts'
-import { nameService } from '../names.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
 
-export function compareBackEnds(statements: readonly Statement[], parts: Parts): Statement[] {
-  const own: Statement[] = statements.filter(({ rule }) => hasTrait(rule, 'of back end'))
+export function addWitnesses(statements: readonly Statement[], parts: Parts): Statement[] {
+  const isOfPool = ({ rule }: Statement): boolean => rule === 'back-end-down' || rule === 'no-back-end'
+  const own: Statement[] = statements.filter(isOfPool)
   if (own.length === 0) return [...statements]
-  const dead = new Set<string | undefined>(
-    parts.directors.flatMap(({ isUp, name }) => (isUp.or(true) ? [] : name)),
+  const onDeadDirector = new Set(
+    parts.trees
+      .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
+      .flatMap(({ name, host }) => (parts.findDirector(host)?.isUp.or(true) === false ? name : [])),
   )
-  const isOnDeadHost = (name: string): boolean =>
-    parts.trees.some(({ pools }) =>
-      pools.some(({ servers }) => servers.some(each => each.name === name && dead.has(each.host))),
-    )
   const isInEmptyPool = (name: string, host: string): boolean =>
     own.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
   const keyOf = ({ rule, servers = new Set(), values }: Statement): string =>
     `${rule} ${[...servers]} ${values.cause}`
   const ofHolder = new Map(own.flatMap(each => (each.values.isHeld ? [[keyOf(each), each.text]] : [])))
   return statements.flatMap(statement => {
-    if (!own.includes(statement)) return statement
+    if (!isOfPool(statement)) return statement
     const { rule, variant, host, servers } = statement
-    // The death of a director is one fault, with the back ends that run there. So is that of a back end in several pools.
-    const isTold = (name: string): boolean => isOnDeadHost(name) || (!variant && isInEmptyPool(name, host))
+    // The death of a director is one fault, with the servers that run there. So is that of a server in several pools.
+    const isTold = (name: string): boolean =>
+      !variant && (onDeadDirector.has(name) || isInEmptyPool(name, host))
     if (rule === 'back-end-down' && servers?.values().every(isTold)) return []
     // Only the holder knows who serves the clients.
-    return addWitnesses({ ...statement, text: ofHolder.get(keyOf(statement)) ?? statement.text }, parts)
+    return compareDirectors({ ...statement, text: ofHolder.get(keyOf(statement)) ?? statement.text }, parts)
   })
 }
 
 /** If another director has these back ends, they work, and the fault lies on the way to them. */
-function addWitnesses(statement: Statement, { directors, trees, findDirector }: Parts): Statement {
+function compareDirectors(statement: Statement, { directors, trees, findDirector }: Parts): Statement {
   const { host, servers = new Set(), about, values, rule } = statement
   const select = (director: Director | undefined): Server[] =>
     trees
@@ -48,6 +45,7 @@ function addWitnesses(statement: Statement, { directors, trees, findDirector }: 
       .flatMap(({ pools }) =>
         pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
       )
+      .filter(({ name }) => about.pools?.includes(name) ?? true)
       .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
   const here: Server | undefined = select(findDirector(host)).find(({ alive }) => alive === 'no')
   const witnesses: Director[] = directors.filter(each => {
@@ -85,30 +83,5 @@ function addWitnesses(statement: Statement, { directors, trees, findDirector }: 
     text: say`${statement.text}. ${evidence}${loss}`,
     values: { ...values, witnesses: names.join(' ') },
     actions: [action],
-  }
-}
-
-/** A server that refuses the address of a director refuses all clients of its proxy, not only the check. */
-export function blameRefusedProxy(statement: Statement, { directors }: Parts): Statement {
-  const { rule, place, check, values, services: [service] = [] } = statement
-  if (rule !== 'login-refused' || place !== 'service' || service === undefined) return statement
-  const proxy = directors.find(({ addresses }) =>
-    addresses.some(each => namesAddress(`${values.error}`, each)),
-  )
-  if (proxy === undefined) return statement
-  const rejected = { rule: 'clients-rejected', state: 'CRITICAL', clients: 'all fail' } as const
-  const symptom: string = `the server refuses ${proxy.name}, and so all its clients: ${values.error}`
-  return {
-    ...{ ...statement, ...rejected, ...findLinks(check, rejected) },
-    text: `${nameService(service)}: ${symptom}`,
-    values: { reason: rejected.rule, symptom, namesCause: true },
-    actions: [
-      fix(
-        `Let the server accept connections from ${joinWords(
-          directors.map(({ name }) => name),
-          3,
-        )}`,
-      ),
-    ],
   }
 }

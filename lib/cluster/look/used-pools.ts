@@ -1,0 +1,43 @@
+/** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
+import { showsUse } from '../../balancers/tree.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { ClusterOptions } from '../site/options.ts'
+import { names } from '../wire/fields.ts'
+import type { Look } from '../wire/look.ts'
+import { readTree } from '../wire/older-trees.ts'
+import { nameInCache } from './last-known.ts'
+
+/** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
+export async function recallUsedPools(
+  { layout, views }: Pick<Look, 'layout' | 'views'>,
+  options: ClusterOptions,
+  probes: Probes,
+): Promise<string[] | undefined> {
+  const pools = views.flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
+  if (pools.length === 0) return undefined
+  const name: string = nameInCache(
+    options,
+    'pools',
+    layout.directors.map(({ addresses }) => addresses[0]),
+  )
+  const stored = await probes.recall(name)
+  const earlier = new Set(stored.ok ? readNames(stored.value.text) : [])
+  // A pool that has left the files starts again as a new one.
+  const isComplete: boolean = layout.directors.every(director =>
+    views.some(
+      ({ host, programs }) => host === director.name && programs?.every(each => !each.hasUnknownPools),
+    ),
+  )
+  const kept = isComplete ? earlier.intersection(new Set(pools.map(pool => pool.name))) : earlier
+  const next = kept.union(new Set(pools.filter(showsUse).map(pool => pool.name)))
+  if (next.symmetricDifference(earlier).size > 0) await probes.remember(name, JSON.stringify([...next]))
+  return kept.size === 0 ? undefined : [...kept]
+}
+
+function readNames(text: string): string[] {
+  try {
+    return names.parse(JSON.parse(text))
+  } catch {
+    return []
+  }
+}

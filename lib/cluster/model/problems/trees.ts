@@ -1,0 +1,134 @@
+/** Judges each tree once, with what only the whole cluster knows. */
+import {
+  hasServer,
+  listPoolNames,
+  type Pool,
+  type Route,
+  showsUse,
+  type Website,
+} from '../../../balancers/tree.ts'
+import type { Circumstances } from '../../../checks/lvs-realserver/proxy/judge/circumstances.ts'
+import { judgeLeaders, judgePools } from '../../../checks/lvs-realserver/proxy/judge/pools.ts'
+import { type Finding, group, override } from '../../../core/finding.ts'
+import { toOwnReport } from '../../agent/summarize.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Report } from '../../wire/answer.ts'
+import type { PageRequest } from '../../wire/layout.ts'
+import type { Look } from '../../wire/look.ts'
+import type { OwnTree, Parts } from '../parts.ts'
+
+const check = 'check_lvs_realserver'
+
+/** An agent has judged its pools alone. That only counts if its answer had no room for the tree. */
+export function judgeTrees(look: Look, parts: Parts): Report[] {
+  const { trees } = parts
+  const withTree = new Set(trees.flatMap(({ director, balancer }) => (balancer.proxy ? director : [])))
+  const others = look.reports.map(report =>
+    withTree.has(report.host)
+      ? { ...report, problems: report.problems.filter(({ rule }) => !hasTrait(rule, 'of back end')) }
+      : report,
+  )
+  const own = trees.flatMap((tree): Report | [] => {
+    const findings: Finding[] = judgeTree(tree, look, parts)
+    const given = look.reports.flatMap(each =>
+      each.host === tree.director && each.check === check ? (each.states ?? []) : [],
+    )
+    const states = new Map(given.map(({ rule, state }) => [rule, state]))
+    return findings.length === 0
+      ? []
+      : { ...toOwnReport(tree.director, override(group('', findings), states)), check }
+  })
+  return [...others, ...own]
+}
+
+function judgeTree(tree: OwnTree, look: Look, parts: Parts): Finding[] {
+  const { director, balancer } = tree
+  if (balancer.proxy !== undefined) {
+    const { empty, others } = judgePools(tree, balancer, findCircumstances(tree, look, parts))
+    return [...empty, ...others]
+  }
+  // check_ipvs_drift reports the real servers that are down, with the result of their health checks.
+  const held = parts.services.flatMap(({ key, branches }) =>
+    branches.some(each => each.director === director && each.isActive) ? key : [],
+  )
+  return judgeLeaders(tree.pools, balancer, { held: new Set(held) })
+}
+
+function findCircumstances(
+  tree: OwnTree,
+  { usedPools = [], unusedPools, planned }: Look,
+  parts: Parts,
+): Circumstances {
+  const { trees, findDirector, index } = parts
+  const listHeld = (director: string): string[] =>
+    findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
+  const lost = new Set(
+    trees.flatMap(({ director, pools }) => {
+      const held = new Set(listHeld(director))
+      return pools.flatMap(pool =>
+        pool.services.some(key => held.has(key)) && hasServer(pool) === 'no' ? pool.name : [],
+      )
+    }),
+  )
+  const asked = new Set(
+    Map.groupBy(
+      tree.websites.flatMap(website => website.services.map(key => ({ key, website }))),
+      ({ key }) => key,
+    )
+      .entries()
+      .flatMap(([key, own]) =>
+        listAskedPools(
+          own.map(({ website }) => website),
+          index.findServices(key)[0]?.request,
+        ),
+      ),
+  )
+  return {
+    held: new Set(listHeld(tree.director)),
+    unused: new Set(unusedPools),
+    used: new Set([
+      ...usedPools,
+      ...trees.flatMap(({ pools }) => pools.filter(showsUse).map(({ name }) => name)),
+    ]),
+    isLostEverywhere: ({ name }) => lost.has(name),
+    findDowntime: pool => findDowntime(pool, tree, new Set(planned), parts),
+    mayBeAsked: ({ name }) => asked.has(name),
+  }
+}
+
+function findDowntime(
+  pool: Pool,
+  { websites, pools }: OwnTree,
+  planned: ReadonlySet<string | undefined>,
+  { findDirector }: Parts,
+): 'website' | 'servers' | undefined {
+  if (planned.size === 0) return undefined
+  // A host may have the name of a pool.
+  const isHost = (): boolean =>
+    findDirector(pool.name) !== undefined ||
+    pools.some(({ servers }) => servers.some(({ name, host }) => name === pool.name || host === pool.name))
+  const own: Website[] = websites.filter(({ routes }) => routes.some(each => each.pool === pool.name))
+  const isNamed: boolean = own.length > 0 && own.every(({ names }) => names.some(name => planned.has(name)))
+  if (isNamed || (planned.has(pool.name) && !isHost())) return 'website'
+  const { servers } = pool
+  return servers.length > 0 && servers.every(({ name, host }) => planned.has(name) || planned.has(host))
+    ? 'servers'
+    : undefined
+}
+
+/** The pools that this request may reach. @param websites those of its service */
+function listAskedPools(websites: readonly Website[], request: PageRequest | undefined): string[] {
+  if (request === undefined) return listPoolNames(websites)
+  const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''
+  const matches = (name: string): boolean =>
+    name.startsWith('*')
+      ? host.endsWith(name.slice(1))
+      : name.endsWith('*')
+        ? host.startsWith(name.slice(0, -1))
+        : name === host
+  const named: Website[] = websites.filter(({ names }) => names.some(matches))
+  const reached: Website[] =
+    named.length > 0 ? named : websites.filter(each => each.names.length === 0 || each.isDefault)
+  const isOnWay = ({ path = '' }: Route): boolean => request.path.startsWith(path)
+  return listPoolNames(reached.map(({ routes }) => ({ routes: routes.filter(isOnWay) })))
+}

@@ -1,0 +1,128 @@
+/** What the loss of some servers does to each pool that has clients. */
+
+import type { Balancer } from '../../../balancers/balancer.ts'
+import {
+  hasServer,
+  isUsable,
+  listChosen,
+  listServing,
+  nameWebsites,
+  type Pool,
+  type Server,
+} from '../../../balancers/tree.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Placed } from '../../../simulation/ipvs/holders.ts'
+import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { addUp } from '../prediction.ts'
+import { listPlaces } from './places.ts'
+import { isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
+
+/** The virtual servers of a subject whose director has the clients. If several directors may have them, the first is the busiest. */
+export function listActivePlaces(cluster: Cluster, subject: Subject): Placed[] {
+  const active: Placed[] = listPlaces(cluster, subject).filter(({ isActive }) => isActive)
+  return groupAlike(active, ({ pool }) => pool.key).map(([busiest]) => busiest)
+}
+
+/** The simulation knows the schedulers, quorums and connections of IPVS. For any other balancer, the tree is enough. */
+export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[] {
+  const isGone = isPartOf(subject)
+  const memberships: Membership[] = listMemberships(cluster, subject).filter(
+    ({ pool }) => !cluster.unusedPools.includes(pool.name),
+  )
+  const simulated = listActivePlaces(cluster, subject).map(place => {
+    const course: ServiceCourse = loseServer(place, new Set(subject.addresses))
+    const own = memberships.find(
+      ({ tree, pool }) => tree.director === course.director && pool.services.includes(course.key),
+    )
+    return own === undefined ? course : awaitLeader(course, own.pool, isGone)
+  })
+  const others = memberships.flatMap(each =>
+    each.tree.balancer.proxy ? playPool(each, isGone, cluster) : [],
+  )
+  return [...simulated, ...others]
+}
+
+function playPool(
+  { tree, pool, own, active, unseen }: Membership,
+  isGone: (server: Server) => boolean,
+  cluster: Cluster,
+): ServiceCourse[] {
+  if (active.length + unseen.length === 0) return []
+  const listNames = (servers: readonly Server[]): string[] => servers.map(({ name }) => name)
+  const before: string[] = listNames(listServing(pool))
+  const after: string[] = listNames(listServing(pool, isGone))
+  const wrong: string[] = listNames(
+    listChosen(pool, isGone).filter(each => isGone(each) && each.alive !== 'no'),
+  )
+  const was = hasServer(pool) === 'no' ? 'no server' : 'served'
+  const findOutcome = (): Pick<ServiceCourse, 'outcome' | 'cause' | 'wrong'> => {
+    if (
+      own.every(({ inUse, whyUnused, alive }) => alive === 'no' || (inUse === 'no' && whyUnused !== 'backup'))
+    )
+      return { outcome: was }
+    if (wrong.length > 0 && pool.servers.some(each => !isGone(each) && isUsable(each)))
+      return { outcome: 'some fail', cause: 'no health check', wrong }
+    const left = hasServer(pool, isGone)
+    if (left === 'yes') return { outcome: 'served' }
+    return left === 'no' && !pool.hasDetour
+      ? { outcome: 'no server' }
+      : { outcome: 'unknown', cause: 'unproven' }
+  }
+  const websites: string[] = nameWebsites(tree.websites, new Set([pool.name]))
+  const counts = own.map(({ connections }) => connections)
+  const broken = counts.includes(undefined) ? undefined : addUp(counts, each => each)
+  const common = {
+    pool: pool.name,
+    ...(websites.length > 0 && { websites }),
+    director: tree.director,
+    before,
+    after,
+    was,
+  } as const
+  const locate = (key: string) => ({ key, vip: cluster.index.findServices(key)[0]?.vip })
+  return [
+    // Several services share the connections of a server.
+    ...active.map((key, at) =>
+      awaitLeader(
+        { ...locate(key), ...common, ...findOutcome(), broken: broken && (at === 0 ? broken : 0) },
+        pool,
+        isGone,
+      ),
+    ),
+    ...unseen.map(
+      (key): ServiceCourse => ({
+        ...locate(key),
+        ...common,
+        was: 'served',
+        outcome: 'unknown',
+        cause: 'pool unseen',
+      }),
+    ),
+  ]
+}
+
+/** A follower may become the leader, but only its database decides that. */
+function awaitLeader(
+  course: ServiceCourse,
+  { needs, servers }: Pool,
+  isGone: (server: Server) => boolean,
+): ServiceCourse {
+  const isLost: boolean =
+    course.outcome !== course.was && (course.outcome === 'no server' || course.outcome === 'sorry server')
+  const hasFollower: boolean = servers.some(each => each.whyUnused === 'other role' && !isGone(each))
+  return needs === 'leader' && isLost && hasFollower
+    ? { ...course, outcome: 'unknown', cause: 'leader' }
+    : course
+}
+
+/** The tree and the pool of a course. undefined if its director has not shown them. */
+export function findTreePool(
+  { index }: Cluster,
+  { key, director, pool: name = '' }: ServiceCourse,
+): { readonly balancer: Balancer; readonly pool: Pool } | undefined {
+  const branch = index.findServices(key)[0]?.branches.find(each => each.director === director)
+  const pool: Pool | undefined = branch?.pools.find(each => each.name === name)
+  return branch && pool && { balancer: branch.balancer, pool }
+}

@@ -1,0 +1,113 @@
+/** What can die or be stopped below the directors, and the pools that have it. */
+import type { Pool, Server } from '../../../balancers/tree.ts'
+import { indexHolders } from '../../../simulation/ipvs/holders.ts'
+import type { Situation } from '../../../simulation/situation.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { OwnTree, RealServer } from '../../model/parts.ts'
+import { findLeaders } from './leading.ts'
+
+/** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
+export interface Subject
+  extends Pick<RealServer, 'name' | 'addresses'>,
+    Partial<Pick<RealServer, 'listens' | 'binding' | 'hasVipsElsewhere'>> {
+  /** The director that it is, if that has another name. */
+  readonly host?: string
+}
+
+/** A pool of one director, with the servers of a subject in it. */
+export interface Membership {
+  readonly tree: OwnTree
+  readonly pool: Pool
+  readonly own: readonly Server[]
+  /** The services of the pool whose clients this director has. */
+  readonly active: readonly string[]
+  /** The services of the pool whose clients go to a director that has not shown its tree. */
+  readonly unseen: readonly string[]
+}
+
+interface Entry {
+  readonly tree: OwnTree
+  readonly pool: Pool
+  readonly server: Server
+}
+
+/** Each failure asks for these. */
+const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
+const knownHolders = new WeakMap<Situation, ReturnType<typeof indexHolders>>()
+
+/** By the names of the servers, and by those of their hosts. */
+function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, readonly Entry[]> {
+  return knownEntries.getOrInsertComputed(trees, () => {
+    const entries = new Map<string | undefined, Entry[]>()
+    for (const tree of trees)
+      for (const pool of tree.pools)
+        for (const server of pool.servers)
+          for (const name of new Set([server.name, server.host]))
+            entries.getOrInsertComputed(name, () => []).push({ tree, pool, server })
+    return entries
+  })
+}
+
+/** Each real server, each other server, and each other host that carries several of them. Directors are not among them. */
+export function listSubjects(cluster: Cluster): Subject[] {
+  const { directors, realServers, trees } = cluster
+  const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
+  const servers = trees.flatMap(({ balancer, pools }) =>
+    balancer.proxy ? pools.flatMap(each => each.servers) : [],
+  )
+  const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
+    new Set(same.map(({ name }) => name)).size > 1 ? host : [],
+  )
+  const others = new Set([...servers.map(({ name }) => name), ...shared]).difference(known)
+  return [...realServers, ...[...others].map(name => ({ name, addresses: [] }))]
+}
+
+/** The server or host behind a proxy that a word names: by its name, or by an address. */
+export function findSubject(word: string, cluster: Cluster): Subject | undefined {
+  const entries = indexEntries(cluster)
+  const own: readonly Entry[] =
+    entries.get(word) ?? [...entries.values()].flat().filter(({ server }) => server.address === word)
+  const [first, second] = new Set(own.flatMap(({ tree, server }) => (tree.balancer.proxy ? server.name : [])))
+  if (first === undefined) return undefined
+  return { name: second === undefined || !entries.has(word) ? first : word, addresses: [] }
+}
+
+export function isPartOf({ name, host = name }: Subject): (server: Server) => boolean {
+  return server => server.name === name || server.host === host
+}
+
+/** The directors that have the clients of a service in the situation of the cluster. Empty if that is unknown. */
+export function listActive(cluster: Cluster, key: string): string[] {
+  const { find } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
+  const leader = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
+  return find(leader ?? '').map(({ name }) => name)
+}
+
+/** On all directors whose keepalived may run. */
+export function listMemberships(cluster: Cluster, subject: Subject): Membership[] {
+  const entries = indexEntries(cluster)
+  const { alive } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
+  const isRunning = (director: string): boolean => alive.some(({ name }) => name === director)
+  const all = [...new Set([subject.name, subject.host ?? subject.name])].flatMap(
+    name => entries.get(name) ?? [],
+  )
+  const isOwn = isPartOf(subject)
+  return [...Map.groupBy(all, ({ pool }) => pool)].flatMap(([pool, [first]]): Membership | [] => {
+    if (first === undefined) return []
+    const { tree } = first
+    const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
+      const holders: string[] = listActive(cluster, key)
+      const shown: string[] = cluster.index
+        .findServices(key)[0]
+        ?.branches.map(({ director }) => director) ?? [tree.director]
+      if (holders.length === 0) return shown.find(isRunning) === tree.director ? 'active' : 'idle'
+      if (holders[0] === tree.director) return 'active'
+      return !shown.includes(holders[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
+    }
+    const { active = [], unseen = [] } = Object.groupBy(pool.services, findRole)
+    const own: Server[] = pool.servers.filter(isOwn)
+    return own.length > 0 && (isRunning(tree.director) || unseen.length > 0)
+      ? { tree, pool, own, active, unseen }
+      : []
+  })
+}

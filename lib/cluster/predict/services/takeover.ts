@@ -1,0 +1,121 @@
+/** A director is ready if it would serve what the MASTER serves now. This compares their trees. */
+import { hasServer, isUsable, listServing, nameWebsites, type Pool } from '../../../balancers/tree.ts'
+import { elsewhere, fix } from '../../../core/action.ts'
+import { joinWords, plural } from '../../../core/text.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
+import type { Problem } from '../../model/problem.ts'
+import { listMissingWebsites } from '../../model/trees.ts'
+import { hasMoved, type Move } from '../moves.ts'
+import { aboutServices, cannotPredict } from '../words.ts'
+import { judgeFewer, listLacking } from './judge.ts'
+import { type Group, judgeGroups } from './outcomes.ts'
+import { listActive } from './subjects.ts'
+
+/** The simulation compares IPVS tables, and judgeHandicaps() reports an empty pool. */
+export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Problem[] {
+  if (!cluster.trees.some(({ balancer }) => balancer.proxy)) return []
+  const moved = new Map(
+    moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
+  )
+  const courses = cluster.services.flatMap(service => {
+    const { before: [from] = [], after: [to] = [] } = moved.get(service.vip ?? '') ?? {}
+    return from === undefined || to === undefined || service.scheduler !== undefined
+      ? []
+      : compareTrees(service, from, to, cluster)
+  })
+  return [
+    ...judgeGroups(courses, ({ outcome }) => outcome === 'missing' && outcome, reportMissing),
+    ...judgeGroups(
+      courses,
+      each => each.after.length > 0 && listLacking(each).join(),
+      group => judgeFewer(group, cluster),
+    ),
+  ]
+}
+
+function compareTrees(
+  service: Service,
+  from: string,
+  director: string,
+  { directors }: Cluster,
+): ServiceCourse[] {
+  const { key, vip, branches } = service
+  const now = branches.find(each => each.director === from)
+  const next = new Map(
+    branches.find(each => each.director === director)?.pools.map(each => [each.name, each]),
+  )
+  const listNames = (pool: Pool): string[] => listServing(pool).map(({ name }) => name)
+  const smaller = (now?.pools ?? []).flatMap((pool): ServiceCourse | [] => {
+    const there: Pool | undefined = next.get(pool.name)
+    // A server whose state is unknown may not serve now either.
+    if (
+      there === undefined ||
+      hasServer(pool) !== 'yes' ||
+      listNames(there).length >= listServing(pool).filter(isUsable).length
+    )
+      return []
+    const websites: string[] = nameWebsites(now?.websites ?? [], new Set([pool.name]))
+    const servers = { before: listNames(pool), after: listNames(there) }
+    return {
+      key,
+      vip,
+      director,
+      from,
+      pool: pool.name,
+      ...(websites.length > 0 && { websites }),
+      ...servers,
+      outcome: 'served',
+    }
+  })
+  const websites: string[] = listMissingWebsites(service, director, directors)
+  const missing: ServiceCourse = {
+    key,
+    vip,
+    director,
+    from,
+    websites,
+    before: [],
+    after: [],
+    outcome: 'missing',
+  }
+  return websites.length === 0 ? smaller : [...smaller, missing]
+}
+
+function reportMissing(group: Group): Problem {
+  const [{ director, from }] = group
+  const websites: string[] = [...new Set(group.flatMap(each => each.websites ?? []))]
+  const these: string = plural(websites.length, 'this website', 'these websites')
+  return {
+    rule: 'service-would-be-missing',
+    state: 'CRITICAL',
+    text: `${director} takes over, but does not serve ${joinWords(websites, 3)}`,
+    because: `the proxy on ${from} has ${these}, but that on ${director} does not`,
+    actions: [elsewhere(fix(`Add ${these} on ${director}, and reload its proxy`))],
+    about: { ...aboutServices(group, director), websites },
+  }
+}
+
+/** Any server may stand on a host that dies, as long as a proxy with clients has not shown its pools. */
+export function judgeUnknownPools(cluster: Cluster, host: string): Problem[] {
+  return cluster.directors.flatMap(({ name, programs }) =>
+    programs.flatMap(program => {
+      const keys: string[] = program.hasUnknownPools
+        ? program.services.filter(key => listActive(cluster, key).includes(name))
+        : []
+      const open = keys
+        .flatMap(key => cluster.index.findServices(key))
+        .filter(each => !cluster.isVouched(each))
+      if (open.length === 0) return []
+      const gap = cluster.gaps.find(each => each.host === name && each.check === 'check_lvs_realserver')
+      return cannotPredict(`${program.name} on ${name} has not shown all its pools`, gap?.actions ?? [], {
+        text: `it is unknown whether ${joinWords(open.map(nameService), 3)} ${plural(open.length, 'needs', 'need')} a server on ${host}`,
+        about: aboutServices(open, name),
+        values: { reason: 'pools unseen', director: name },
+        isByDesign: true,
+      })
+    }),
+  )
+}

@@ -1,0 +1,222 @@
+/** The verdicts on websites, pools and servers. Each test gives other trees to the directors of a recorded pair. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { publishPool } from '../../lib/balancers/program.ts'
+import type { Pool, Server, Tree } from '../../lib/balancers/tree.ts'
+import { recallUsedPools } from '../../lib/cluster/look/used-pools.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { runStatus } from '../../lib/commands/status/command.ts'
+import { runWhatIf } from '../../lib/commands/what-if/command.ts'
+import { failure, success } from '../../lib/probe/outcome.ts'
+import { world } from '../../lib/runtime/real-probes.ts'
+import { parts } from '../../plugins/parts.ts'
+import { dead, follower, leader, makePool, paused } from '../balancers/trees.ts'
+import { makeFolder } from '../support/temporary.ts'
+import { ask } from './pager/support.ts'
+
+const saved = JSON.parse(readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'))
+const services = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
+const up = {}
+const unseen: Partial<Server> = { inUse: 'unknown' }
+const at = (address: string, more: Partial<Server> = {}): Partial<Server> => ({ address, ...more })
+
+function pool(name: string, servers: readonly Partial<Server>[], more: Partial<Pool> = {}): Pool {
+  const own = servers.map((each, place) => ({
+    address: `198.51.100.${name.charCodeAt(0) + 40 * place}:80`,
+    ...each,
+  }))
+  return makePool(name, services, own, { hadServer: true, hadClient: true, ...more })
+}
+
+/** Each pool has the website NAME.example.com. The first one also gets the request through the VIP. */
+function tree(...pools: Pool[]): Tree {
+  const named = pools.map(({ name }) => ({
+    names: [`${name}.example.com`],
+    services,
+    routes: [{ pool: name }],
+  }))
+  return { pools, websites: [...named, { names: [], services, routes: [{ pool: pools[0]?.name }] }] }
+}
+
+const www = pool('www', [up, up])
+
+function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
+  const views = saved.look.views.map((view: { host: string; programs: object[] }) => {
+    const { websites, pools } = view.host === 'd1' ? onMaster : onStandby
+    return { ...view, programs: [{ ...view.programs[0], websites, pools: pools.map(publishPool) }] }
+  })
+  return { ...saved.look, views, ...more }
+}
+
+async function run(command: typeof runStatus, look: object, ...words: string[]): Promise<string> {
+  using folder = makeFolder()
+  const file = folder.write('look.json', JSON.stringify({ ...saved, look }))
+  const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
+  return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
+}
+
+const statesOf = (look: Look, ...words: string[]) =>
+  ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
+
+describe('a website without a usable server', () => {
+  test.each([
+    ['dead', [dead(), dead()]],
+    ['drained', [paused('draining'), paused('maintenance')]],
+    ['without an address', [dead({ kind: 'unresolved' })]],
+    ['missing', []],
+  ])('is one CRITICAL with its name, if its servers are %s', (_, servers) => {
+    const look = lookWith(tree(www, pool('shop', servers)))
+    expect(statesOf(look)).toBe('CRITICAL,OK')
+    expect(ask(look, '--about', 'clients').line).toMatch(/^Clients get errors from shop.example.com\./)
+  })
+
+  test.each([
+    [['shop.example.com'], 'OK,OK'],
+    [['shop'], 'OK,OK'],
+    [['www.example.com'], 'CRITICAL,OK'],
+  ])('with the downtime of %j is %s', (names, states) => {
+    const look = lookWith(tree(www, pool('shop', [dead(), dead()])))
+    expect(statesOf(look, ...names.flatMap(name => ['--planned', name]))).toBe(states)
+  })
+
+  const never = { hadServer: false, hadClient: false }
+  const uncounted = { hadServer: undefined, hadClient: undefined }
+  test.each<[string, Partial<Pool>, object, string]>([
+    ['it has never had a server or a client', never, {}, 'OK,WARNING'],
+    ['its first client has come', { ...never, hadClient: true }, {}, 'CRITICAL,OK'],
+    ['an earlier look has seen it in use', never, { usedPools: ['shop'] }, 'CRITICAL,OK'],
+    ['the counters are unknown', uncounted, {}, 'WARNING,OK'],
+    ['the site file calls it unused', never, { unusedPools: ['shop'] }, 'OK,OK'],
+    ['the site file is wrong about that', {}, { unusedPools: ['shop'] }, 'OK,WARNING'],
+  ])('if %s', (_, counters, known, states) => {
+    const own = tree(www, pool('shop', [dead()], counters))
+    expect(statesOf(lookWith(own, own, known))).toBe(states)
+  })
+
+  test('is one alarm with the smaller pool that has the same server', () => {
+    const server = at('198.51.100.1:80', { ...dead(), name: 'app2' })
+    expect(statesOf(lookWith(tree(pool('www', [up, server]), pool('shop', [server]))))).toBe('CRITICAL,OK')
+  })
+
+  test('needs no pool if the proxy answers itself', () => {
+    const { pools, websites } = tree(www)
+    const redirect = { names: ['old.example.com'], services, routes: [{}] }
+    expect(statesOf(lookWith({ pools, websites: [...websites, redirect] }))).toBe('OK,OK')
+  })
+
+  test('stays known as used after a reload has cleared the counters', async () => {
+    const store = new Map<string, string>()
+    const probes = {
+      recall: async (name: string) =>
+        store.has(name) ? success({ text: store.get(name) }) : failure('missing', ''),
+      remember: async (name: string, text: string) => success(void store.set(name, text)),
+    }
+    const recall = (...pools: Pool[]) =>
+      recallUsedPools(lookWith(tree(...pools)), {} as never, probes as never)
+    await recall(www, pool('shop', [up]), pool('old', [dead()], never))
+    expect(await recall(www, pool('shop', [dead()], never), pool('old', [dead()], never))).toEqual([
+      'www',
+      'shop',
+    ])
+    await recall(www)
+    expect(await recall(www, pool('shop', [dead()], never))).toEqual(['www'])
+  })
+})
+
+describe('a standby', () => {
+  const whole = tree(www, pool('shop', [up, up]))
+  test.each([
+    ['lacks the servers of a website', tree(www, pool('shop', [dead(), dead()]))],
+    ['lacks a website', tree(www)],
+  ])('is not ready if it %s', async (_, own) => {
+    const look = lookWith(whole, own)
+    expect(statesOf(look)).toMatch(/^OK,(WARNING|CRITICAL)$/)
+    expect(await run(runWhatIf, look, '--fail', 'd1')).toMatch(/^not safe: if d1 dies, .*shop.example.com/)
+  })
+
+  test('is ready if the MASTER lacks the same website', () => {
+    const { line } = ask(lookWith(tree(www, pool('shop', [dead()]))), '--about', 'redundancy')
+    expect(line).not.toMatch(/no director can/i)
+  })
+})
+
+describe('the death of', () => {
+  const backup = { isBackup: true } as const
+  test.each<[string, Partial<Server>[], string, RegExp]>([
+    ['one of two servers', [up, up], 'shop1', /^safe: .* to shop2\n/],
+    ['the last server', [up, dead()], 'shop1', /^not safe: .*shop.example.com/],
+    ['a server with two backups', [up, backup, backup], 'shop1', /^\w+: .* to shop2\n/],
+    ['a server beside an unknown one', [up, unseen], 'shop1', /^cannot tell: /],
+    ['a server without a health check', [{ isUnchecked: true }, up], 'shop1', /^not safe: /],
+    [
+      'a host with both servers',
+      [at('198.51.100.9:81'), at('198.51.100.9:82')],
+      '198.51.100.9',
+      /^not safe: /,
+    ],
+    ['a standby with the last server', [at('192.0.2.3:81'), dead()], 'd2', /^not safe: .*shop.example.com/],
+    ['a MASTER with the only server', [at('192.0.2.2:81')], 'd1', /^not safe: .*shop.example.com/],
+    ['a MASTER whose standby has its own server', [at('127.0.0.1:81')], 'd1', /^safe: /],
+    ['the leader', [leader, follower], 'shop1', /^cannot tell: .*\nbecause: the database must/],
+  ])('%s', async (_, servers, subject, verdict) => {
+    expect(await run(runWhatIf, lookWith(tree(www, pool('shop', servers))), '--fail', subject)).toMatch(
+      verdict,
+    )
+  })
+})
+
+describe('a pool for writers', () => {
+  test.each([
+    ['one leader', [leader, follower], 'OK,OK'],
+    ['two leaders', [leader, leader], 'CRITICAL,OK'],
+    ['no leader', [follower, follower], 'CRITICAL,OK'],
+    ['a dead follower', [leader, dead()], 'OK,WARNING'],
+  ])('with %s', (_, servers, states) => {
+    expect(statesOf(lookWith(tree(www, pool('db', servers))))).toBe(states)
+  })
+
+  test('changes its leader before any drain, but only to stop the leader', async () => {
+    const look = lookWith(tree(www, pool('db', [leader, follower])))
+    expect(await run(runWhatIf, look, '--stop', 'db1')).toMatch(
+      / next +Make another server the leader.*\n.* later .*drain db1/,
+    )
+    expect(await run(runWhatIf, look, '--stop', 'db2')).toMatch(/ next .*drain db2/)
+  })
+})
+
+describe('of 300 websites', () => {
+  const pools = Array.from({ length: 300 }, (_, number) =>
+    pool(`site${number}-`, [at(`198.51.100.1:${8000 + number}`, number === 217 ? dead() : up)]),
+  )
+  const look = lookWith(tree(...pools))
+
+  test('the picture shows the broken one first, and fits on a screen', async () => {
+    const lines = (await run(runStatus, look)).split('\n')
+    expect(lines.length).toBeLessThan(40)
+    expect(lines.slice(lines.indexOf('clients')).find(line => line.includes('example.com'))).toContain(
+      'site217-',
+    )
+  })
+
+  test('JSON and metrics have each one', async () => {
+    const { picture } = JSON.parse(await run(runStatus, look, '--output', 'json'))
+    expect(picture.services[0].websites).toHaveLength(301)
+    expect(picture.services[0].websites[217].pools).toMatchObject([
+      { hasServer: 'no', servers: [{ alive: 'no' }] },
+    ])
+    const metrics = await run(runStatus, look, '--output', 'prometheus')
+    const series = metrics.match(/^lvs_website_up.*host="d1".*:443".*/gm) ?? []
+    expect(series).toHaveLength(301)
+    expect(series.filter(line => line.endsWith(' 0'))).toEqual([
+      expect.stringContaining('site217-.example.com'),
+    ])
+  })
+})
+
+test('a server whose use is unknown is not up, and has no such metric', async () => {
+  const look = lookWith(tree(pool('www', [unseen])))
+  expect(await run(runStatus, look)).not.toMatch(/\bup\b/)
+  expect(await run(runStatus, look, '--output', 'prometheus')).not.toMatch(
+    /^lvs_(real_server|pool|website)_up/m,
+  )
+})
