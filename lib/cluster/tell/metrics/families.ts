@@ -32,6 +32,17 @@ export const families = {
   lvs_certificate_state: `A certificate on a host, or at the VIP, compared with the thresholds of its service: ${stateNumbers}.`,
   lvs_certificate_expiry_timestamp_seconds: 'When this certificate or one of its issuers expires.',
 
+  lvs_website_up:
+    '1 if each pool of a website has a server for its clients on this director. Absent if that is unknown.',
+  lvs_website_pool_info: 'A pool to which a website leads.',
+  lvs_pool_up: '1 if a pool has a server for its clients. Absent if that is unknown.',
+  lvs_pool_servers: 'Number of servers in a pool, with its backups.',
+  lvs_pool_servers_up: 'Number of servers in a pool that get new clients, and are alive.',
+  lvs_pool_leaders: 'Number of leaders that get clients, in a pool for writers. It should be 1.',
+  lvs_pool_server_in_use: '1 if the balancer sends new clients to a server. Absent if that is unknown.',
+  lvs_pool_server_alive:
+    '1 if a server answers as it should, also as a follower or a backup. Absent if that is unknown.',
+
   lvs_virtual_server_active: '1 if this director has the VIP, so that it gets the clients.',
   lvs_virtual_server_real_servers: 'Number of real servers, without the sorry server.',
   lvs_virtual_server_real_servers_up: 'Number of real servers that get new connections.',

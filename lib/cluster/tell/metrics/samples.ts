@@ -18,6 +18,7 @@ import { askAboutClients } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
 import type { Story } from '../story.ts'
 import { type ClusterSample, listKnown, roleNumbers } from './families.ts'
+import { listTreeSamples } from './trees.ts'
 
 /** keepalived only acts after `fall` failures. */
 const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> = {
@@ -46,6 +47,7 @@ export function listClusterSamples(story: Story): ClusterSample[] {
       ),
     ),
     ...listIpvsSamples(cluster, measurements),
+    ...listTreeSamples(cluster),
     ...cluster.results.flatMap(report => {
       const { host, check, target, protocol } = report
       return listSamples(report, { host, check, target, ...(protocol && { protocol }) })

@@ -10,6 +10,7 @@ import { findVerdicts, type Verdicts } from '../../../cluster/tell/pager/verdict
 import type { Status } from '../output/status.ts'
 import { type FoldedService, fold, foldService } from '../picture/fold.ts'
 import type { Picture } from '../picture/picture.ts'
+import { hasWebsites } from '../picture/services.ts'
 
 /** All that the page shows about one cluster. */
 export interface Board {
@@ -30,7 +31,7 @@ export interface Board {
 }
 
 /** Cards on a wall screen. Those of a large cluster need more lines. */
-const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36 }
+const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36, websites: 12, allWebsites: 18 }
 
 export function makeBoard(status: Status, since: number = pageHistory): Board {
   const { cluster, picture } = status
@@ -56,12 +57,21 @@ export function makeBoard(status: Status, since: number = pageHistory): Board {
   }
 }
 
-/** If all services fit, each keeps its place. Otherwise the broken ones come first. */
+/** If all services fit, and each has one pool, each keeps its place. Otherwise the broken ones come first. */
 function chooseServices(picture: Picture): FoldedService[] {
   const servers = Math.max(room.servers, Math.floor(room.allServers / picture.services.length))
-  const foldOne = (each: Picture['services'][number]) => foldService(each, 0, servers)
-  if (picture.services.length <= room.services) return picture.services.map(foldOne)
-  const { services } = fold(picture, { vips: 0, servers: room.servers, lines: 10 * room.services })
+  const detailed: number = picture.services.filter(hasWebsites).length
+  const websites = Math.max(room.websites, Math.floor(room.allWebsites / Math.max(1, detailed)))
+  const foldOne = (each: Picture['services'][number]) =>
+    foldService(each, 0, { servers, websites, besideTrouble: websites })
+  if (picture.services.length <= room.services && detailed === 0) return picture.services.map(foldOne)
+  const { services } = fold(picture, {
+    vips: 0,
+    servers: room.servers,
+    websites: room.websites,
+    besideTrouble: 6,
+    lines: 10 * room.services,
+  })
   const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
   return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(
     0,

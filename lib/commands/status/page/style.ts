@@ -111,6 +111,15 @@ const traffic = `
 .servers .idle { background: none; color: var(--quiet); outline: .07rem dashed var(--quiet); outline-offset: -.07rem }
 .servers .cause { background: var(--fill); color: var(--on-fill) }
 .servers .effect { background: var(--card); color: var(--state); outline: .1rem solid; outline-offset: -.1rem }
+.services.trees { flex: none; align-items: start }
+.trees .servers { flex: none }
+.screen:has(.trees) { min-height: 0 }
+.websites { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 19rem), 1fr)); gap: .2rem; margin: .2rem 0 }
+.websites > li { min-width: 0; padding: .15rem .45rem; border-left: .25rem solid var(--flow); border-radius: .25rem; background: var(--card) }
+.websites > [data-health="not checked"] { border-left: .25rem dashed var(--quiet) }
+.websites > [data-health="troubled"] { grid-column: 1 / -1; padding-bottom: .35rem; border-color: var(--state) }
+.websites > [data-health="troubled"] > p > b { color: var(--state); font-size: 1.15rem }
+.websites p { flex-wrap: wrap; row-gap: 0; overflow-wrap: anywhere }
 .services:not(:has(> :nth-child(7))) { grid-template-columns: repeat(auto-fit, minmax(min(100%, max(24rem, 30%)), 1fr)); gap: .6rem }
 .few > li { gap: .3rem; padding: .6rem .9rem .7rem; font-size: 1.4rem }
 .few :is(.servers, small, .mark) { font-size: 1.05rem }

@@ -1,12 +1,19 @@
-import { count } from '../../../core/text.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { severity } from '../../../core/state.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
+import type { Mark } from './marks.ts'
+import type { Picture } from './picture.ts'
 import {
+  describePool,
   describeServer,
+  type Health,
+  hasWebsites,
   isNoteworthy,
-  type Mark,
-  type Picture,
+  type PoolRow,
   type ServerRow,
   type ServiceRow,
-} from './picture.ts'
+  type WebsiteRow,
+} from './services.ts'
 
 /** A picture that fits its medium. Each `more` is a sentence about what was left out. */
 export interface Folded extends Pick<Picture, 'vips' | 'directors'> {
@@ -15,16 +22,36 @@ export interface Folded extends Pick<Picture, 'vips' | 'directors'> {
   readonly moreServices: readonly string[]
 }
 
-export interface FoldedService extends ServiceRow {
+export interface FoldedService extends Omit<ServiceRow, 'websites'> {
+  /** Empty for a service with one pool for all clients. Otherwise `servers` is empty. */
+  readonly websites: readonly FoldedWebsite[]
+  readonly moreWebsites: readonly string[]
   readonly moreServers: string | undefined
   /** Other services with the same trouble. */
   readonly moreAlike: string | undefined
 }
 
-export interface Room {
-  readonly vips: number
-  /** Real servers of one service. */
+/** Websites with the same pools. */
+export interface FoldedWebsite extends Omit<WebsiteRow, 'names' | 'pools'> {
+  /** `shop.example.com and 2 more`, `other names` */
+  readonly title: string
+  /** Only a pool with a problem shows its servers. */
+  readonly pools: readonly (PoolRow & {
+    readonly summary: string
+    readonly moreServers: string | undefined
+  })[]
+}
+
+interface RoomOfService {
+  /** Servers of one pool, and websites of one service. */
   readonly servers: number
+  readonly websites: number
+  /** The healthy websites that may stand beside a broken one. */
+  readonly besideTrouble: number
+}
+
+export interface Room extends RoomOfService {
+  readonly vips: number
   /** Lines for all services. */
   readonly lines: number
 }
@@ -50,8 +77,8 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
   for (const group of [...groups, ...quiet]) {
     const [first, ...others] = group
     if (first === undefined) continue
-    const folded = foldService(first, others.length, room.servers)
-    lines += 1 + folded.servers.length + Number(folded.moreServers !== undefined) + Number(others.length > 0)
+    const folded = foldService(first, others.length, room)
+    lines += countLines(folded)
     if (lines > room.lines && shown.length > 0 && !leading.has(group)) break
     shown.push(folded)
     for (const each of [first, ...others]) listed.add(each)
@@ -74,9 +101,17 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
   }
 }
 
-function describeTrouble({ mark, servers }: ServiceRow): string {
+function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }: FoldedService): number {
+  const below = websites.flatMap(({ pools }) =>
+    pools.flatMap(each => [...each.servers, ...(each.moreServers ? [each] : [])]),
+  )
+  return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
+}
+
+export function describeTrouble({ mark, servers, websites }: ServiceRow): string {
   return JSON.stringify([
     mark,
+    websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
     servers.filter(isNoteworthy).map(each => [each.name, describeServer(each), each.mark]),
   ])
 }
@@ -90,8 +125,24 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
-export function foldService(service: ServiceRow, alike: number, most: number): FoldedService {
-  const { servers } = service
+export function foldService(service: ServiceRow, alike: number, room: RoomOfService): FoldedService {
+  const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
+  if (!hasWebsites(service))
+    return {
+      ...service,
+      ...foldServers(service.servers, room.servers, service.noun),
+      websites: [],
+      moreWebsites: [],
+      moreAlike,
+    }
+  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, room), moreAlike }
+}
+
+function foldServers(
+  servers: readonly ServerRow[],
+  most: number,
+  noun: string,
+): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
   const kept = new Set(servers.length <= most ? servers : byUrgency.slice(0, most - 1))
   const rest = servers.filter(each => !kept.has(each))
@@ -99,11 +150,78 @@ export function foldService(service: ServiceRow, alike: number, most: number): F
   const how =
     troubled > 0 ? `, ${troubled} with problems` : rest.every(({ state }) => state === 'up') ? ', all up' : ''
   return {
-    ...service,
     servers: servers.filter(each => kept.has(each)),
-    moreServers: rest.length === 0 ? undefined : `${count(rest.length, 'more real server')}${how}`,
-    moreAlike: alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`,
+    moreServers: rest.length === 0 ? undefined : `${count(rest.length, `more ${noun}`)}${how}`,
   }
+}
+
+const healths: readonly Health[] = ['troubled', 'not checked', 'well']
+
+/** What is broken comes first. */
+function foldWebsites(
+  { websites, noun }: ServiceRow,
+  room: RoomOfService,
+): Pick<FoldedService, 'websites' | 'moreWebsites'> {
+  const identify = ({ names, pools, mark }: WebsiteRow): string =>
+    JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])
+  const rankOf = ({ health, mark }: WebsiteRow): number =>
+    10 * healths.indexOf(health) + (mark === undefined ? 9 : severity(mark.state))
+  // The unknown names are no further website if they go to the pool of a named one.
+  const named = new Set(
+    websites.flatMap(({ names, pools }) => (names.length > 0 ? pools.map(({ name }) => name) : [])),
+  )
+  const distinct = websites.filter(
+    ({ names, pools }) => names.length > 0 || !pools.every(({ name }) => named.has(name)) || named.size === 0,
+  )
+  const groups = groupAlike(distinct, identify).toSorted(([one], [other]) => rankOf(one) - rankOf(other))
+  const { length: broken } = groups.filter(([{ health }]) => health === 'troubled')
+  const shown = groups.slice(
+    0,
+    broken === 0 ? room.websites : Math.min(room.websites, broken + room.besideTrouble),
+  )
+  const rest = Object.groupBy(groups.slice(shown.length).flat(), ({ health }) => health)
+  const describeRest = (health: Health): string | [] => {
+    const { length = 0 } = rest[health] ?? {}
+    const words = {
+      troubled: plural(length, 'with a problem', 'with problems'),
+      well: plural(length, 'well', 'all well'),
+      'not checked': health,
+    }
+    return length === 0 ? [] : `${count(length, 'more website')}, ${words[health]}`
+  }
+  const foldPool = (pool: PoolRow) => {
+    const isTroubled: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
+    return {
+      ...pool,
+      summary: describePool(pool),
+      ...foldServers(isTroubled ? pool.servers : [], room.servers, noun),
+    }
+  }
+  return {
+    websites: shown.map(same => {
+      const [
+        {
+          names: [name],
+          pools,
+          health,
+          mark,
+        },
+      ] = same
+      const first: string = name ?? (websites.length > 1 ? 'other names' : 'all names')
+      const title: string =
+        name !== undefined && same.length > 1 ? `${first} and ${same.length - 1} more` : first
+      const byUrgency = pools
+        .map(foldPool)
+        .toSorted((one, other) => Number(other.servers.length > 0) - Number(one.servers.length > 0))
+      return { title, health, mark, pools: byUrgency }
+    }),
+    moreWebsites: healths.flatMap(describeRest),
+  }
+}
+
+/** `/api to api: 2 up`, `shop: 0 of 2 up` */
+export function describeRoute({ name, paths, summary }: FoldedWebsite['pools'][number]): string {
+  return `${paths.length === 0 ? '' : `${joinWords(paths, 2)} to `}${name}: ${summary}`
 }
 
 function urgencyOf(server: ServerRow): number {

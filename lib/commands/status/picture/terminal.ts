@@ -1,18 +1,13 @@
 import { paint } from '../../../core/render.ts'
 import { clean, count, shorten } from '../../../core/text.ts'
-import { describeMark, type FoldedService, fold } from './fold.ts'
-import {
-  type DirectorBox,
-  describeServer,
-  type Mark,
-  type Picture,
-  type ServerRow,
-  type VipGroup,
-} from './picture.ts'
+import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, fold } from './fold.ts'
+import type { Mark } from './marks.ts'
+import type { DirectorBox, Picture, VipGroup } from './picture.ts'
+import { describeServer, type ServerRow } from './services.ts'
 
 const width = 80
 /** With the sentence above it, the picture fits a terminal of 24 lines in most cases, and one of 40 lines always. */
-const room = { vips: 3, servers: 4, lines: 10 }
+const room = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
 const wideBox = { columns: 30, gap: '  ' }
 /** Three of them fit into a line. */
 const narrowBox = { columns: 22, gap: ' ' }
@@ -114,14 +109,44 @@ function fillBox({ name, role, mark }: DirectorBox, columns: number, style: Styl
 }
 
 function drawService(
-  { name, settings, mark, servers, moreServers, moreAlike }: FoldedService,
+  { name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike }: FoldedService,
+  style: Style,
+): string[] {
+  const longest = Math.min(30, Math.max(0, ...websites.map(({ title }) => title.length)))
+  return [
+    withMark(columns => `${cut(name, columns - settings.length - 2)}  ${settings}`.trimEnd(), mark, style),
+    ...drawServers(servers, moreServers, '  ', style),
+    ...websites.flatMap(each => drawWebsite(each, longest, style)),
+    ...[...moreWebsites, moreAlike].flatMap(each => (each === undefined ? [] : `  ${each}`)),
+  ]
+}
+
+function drawWebsite({ title, pools, mark }: FoldedWebsite, longest: number, style: Style): string[] {
+  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, room.websites)
+  const routes: string =
+    (broken.length > 0 ? broken : pools).map(describeRoute).join(', ') || 'the proxy answers itself'
+  const heading = (columns: number): string => {
+    const whole: string = `  ${broken.length > 0 ? title : title.padEnd(longest)}  ${routes}`
+    return whole.length > columns && mark !== undefined ? `  ${title}` : whole
+  }
+  return [
+    withMark(heading, mark, style),
+    ...broken.flatMap(({ servers, moreServers }) => drawServers(servers, moreServers, '    ', style)),
+  ]
+}
+
+function drawServers(
+  servers: readonly ServerRow[],
+  more: string | undefined,
+  indent: string,
   style: Style,
 ): string[] {
   const longest = Math.min(22, Math.max(0, ...servers.map(each => each.name.length)))
+  const draw = (server: ServerRow) => (columns: number) =>
+    indent + drawServer(server, longest, columns - indent.length)
   return [
-    withMark(columns => `${cut(name, columns - settings.length - 2)}  ${settings}`.trimEnd(), mark, style),
-    ...servers.map(each => withMark(columns => drawServer(each, longest, columns), each.mark, style)),
-    ...[moreServers, moreAlike].flatMap(each => (each === undefined ? [] : `  ${each}`)),
+    ...servers.map(each => withMark(draw(each), each.mark, style)),
+    ...(more === undefined ? [] : [indent + more]),
   ]
 }
 
@@ -131,7 +156,7 @@ function drawServer(server: ServerRow, longest: number, columns: number): string
   const filled = Math.round((share ?? 0) / 12.5)
   const line = (bar: string) =>
     [
-      `  ${cut(name, longest).padEnd(longest)}`,
+      cut(name, longest).padEnd(longest),
       weight === undefined ? [] : `weight ${weight}`.padEnd(9),
       state === 'unknown' ? [] : state.padEnd(7),
       share === undefined ? [] : `${bar}${`${share} %`.padStart(5)}`,

@@ -1,0 +1,76 @@
+/** The websites, pools and servers of each director as series. A virtual server is one website and one pool, both without a name. */
+import {
+  hasServer,
+  isUsable,
+  listLeaders,
+  listPoolNames,
+  listServing,
+  type Pool,
+  type Seen,
+} from '../../../balancers/tree.ts'
+import type { Labels } from '../../../core/prometheus.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Branch } from '../../model/parts.ts'
+import { type ClusterSample, listKnown } from './families.ts'
+
+/** A larger cluster first loses the series of its single servers, and then those of its standbys. */
+const mostParts: number = 5_000
+
+const numbers: Readonly<Record<Seen, boolean | undefined>> = { yes: true, no: false, unknown: undefined }
+
+export function listTreeSamples({ services, unusedPools }: Cluster): ClusterSample[] {
+  const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
+  const pools: Pool[] = all.flatMap(each => each.pools)
+  const hasServers: boolean = pools.reduce((sum, { servers }) => sum + servers.length, 0) <= mostParts
+  return all.flatMap(branch => {
+    if (pools.length > mostParts && !branch.isActive) return []
+    const labels: Labels = { host: branch.director, service: branch.service }
+    return [
+      ...listWebsiteSamples(branch, labels, unusedPools),
+      ...branch.pools.flatMap(pool => listPoolSamples(pool, { ...labels, pool: pool.name }, hasServers)),
+    ]
+  })
+}
+
+function listWebsiteSamples(
+  { websites, pools }: Branch,
+  labels: Labels,
+  unused: readonly string[],
+): ClusterSample[] {
+  const states = new Map(pools.map(pool => [pool.name, hasServer(pool)]))
+  // A proxy may list one name twice.
+  return [...Map.groupBy(websites, ({ names: [name = ''] }) => name)].flatMap(([website, same]) => {
+    const names: string[] = listPoolNames(same)
+    const own: Seen[] = names.flatMap(name => (unused.includes(name) ? [] : (states.get(name) ?? 'unknown')))
+    const isUp: Seen = own.includes('no') ? 'no' : own.includes('unknown') ? 'unknown' : 'yes'
+    return [
+      ...listKnown({ ...labels, website }, { lvs_website_up: numbers[isUp] }),
+      ...names.flatMap(pool => listKnown({ ...labels, website, pool }, { lvs_website_pool_info: 1 })),
+    ]
+  })
+}
+
+function listPoolSamples(pool: Pool, labels: Labels, hasServers: boolean): ClusterSample[] {
+  const state: Seen = hasServer(pool)
+  const ofPool = listKnown(labels, {
+    lvs_pool_up: numbers[state],
+    lvs_pool_servers: pool.servers.length,
+    lvs_pool_servers_up: state === 'unknown' ? undefined : listServing(pool).filter(isUsable).length,
+    lvs_pool_leaders: pool.needs === 'leader' && state !== 'unknown' ? listLeaders(pool).length : undefined,
+  })
+  // A sorry server may have the address of a real server.
+  const servers = hasServers
+    ? [...new Map(pool.servers.toReversed().map(each => [`${each.name} ${each.address}`, each])).values()]
+    : []
+  return [
+    ...ofPool,
+    ...servers
+      .toReversed()
+      .flatMap(({ name: server, address, inUse, alive }) =>
+        listKnown(
+          { ...labels, server, address },
+          { lvs_pool_server_in_use: numbers[inUse], lvs_pool_server_alive: numbers[alive] },
+        ),
+      ),
+  ]
+}
