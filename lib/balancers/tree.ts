@@ -69,8 +69,8 @@ export interface Pool {
   readonly usesAllBackups?: true | undefined
   /** It may have more servers than its file shows. */
   readonly isPartial?: true | undefined
-  /** A rule sends its clients elsewhere if it fails, or it is the target of such a rule. */
-  readonly hasDetour?: true | undefined
+  /** The pools that get its clients if it fails, or whose clients it gets if they fail. */
+  readonly detours?: readonly string[] | undefined
   /** The requests that wait for a free server. */
   readonly queued?: number | undefined
   /** According to the counters or the log of the balancer. Absent if they do not show that. */
@@ -82,6 +82,8 @@ export interface Pool {
   readonly isMissing?: true | undefined
   readonly traffic?: Traffic | undefined
 }
+
+export const mostDetours: number = 10
 
 export interface Route {
   /** The beginning of its paths. Absent for all other requests, and if another condition chooses the route. */
@@ -110,7 +112,7 @@ export const serverStates = ['up', 'down', 'maintenance', 'draining', 'standby',
 export function summarizeServer({ inUse, whyUnused, alive }: Server): (typeof serverStates)[number] {
   if (whyUnused === 'maintenance' || whyUnused === 'draining') return whyUnused
   if (alive === 'no') return 'down'
-  if (whyUnused === 'other role') return 'standby'
+  if (whyUnused === 'other role' && alive === 'yes') return 'standby'
   return inUse === 'unknown' || alive === 'unknown' ? 'unknown' : 'up'
 }
 
@@ -160,6 +162,17 @@ export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () =
   return candidates.some(each => isUsable(each) && !isGone(each)) ? 'yes' : 'unknown'
 }
 
+/** Whether a pool that stands in for this one may serve. */
+export function hasDetour(
+  { detours = [] }: Pool,
+  { pools }: Tree,
+  isGone?: (server: Server) => boolean,
+): boolean {
+  return (
+    detours.length > 0 && pools.some(each => detours.includes(each.name) && hasServer(each, isGone) !== 'no')
+  )
+}
+
 /** The backups that wait are not in use. An adapter calls this last. */
 export function markBackups<Own extends Pool>(pool: Own): Own {
   const chosen = new Set<Server>(listChosen(pool))
@@ -171,9 +184,9 @@ export function markBackups<Own extends Pool>(pool: Own): Own {
   return { ...pool, servers }
 }
 
-/** The leaders that get clients. */
+/** The leaders that get clients, or wait for them as a backup. */
 export function listLeaders(pool: Pool): Server[] {
-  return pool.needs === 'leader' ? listServing(pool).filter(({ role }) => role === 'leader') : []
+  return pool.needs === 'leader' ? pool.servers.filter(each => isUsable(each) && each.role === 'leader') : []
 }
 
 /** `shop.example.com`, or `shop.example.com/api` if only that path leads to such a pool. Websites without a name are skipped. */

@@ -21,6 +21,8 @@ export const limits = {
   backEnds: 2_000,
   askedBackEnds: 100,
   websites: 2_000,
+  /** Of one frontend of HAProxy. A rule may have one for each backend and each alternative of its condition. */
+  choices: 20_000,
 } as const
 
 /** The most bytes that a check reads of the output of a program. */

@@ -91,7 +91,67 @@ test('the rules of a frontend show its websites, for each bind line', () => {
       'gone.example.com: itself',
     ],
   ])
-  expect(pools.flatMap(({ name, hasDetour }) => (hasDetour ? name : []))).toEqual(['acme_shop', 'sorry'])
+  expect(pools.flatMap(({ name, detours }) => (detours ? `${name} ${detours}` : []))).toEqual([
+    'acme_shop sorry',
+    'sorry acme_shop',
+  ])
+})
+
+test.each([
+  ['an empty backend of a website', 'use_backend none if { hdr(host) a.example }', ['a.example: none']],
+  ['an empty backend for unknown names', 'default_backend none', ['*: itself']],
+  ['a disabled backend', 'default_backend off', ['*: itself']],
+  [
+    'a redirect for one spelling',
+    'redirect prefix / if { hdr(host) a.example:80 }\n use_backend a if { hdr(host) a.example }',
+    ['a.example: a'],
+  ],
+  [
+    'an exception from a redirect',
+    'redirect scheme https if !{ path_beg /.well-known/matrix }\n default_backend a',
+    ['*: a'],
+  ],
+  [
+    'a path of all websites',
+    'use_backend b if { path_beg /api }\n use_backend a if { hdr(host) a.example }',
+    ['*: /api b', 'a.example: /api b, a'],
+  ],
+  [
+    'a path of the other websites',
+    'use_backend a if { hdr(host) a.example }\n use_backend b if { path_beg /api }',
+    ['a.example: a', '*: /api b'],
+  ],
+])('the websites with %s', (_, rules, expected) => {
+  const backends =
+    'backend a\n server a x:1\nbackend b\n server b y:1\nbackend none\nbackend off\n disabled\n server c z:1'
+  expect(
+    parseHaproxyConfig(`frontend f\n bind :80\n ${rules}\n${backends}`).entrances.flatMap(listWebsites),
+  ).toEqual(expected)
+})
+
+test.each([
+  ['.if defined(BLUE)\n default_backend a\n.endif', /environment/],
+  ['default_backend "$POOL"', /environment/],
+  [`use_backend %[var(txn.a)] if { path ${'/a '.repeat(100)}}\n`.repeat(3), /more than 20,000/],
+])('rules that the files do not decide are named: %#', (rules, reason) => {
+  const backends = Array.from({ length: 100 }, (_, at) => `backend b${at}\n server a x:1\n`).join('')
+  const [entrance] = parseHaproxyConfig(`frontend f\n bind :80\n${rules}\n${backends}`).entrances
+  expect(entrance?.gaps[0]?.reason).toMatch(reason)
+})
+
+test('nginx keeps pools with the same name apart, and an error_page only helps its own location', () => {
+  const text = `http { upstream app { server a:80; } server {
+    location / { proxy_pass http://app; error_page 502 = @other; }
+    location @other { proxy_pass http://192.0.2.1; }
+    location /api { proxy_pass https://192.0.2.1; } } }
+    stream { upstream app { server db:5432; } server { listen 5432; proxy_pass app; } }`
+  const { pools } = readNginxConfig(parseNginxFile(text) ?? [])
+  expect(pools.map(({ name, servers, detours = [] }) => [name, servers[0]?.address, ...detours])).toEqual([
+    ['app', 'a:80', '192.0.2.1'],
+    ['192.0.2.1', '192.0.2.1:80', 'app'],
+    ['192.0.2.1:443', '192.0.2.1:443'],
+    ['stream/app', 'db:5432'],
+  ])
 })
 
 test('an unreadable map is named, and each pool that it may choose is watched', () => {
@@ -163,7 +223,7 @@ test('nginx.conf shows the pools behind each port', () => {
   expect(entrances.map(each => `${each.address ?? '*'}:${each.ports[0]} ${listWebsites(each)}`)).toEqual([
     '*:80 *: itself',
     '*:80 *: itself',
-    '192.0.2.10:443 *: web, unix:/run/php.sock, /pay pay.example.com',
+    '192.0.2.10:443 *: web, unix:/run/php.sock, /pay pay.example.com:443',
     '*:5432 *: 192.0.2.31:5432',
   ])
   expect(entrances.flatMap(({ forAcme, gaps }) => [...forAcme, ...gaps.map(({ reason }) => reason)])).toEqual(

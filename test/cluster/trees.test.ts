@@ -93,6 +93,14 @@ describe('a website without a usable server', () => {
     expect(statesOf(lookWith(own, own, known))).toBe(states)
   })
 
+  test.each([
+    ['works', up, 'OK,WARNING'],
+    ['is dead too', dead(), 'CRITICAL,OK'],
+  ])('if the pool that stands in for it %s', (_, server, states) => {
+    const shop = pool('shop', [dead()], { detours: ['other'] })
+    expect(statesOf(lookWith(tree(www, shop, pool('other', [server], { detours: ['shop'] }))))).toBe(states)
+  })
+
   test('is one alarm with the smaller pool that has the same server', () => {
     const server = at('198.51.100.1:80', { ...dead(), name: 'app2' })
     expect(statesOf(lookWith(tree(pool('www', [up, server]), pool('shop', [server]))))).toBe('CRITICAL,OK')
@@ -128,6 +136,13 @@ describe('a standby', () => {
   test.each([
     ['lacks the servers of a website', tree(www, pool('shop', [dead(), dead()]))],
     ['lacks a website', tree(www)],
+    [
+      'only knows the name of a website',
+      {
+        ...tree(www),
+        websites: [...tree(www).websites, { names: ['shop.example.com'], services, routes: [{}] }],
+      },
+    ],
   ])('is not ready if it %s', async (_, own) => {
     const look = lookWith(whole, own)
     expect(statesOf(look)).toMatch(/^OK,(WARNING|CRITICAL)$/)
@@ -169,6 +184,7 @@ describe('a pool for writers', () => {
   test.each([
     ['one leader', [leader, follower], 'OK,OK'],
     ['two leaders', [leader, leader], 'CRITICAL,OK'],
+    ['a second leader as a backup', [leader, { ...leader, isBackup: true as const }], 'OK,WARNING'],
     ['no leader', [follower, follower], 'CRITICAL,OK'],
     ['a dead follower', [leader, dead()], 'OK,WARNING'],
   ])('with %s', (_, servers, states) => {
@@ -211,6 +227,11 @@ describe('of 300 websites', () => {
       expect.stringContaining('site217-.example.com'),
     ])
   })
+})
+
+test('a tree that the monitoring host refuses makes no death safe', async () => {
+  const look = lookWith(tree(pool('www', [at('192.0.2.3:81', { connections: -1 })])))
+  expect(await run(runWhatIf, look, '--fail', 'd2')).toMatch(/^cannot tell: /)
 })
 
 test('a server whose use is unknown is not up, and has no such metric', async () => {

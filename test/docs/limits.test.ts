@@ -37,7 +37,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   ['files of a proxy', limits.proxyConfig, limits.proxyFiles],
   ['back ends', limits.backEnds, limits.askedBackEnds, limits.statistics],
-  ['websites', limits.websites],
+  ['websites', limits.websites, limits.choices],
   ['trackers', 'checks/keepalived-config/pair/gather/trials mostWork'],
   ['output of nft', outputLimits.nft],
   ['output of iptables-save', outputLimits.iptables],

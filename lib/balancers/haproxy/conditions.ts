@@ -108,7 +108,9 @@ function readTest(
       file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
     )
     const names: string[] = [...values, ...listed].flatMap(value => readName(value, method) ?? [])
-    return names.length === 0 ? other : [{ ...everything, names: [...new Set(names)] }]
+    // Most clients send the name without a port.
+    const isCertain: boolean = listed.length > 0 || values.some(each => !/:\d+$/.test(each))
+    return names.length === 0 ? other : [{ names: [...new Set(names)], isCertain }]
   }
   if (fetchesPath(sample) && values.length > 0)
     return values.slice(0, mostAlternatives).map(path => ({ ...everything, path }))
@@ -138,7 +140,10 @@ function joinNames(matches: readonly Match[]): Match[] {
     names.length > 0 ? 'named' : 'others',
   )
   const names: string[] = [...new Set(named.flatMap(each => each.names))]
-  return [...(names.length > 0 ? [{ ...everything, names }] : []), ...others.slice(0, mostAlternatives)]
+  return [
+    ...(names.length > 0 ? [{ names, isCertain: named.some(each => each.isCertain) }] : []),
+    ...others.slice(0, mostAlternatives),
+  ]
 }
 
 function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
@@ -155,7 +160,7 @@ function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
 /** The clients of a website never ask for the path of ACME, so its opposite holds for all of them. */
 function negate(matches: readonly Match[]): Match[] {
   if (matches.some(isEverything)) return []
-  const isAcme = ({ path = '' }: Match): boolean => path.includes('.well-known')
+  const isAcme = ({ path = '' }: Match): boolean => /\.well-known(?:\/?$|\/acme)/.test(path)
   return [{ ...everything, isCertain: matches.every(isAcme) }]
 }
 

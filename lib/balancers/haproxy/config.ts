@@ -12,22 +12,26 @@ import {
 import type { Pool } from '../tree.ts'
 import type { Bind } from './conditions.ts'
 import { inherit, type Line, readSections, type Section, select } from './sections.ts'
-import { answersAll, followRules, listDetours, type Targets, type Way } from './websites.ts'
+import { answersAll, type Detours, followRules, listDetours, type Targets, type Way } from './websites.ts'
 
 /** @param lists the texts of the maps and lists that listNameFiles() has named */
 export function parseHaproxyConfig(
   text: string,
   lists: ReadonlyMap<string, string> = new Map(),
 ): ProxyConfig {
-  const sections: Section[] = readSections(text)
+  const written: Section[] = readSections(text)
+  const sections: Section[] = written.filter(isEnabled)
   const global: Line[] = sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []))
   const fronts: Section[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
   const backs: Section[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
-  const detours: ReadonlySet<string> = listDetours(fronts)
+  const detours: Detours = listDetours(fronts)
   const pools = backs.flatMap(each => readPool(each, detours))
   const targets: Targets = {
-    all: new Set(backs.map(({ name }) => name)),
+    all: new Set(written.flatMap(({ kind, name }) => (kind === 'backend' || kind === 'listen' ? name : []))),
     pools: new Set(pools.map(({ name }) => name)),
+    empty: new Set(
+      pools.flatMap(({ name, servers, isPartial }) => (servers.length > 0 || isPartial ? [] : name)),
+    ),
     lists,
   }
   const sockets = select(global, 'stats', 'socket').map(([address = '', ...options]) => ({
@@ -44,6 +48,13 @@ export function parseHaproxyConfig(
   }
 }
 
+function isEnabled(section: Section): boolean {
+  return inherit(section).findLast(([key]) => key === 'disabled' || key === 'enabled')?.[0] !== 'disabled'
+}
+
+/** With these, a backend needs no server. */
+const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
+
 /** What all servers of a pool have in common. */
 interface Shared {
   readonly needs: Pool['needs']
@@ -54,8 +65,8 @@ interface Shared {
   readonly chosen: ReadonlySet<string | undefined>
 }
 
-/** A backend without servers, or with a rule that answers each request, is not a pool. */
-function readPool(section: Section, detours: ReadonlySet<string>): ConfiguredPool | [] {
+/** A backend that answers itself is not a pool. */
+function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
   const lines: Line[] = inherit(section)
   const findOption = (name: string): Line | undefined => {
     const last = lines.findLast(line => line.includes('option') && line.includes(name))
@@ -78,14 +89,16 @@ function readPool(section: Section, detours: ReadonlySet<string>): ConfiguredPoo
   const isPartial: boolean = lines.some(
     ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
   )
-  if ((servers.length === 0 && !isPartial) || answersAll(section)) return []
+  const needsServer: boolean =
+    section.kind === 'backend' && !section.lines.some(([key = '']) => ownAnswers.test(key))
+  if ((servers.length === 0 && !isPartial && !needsServer) || answersAll(section)) return []
   return {
     name: section.name,
     servers,
     needs: shared.needs,
     usesAllBackups: findOption('allbackups') && true,
     isPartial: isPartial || undefined,
-    hasDetour: detours.has(section.name) || undefined,
+    detours: detours.get(section.name),
   }
 }
 

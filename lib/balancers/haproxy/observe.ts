@@ -125,7 +125,6 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
     case 'up':
       return { ...used, alive: 'yes', role: needs === 'any' ? 'none' : needs }
     case 'changing':
-      return { ...used, alive: 'yes' }
     case 'no check':
       return used
     case 'weight 0':

@@ -1,6 +1,8 @@
 /** Follows the rules of a frontend to its websites and their pools. */
+
+import { formatCount, limits } from '../../core/limits.ts'
 import { type Entrance, isForAcme, readPath } from '../proxy/proxy.ts'
-import type { Route } from '../tree.ts'
+import { mostDetours, type Route } from '../tree.ts'
 import {
   type Bind,
   everything,
@@ -20,6 +22,8 @@ export interface Targets {
   /** The names of all backends, and of those that are pools. */
   readonly all: ReadonlySet<string>
   readonly pools: ReadonlySet<string>
+  /** The pools without a server line. */
+  readonly empty: ReadonlySet<string>
   /** The texts of maps and lists, by their paths. */
   readonly lists: ReadonlyMap<string, string>
 }
@@ -59,38 +63,65 @@ export function answersAll(section: Section): boolean {
   return listAnswers(section).some(rule => readRule(rule).some(isEverything))
 }
 
-/** The pools whose state a rule tests, and the targets of these rules. */
-export function listDetours(fronts: readonly Section[]): Set<string> {
+export type Detours = ReadonlyMap<string, readonly string[]>
+
+/** The pools that stand in for each other: those whose state a rule tests, and the one that gets their clients. */
+export function listDetours(fronts: readonly Section[]): Detours {
   const listTested = (line: Line): string[] =>
     line.flatMap(word => /^(?:nbsrv|srv_is_up)\(([^/)]+)/.exec(word)?.[1] ?? [])
-  const names = fronts.flatMap(({ lines }) => {
-    const acls = new Map(select(lines, 'acl').map(([name = '', ...test]) => [name, listTested(test)]))
-    return select(lines, 'use_backend').flatMap(([target = '', ...condition]) => {
+  const detours = new Map<string, string[]>()
+  for (const front of fronts) {
+    const acls = new Map(select(front.lines, 'acl').map(([name = '', ...test]) => [name, listTested(test)]))
+    const rules: Line[] = [
+      ...select(front.lines, 'use_backend'),
+      ...select(inherit(front), 'default_backend').slice(-1),
+    ]
+    for (const [at, [target = '', ...condition]] of rules.entries()) {
       const tested: string[] = [
         ...listTested(condition),
         ...condition.flatMap(word => acls.get(word.replace(/^!/, '')) ?? []),
-      ]
-      return tested.length === 0 ? [] : [target, ...tested]
-    })
-  })
-  return new Set(names)
+      ].slice(0, mostDetours)
+      // If a rule only uses its pool while that works, the next rule gets the clients.
+      const other: string | undefined = tested.includes(target) ? rules[at + 1]?.[0] : undefined
+      const group: string[] = tested.length === 0 ? [] : [target, ...tested, ...(other ? [other] : [])]
+      for (const name of group.filter(each => each !== other))
+        detours.set(
+          name,
+          [...new Set([...(detours.get(name) ?? []), ...group])]
+            .filter(each => each !== name)
+            .slice(0, mostDetours),
+        )
+    }
+  }
+  return detours
 }
 
 export function followRules(section: Section, bind: Bind, targets: Targets): Way {
   const readRule = readConditions(section, bind, targets.lists)
   const gaps: Way['gaps'][number][] = []
-  const choices: Choice[] = [
-    // Only a rule for whole names shows that a website needs no pool.
-    ...listAnswers(section).flatMap(rule =>
-      readRule(rule).filter(each => each.isCertain && each.path === undefined),
-    ),
-    ...select(section.lines, 'use_backend').flatMap(([target = '', ...condition]) => {
-      const { found, isKnown } = readTarget(target, targets)
-      if (!isKnown) gaps.push({ subject: `the websites of ${section.name}`, reason: 'its map is unreadable' })
-      return readRule(condition).flatMap(match => found.map(each => narrow(each, match)))
-    }),
-    ...listDefault(section, targets),
-  ]
+  const addGap = (reason: string) => gaps.push({ subject: `the websites of ${section.name}`, reason })
+  // Only a rule for whole names shows that a website needs no pool.
+  const choices: Choice[] = listAnswers(section).flatMap(rule =>
+    readRule(rule).filter(each => each.isCertain && each.path === undefined),
+  )
+  for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
+    const { found, isKnown } = readTarget(target, targets)
+    const matches: Match[] = readRule(condition)
+    if (!isKnown) addGap('its map is unreadable')
+    if (choices.length + found.length * matches.length > limits.choices) {
+      addGap(`its rules have more than ${formatCount(limits.choices)} alternatives`)
+      break
+    }
+    choices.push(...matches.flatMap(match => found.map(each => narrow(each, match))))
+  }
+  choices.push(...listDefault(section, targets))
+  const isRule = (key = ''): boolean => key === 'use_backend' || key === 'default_backend'
+  if (
+    inherit(section).some(([key, next]) =>
+      key === '.if' ? isRule(next) : isRule(key) && next?.includes('$'),
+    )
+  )
+    addGap('the environment of HAProxy decides about some rules')
   return { ...groupWebsites(dropUnreached(choices), targets), gaps }
 }
 
@@ -153,20 +184,33 @@ function dropUnreached(choices: readonly Choice[]): Choice[] {
   return reached
 }
 
-function groupWebsites(choices: readonly Choice[], { pools }: Targets): Omit<Way, 'gaps'> {
+/** The rules for a path that count for each website. */
+const mostSharedPaths: number = 20
+
+function groupWebsites(choices: readonly Choice[], { pools, empty }: Targets): Omit<Way, 'gaps'> {
   const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
     isForAcme(path, backend) ? 'acme' : 'usual',
   )
-  const toRoute = ({ path = '', backend = '' }: Choice): Route => ({
-    path: readPath(path),
-    pool: pools.has(backend) ? backend : undefined,
+  // An empty backend is also the usual way to refuse unknown names, or a path.
+  const isPool = ({ names, path, isCertain, backend = '' }: Choice): boolean =>
+    pools.has(backend) && (!empty.has(backend) || (isCertain && names.length > 0 && path === undefined))
+  const toRoute = (choice: Choice): Route => ({
+    path: readPath(choice.path ?? ''),
+    pool: isPool(choice) ? choice.backend : undefined,
   })
+  const places = new Map(usual.map((each, at) => [each, at]))
+  const forAllNames: Choice[] = usual
+    .filter(({ names, path }) => names.length === 0 && readPath(path ?? '') !== undefined)
+    .slice(0, mostSharedPaths)
   const rest: Choice[] = usual.filter(isEverything)
   const websites = [...Map.groupBy(usual, ({ names }) => names.join()).values()].map(same => {
     const names: readonly string[] = same[0]?.names ?? []
-    // The other requests for these names go where all others go.
-    const isComplete: boolean = same.some(({ isCertain, path }) => isCertain && path === undefined)
-    const routes: Route[] = [...same, ...(isComplete ? [] : rest)].map(toRoute)
+    // Until a rule takes all requests for these names, they go where all others go.
+    const last: Choice | undefined = same.find(({ isCertain, path }) => isCertain && path === undefined)
+    const shared: Choice[] = forAllNames.filter(
+      each => (places.get(each) ?? 0) < (places.get(last ?? each) ?? 0) || !last,
+    )
+    const routes: Route[] = [...shared, ...same, ...(last ? [] : rest)].map(toRoute)
     return { names, routes: [...new Map(routes.map(each => [JSON.stringify(each), each])).values()] }
   })
   return { websites, forAcme: acme.flatMap(({ backend = '' }) => (pools.has(backend) ? backend : [])) }

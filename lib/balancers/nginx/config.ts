@@ -10,7 +10,7 @@ import {
   readHostName,
   readPath,
 } from '../proxy/proxy.ts'
-import type { Route, Server } from '../tree.ts'
+import { mostDetours, type Route, type Server } from '../tree.ts'
 
 export interface Directive {
   readonly words: readonly string[]
@@ -49,6 +49,8 @@ interface Pass {
   /** The words after `location`. */
   readonly location: readonly string[]
   readonly target: string
+  /** The location that gets the request if the pool fails. */
+  readonly detour?: string | undefined
 }
 
 /** @param top with the directives of the included files in their places */
@@ -60,8 +62,13 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
     const { block = [] } = module
     const upstreams = new Map(select(block, 'upstream').map(each => [each.words[1], each.block ?? []]))
     const hasSource: boolean = select(block, 'proxy_bind').length > 0
+    const taken = new Set(pools.keys())
     const own = select(block, 'server').flatMap(server =>
-      listEntrances(server, module, readServerBlock(server.block ?? [], { upstreams, hasSource }, pools)),
+      listEntrances(
+        server,
+        module,
+        readServerBlock(server.block ?? [], { upstreams, hasSource, taken }, pools),
+      ),
     )
     entrances.push(...markDefaults(own))
   }
@@ -87,13 +94,21 @@ function flatten(directives: readonly Directive[]): Directive[] {
 }
 
 /** A `return` ends each request before its block passes it on. */
-function listPasses(directives: readonly Directive[], location: readonly string[] = []): Pass[] {
+function listPasses(
+  directives: readonly Directive[],
+  outer: Omit<Pass, 'target'> = { location: [] },
+): Pass[] {
+  const { location } = outer
   const isAnswered: boolean = select(directives, 'return').length > 0
   if (isAnswered && location.length === 0) return []
+  const pages: Directive[] = select(directives, 'error_page')
+  const detour =
+    pages.length === 0 ? outer.detour : pages.find(({ words }) => words.includes('502'))?.words.at(-1)
   return directives.flatMap(({ words: [key = '', ...rest], block }): Pass | Pass[] => {
-    if (block !== undefined) return listPasses(block, key === 'location' ? rest : location)
+    if (block !== undefined)
+      return listPasses(block, { location: key === 'location' ? rest : location, detour })
     const isPass: boolean = /^(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass$/.test(key)
-    return isPass && !isAnswered ? { location, target: rest[0] ?? '' } : []
+    return isPass && !isAnswered ? { location, target: rest[0] ?? '', detour } : []
   })
 }
 
@@ -102,6 +117,14 @@ type Way = Pick<Entrance, 'websites' | 'forAcme' | 'gaps'>
 interface Module {
   readonly upstreams: ReadonlyMap<string | undefined, readonly Directive[]>
   readonly hasSource: boolean
+  /** The pools of `http`. An upstream of `stream` may have the same name. */
+  readonly taken: ReadonlySet<string>
+}
+
+/** How a server block connects to its pools. */
+interface Connecting extends Module {
+  readonly usesTls: boolean
+  readonly usesProxyProtocol: boolean
 }
 
 /** Adds its pools to those that are known. */
@@ -115,15 +138,30 @@ function readServerBlock(
     words.slice(1).flatMap(word => readHostName(word.replace(/^\./, '')) ?? []),
   )
   const passes: Pass[] = listPasses(block)
-  // After the failure of a pool, this location passes the request to another one.
-  const hasDetour: boolean = select(all, 'error_page').some(
-    ({ words }) => words.includes('502') && passes.some(({ location }) => location.at(-1) === words.at(-1)),
-  )
+  const isOn = (key: string): boolean => select(all, key).some(({ words }) => words[1] === 'on')
+  const connecting: Connecting = {
+    ...module,
+    hasSource: module.hasSource || select(all, 'proxy_bind').length > 0,
+    usesTls: isOn('proxy_ssl'),
+    usesProxyProtocol: isOn('proxy_protocol'),
+  }
+  const targets = new Map<string | undefined, ConfiguredPool | undefined>()
+  const findPool = (target: string) =>
+    targets.getOrInsertComputed(target, () => readTarget(target, connecting))
+  const byLocation = new Map(passes.map(({ location, target }) => [location.at(-1), target]))
+  const addPool = (pool: ConfiguredPool, other: ConfiguredPool | undefined): void => {
+    const known: ConfiguredPool = pools.getOrInsert(pool.name, pool)
+    if (other === undefined || other.name === pool.name) return
+    pools.set(pool.name, {
+      ...known,
+      detours: [...new Set([...(known.detours ?? []), other.name])].slice(0, mostDetours),
+    })
+  }
   const routes: Route[] = []
   const forAcme: string[] = []
   const gaps: Way['gaps'][number][] = []
-  for (const { location, target } of passes) {
-    const pool: ConfiguredPool | undefined = readTarget(target, all, module)
+  for (const { location, target, detour } of passes) {
+    const pool: ConfiguredPool | undefined = findPool(target)
     const path: string = location.at(-1) ?? ''
     if (isForAcme(path, pool?.name ?? '')) forAcme.push(pool?.name ?? 'ACME')
     else if (pool === undefined)
@@ -132,8 +170,10 @@ function readServerBlock(
         reason: 'a variable or a script chooses them for each request',
       })
     else {
-      if (hasDetour || !pools.has(pool.name))
-        pools.set(pool.name, { ...pool, ...(hasDetour && { hasDetour }) })
+      const other: ConfiguredPool | undefined =
+        detour === undefined ? undefined : findPool(byLocation.get(detour) ?? '')
+      addPool(pool, other)
+      if (other !== undefined) addPool(other, pool)
       routes.push({ path: location[0]?.startsWith('~') ? undefined : readPath(path), pool: pool.name })
     }
   }
@@ -141,31 +181,27 @@ function readServerBlock(
   return { websites: [{ names, routes: servesRest ? [...routes, {}] : routes }], forAcme, gaps }
 }
 
-/** undefined if the file does not name its servers. @param all the directives of its server block */
-function readTarget(
-  target: string,
-  all: readonly Directive[],
-  { upstreams, hasSource }: Module,
-): ConfiguredPool | undefined {
+/** undefined if the file does not name its servers. */
+function readTarget(target: string, block: Connecting): ConfiguredPool | undefined {
   const [, scheme = '', name = '', rest = ''] =
     /^(?:(\w+):\/\/)?(?:[^@/]*@)?(unix:[^:]+|[^/$]*)(.*)/s.exec(target) ?? []
-  const upstream = upstreams.get(name)
+  const upstream = block.upstreams.get(name)
   const isFixed: boolean = name !== '' && (!rest.startsWith('$') || /^\$\{?(?:request_)?uri\b/.test(rest))
   if (upstream === undefined ? !isFixed : upstream.some(({ words }) => words[0]?.startsWith('balancer_by_')))
     return undefined
-  const isOn = (key: string): boolean => select(all, key).some(({ words }) => words[1] === 'on')
-  const usesTls = isOn('proxy_ssl') || /^(?:http|grpc)s$/.test(scheme) || undefined
+  const usesTls = block.usesTls || /^(?:http|grpc)s$/.test(scheme) || undefined
   const link: ListedServer['link'] = {
-    isUntestable: hasSource || select(all, 'proxy_bind').length > 0 || undefined,
+    isUntestable: block.hasSource || undefined,
     isHttp: (scheme === 'http' && !usesTls) || undefined,
     usesTls,
-    proxyProtocol: isOn('proxy_protocol') ? 1 : undefined,
+    proxyProtocol: block.usesProxyProtocol ? 1 : undefined,
   }
   const lines =
     upstream === undefined ? [[name]] : select(upstream, 'server').map(({ words }) => words.slice(1))
   const usualPort: number = usesTls && upstream === undefined ? 443 : 80
   const servers = lines.map(words => ({ ...readServer(words, usualPort), link }))
-  return { name, servers, needs: 'any', usesAllBackups: true }
+  const own: string = usualPort === 443 ? (servers[0]?.address ?? name) : name
+  return { name: block.taken.has(own) ? `stream/${own}` : own, servers, needs: 'any', usesAllBackups: true }
 }
 
 function readServer([written = '', ...options]: readonly string[], usualPort: number): Server {

@@ -123,7 +123,8 @@ async function gatherProxy(
     services: ports.map(({ key }) => key),
     websites: websites.slice(0, limits.websites),
     pools: nameUniquely(pools).map(markBackups).map(publishPool),
-    hasUnknownPools: pools.length < used.length || undefined,
+    hasUnknownPools:
+      pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),
     change,
     ...rest,

@@ -140,8 +140,8 @@ function observeRequest(
   direct: readonly RealServerVerdict[],
 ): RequestResult {
   const servers = direct.flatMap(({ name, address, finding, seconds }) => {
-    const answers: boolean = finding.state === 'OK' && seconds !== undefined
     const fails: boolean = statementsOf(finding).some(each => hasFailed(each) && withholdsAnswer(each.rule))
+    const answers: boolean = !fails && finding.state !== 'UNKNOWN' && seconds !== undefined
     return answers || fails ? { address, port: parseEndpoint(name)?.port, answers, seconds } : []
   })
   const seconds: number | undefined = findMedianTime(throughVip)

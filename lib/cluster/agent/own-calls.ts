@@ -51,8 +51,8 @@ async function chooseByConfig(model: Model, location: ConfigLocation, { probes }
   const { instances, virtualServers } = model
   const addresses = await readLocalAddresses('/proc/net', probes)
   const own = new Set(addresses.ok ? addresses.value : [])
-  const isRealServer = virtualServers.some(({ realServers }) =>
-    realServers.some(({ address }) => own.has(address)),
+  const isRealServer = virtualServers.some(({ realServers, sorryServer }) =>
+    [...realServers, ...(sorryServer ? [sorryServer] : [])].some(({ address }) => own.has(address)),
   )
   const { path, source, configId, running } = location
   const id = configId === undefined ? [] : ['--config-id', configId]

@@ -2,7 +2,14 @@
 import { findBalancer } from '../../balancers/balancers.ts'
 import { ipvs } from '../../balancers/ipvs/balancer.ts'
 import { readVirtualServer } from '../../balancers/ipvs/tree.ts'
-import { hasServer, listPoolNames, type Pool, splitAddress, type Tree } from '../../balancers/tree.ts'
+import {
+  hasServer,
+  listPoolNames,
+  type Pool,
+  type Route,
+  splitAddress,
+  type Tree,
+} from '../../balancers/tree.ts'
 import { parseAddress } from '../../core/address.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { AddressIndex } from '../site/address-index.ts'
@@ -153,7 +160,7 @@ function groupByService<Part extends Pick<Pool, 'services'>>(parts: readonly Par
   return groups
 }
 
-/** The websites that the director with the clients serves from a pool, but that a standby does not know. */
+/** The websites and paths that the director with the clients serves from a pool, but a standby does not. */
 export function listMissingWebsites(
   { branches }: Service,
   standby: string,
@@ -162,7 +169,10 @@ export function listMissingWebsites(
   const now: Branch | undefined = branches.find(({ isActive }) => isActive)
   const next: Branch | undefined = branches.find(({ director }) => director === standby)
   if (now === undefined || next === undefined || now === next) return []
-  const known = new Set(next.websites.flatMap(({ names }) => names))
+  const known = new Map<string, Route[]>()
+  for (const { names, routes } of next.websites)
+    for (const name of names)
+      known.getOrInsertComputed(name, () => []).push(...routes.filter(({ pool }) => pool))
   const forAnyName = new Set(
     listPoolNames(next.websites.filter(({ names, isDefault }) => names.length === 0 || isDefault)),
   )
@@ -170,12 +180,18 @@ export function listMissingWebsites(
   // Each director may have a website under its own name.
   const isOwn = (name: string): boolean =>
     directors.some(each => each.name.split('.')[0] === name.split('.')[0])
-  return now.websites.flatMap(website => {
-    const isServed = listPoolNames([website]).some(pool => working.has(pool) && !forAnyName.has(pool))
-    return isServed && !website.names.some(name => known.has(name) || isOwn(name))
-      ? (website.names[0] ?? [])
-      : []
+  const missing = now.websites.flatMap(({ names, routes }) => {
+    const [name] = names
+    if (name === undefined || names.some(isOwn)) return []
+    const there: Route[] | undefined = names.map(each => known.get(each)).find(Boolean)
+    const lost: Route[] = routes.filter(
+      ({ path, pool = '' }) =>
+        working.has(pool) &&
+        !(there?.some(each => each.pool === pool || each.path === path) ?? forAnyName.has(pool)),
+    )
+    return lost.map(({ path = '' }) => (there === undefined ? name : name + path))
   })
+  return [...new Set(missing)]
 }
 
 /** What the manuals of these balancers call their servers. */

@@ -64,10 +64,11 @@ function inferObservations(
         role,
       }
     case 'standby':
+      // Such an agent has not connected to it.
       return {
         inUse: 'no',
         whyUnused: 'other role',
-        alive: 'yes',
+        alive: 'unknown',
         role: needs === 'leader' ? 'follower' : 'unknown',
       }
     case 'maintenance':

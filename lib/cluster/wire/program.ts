@@ -48,7 +48,7 @@ const pool = z.object({
   needs: z.enum(poolNeeds).optional().catch('any'),
   usesAllBackups: flag,
   isPartial: flag,
-  hasDetour: flag,
+  detours: z.array(name).max(100).optional(),
   queued: amount.optional(),
   hadServer: z.boolean().optional(),
   hadClient: z.boolean().optional(),
@@ -63,7 +63,7 @@ const website = z.object({
   isDefault: flag,
 } satisfies KeysOf<Website>)
 
-export const programSchema = z
+const wholeProgram = z
   .object({
     name,
     unit: name.optional(),
@@ -78,4 +78,14 @@ export const programSchema = z
     pools: z.array(pool).max(limits.backEnds),
     websites: z.array(website).max(limits.websites).optional(),
   })
-export type SentProgram = TypeOf<typeof programSchema>
+export type SentProgram = TypeOf<typeof wholeProgram>
+
+/** A lost tree must not look like a program without pools. */
+export function withoutTree({ name, services }: Pick<SentProgram, 'name' | 'services'>): SentProgram {
+  return { name, services, websites: [], pools: [], hasUnknownPools: true }
+}
+
+export const programSchema = z.union([
+  wholeProgram,
+  z.object({ name, services: names }).transform(withoutTree),
+])

@@ -4,6 +4,7 @@ import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { View } from './answer.ts'
 import type { Look } from './look.ts'
+import { withoutTree } from './program.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
 export const logNotes = {
@@ -27,7 +28,8 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const change = (parts: Partial<View>) => ({ ...whole, view: { ...view, ...parts } })
-  const withoutTable = change({ kernel, counters: undefined, table: undefined, programs: undefined })
+  const programs = view?.programs?.map(each => (each.pools.length === 0 ? each : withoutTree(each)))
+  const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({

@@ -49,7 +49,7 @@ export const proxyRules = {
   'several-leaders': {
     state: 'CRITICAL',
     values: declareValues<PoolValues>(),
-    cases: { 'on a standby': 'WARNING' },
+    cases: { 'on a standby, or if the others are backups': 'WARNING' },
     clients: 'some fail',
     breaks: [],
     traits: ['of back end'],

@@ -2,6 +2,7 @@
 
 import type { Balancer } from '../../../balancers/balancer.ts'
 import {
+  hasDetour,
   hasServer,
   isUsable,
   listChosen,
@@ -66,7 +67,7 @@ function playPool(
       return { outcome: 'some fail', cause: 'no health check', wrong }
     const left = hasServer(pool, isGone)
     if (left === 'yes') return { outcome: 'served' }
-    return left === 'no' && !pool.hasDetour
+    return left === 'no' && !hasDetour(pool, tree, isGone)
       ? { outcome: 'no server' }
       : { outcome: 'unknown', cause: 'unproven' }
   }

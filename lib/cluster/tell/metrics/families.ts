@@ -38,7 +38,7 @@ export const families = {
   lvs_pool_up: '1 if a pool has a server for its clients. Absent if that is unknown.',
   lvs_pool_servers: 'Number of servers in a pool, with its backups.',
   lvs_pool_servers_up: 'Number of servers in a pool that get new clients, and are alive.',
-  lvs_pool_leaders: 'Number of leaders that get clients, in a pool for writers. It should be 1.',
+  lvs_pool_leaders: 'Number of leaders in a pool for writers. It should be 1.',
   lvs_pool_server_in_use: '1 if the balancer sends new clients to a server. Absent if that is unknown.',
   lvs_pool_server_alive:
     '1 if a server answers as it should, also as a follower or a backup. Absent if that is unknown.',

@@ -1,6 +1,7 @@
 /** A website whose pool has no usable server is down, whether the servers are dead, drained or without an address. */
 import { describeDefect } from '../../../../balancers/defect.ts'
 import {
+  hasDetour,
   isPaused,
   nameWebsites,
   type Pool,
@@ -94,7 +95,7 @@ function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Findi
   const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = circumstances
   const [{ name, servers }] = pools
   const hasClients: boolean = isHeld(pools, circumstances)
-  const isNeeded: boolean = hasClients && !pools.some(({ hasDetour }) => hasDetour)
+  const isNeeded: boolean = hasClients && !pools.every(each => hasDetour(each, tree))
   const isOutage: boolean = isNeeded && use === 'used'
   const mayHurt: boolean = isOutage || (isNeeded && use === 'unknown')
   const downtime = findDowntime?.(pools[0])
@@ -142,9 +143,10 @@ function describeServers(servers: readonly Server[]): string {
     own => {
       const names: string[] = listNames(own)
       const state = summarizeServer(own[0])
-      if (state === 'standby')
+      if (state !== 'down' && own[0].whyUnused === 'other role')
         return `${withVerb(names, 'answers', 'answer', 3)}, but not in the role that the health check asks for`
-      if (state === 'up' || state === 'unknown') return `${withVerb(names, 'waits', 'wait', 3)} as a backup`
+      if (state === 'up' || state === 'standby' || state === 'unknown')
+        return `${withVerb(names, 'waits', 'wait', 3)} as a backup`
       const words = {
         down: `down (${describeReason(own)})`,
         draining: 'draining',

@@ -120,11 +120,15 @@ export function judgeLeaders(
     const leaders: Server[] = listLeaders(same[0])
     const about: About = describeAbout(same, leaders)
     const hasClients: boolean = isHeld(same, circumstances)
-    const text = say`${joinWords(listNames(leaders), 3)} pass the health check for the leader on ${thisHost}, so ${name} spreads the writes to ${joinWords(nameServices(about), 2)} over them`
+    const isSpread: boolean = leaders.filter(({ inUse }) => inUse === 'yes').length > 1
+    const effect: string = isSpread
+      ? `, so ${name} spreads the writes to ${joinWords(nameServices(about), 2)} over them`
+      : ', but only one gets the writes'
+    const text = say`${joinWords(listNames(leaders), 3)} pass the health check for the leader on ${thisHost}${effect}`
     return report('several-leaders', text, {
       about,
-      case: hasClients ? undefined : 'on a standby',
-      clients: hasClients ? undefined : 'nothing yet',
+      case: hasClients && isSpread ? undefined : 'on a standby, or if the others are backups',
+      clients: hasClients && isSpread ? undefined : 'nothing yet',
       values: { role: 'proxy', isHeld: hasClients },
       actions: [
         askDatabase,
