@@ -69,3 +69,8 @@ export function describeSkipped(programs: readonly OwnProgram[]): string[] {
         `skipped: ${subject}, which only ${plural(names.length, 'serves', 'serve')} the renewal of certificates`,
       ]
 }
+
+/** A lost tree must not look like a program without pools. */
+export function withoutTree({ name, services }: Pick<OwnProgram, 'name' | 'services'>) {
+  return { name, services: [...services], websites: [], pools: [], hasUnknownPools: true as const }
+}

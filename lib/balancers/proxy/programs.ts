@@ -8,7 +8,7 @@ import { listListeners } from '../../probe/host/listeners.ts'
 import { findLastError, readUnitLog } from '../../probe/host/unit-log.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { type ProgramFacts, publishPool } from '../program.ts'
+import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
 import { listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
 import { findEdit, testChange } from './change.ts'
 import {
@@ -63,7 +63,7 @@ function describeUnread(
   const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
   if (config.ok || services.length === 0) return []
   noteGap(`the back ends of ${name}`, config, probes)
-  return { name, services, websites: [], pools: [], hasUnknownPools: true }
+  return withoutTree({ name, services })
 }
 
 /** The kernel prefers a socket on the VIP to one on each address. */

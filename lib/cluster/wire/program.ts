@@ -1,7 +1,7 @@
 /** The programs that serve the VIPs of a director, with their trees. Agents before 0.12.0 only send pools, and one state for each server. */
 import * as z from 'zod'
 import { type Defect, defectKinds } from '../../balancers/defect.ts'
-import type { OwnProgram } from '../../balancers/program.ts'
+import { type OwnProgram, withoutTree } from '../../balancers/program.ts'
 import {
   observations,
   poolNeeds,
@@ -79,11 +79,6 @@ const wholeProgram = z
     websites: z.array(website).max(limits.websites).optional(),
   })
 export type SentProgram = TypeOf<typeof wholeProgram>
-
-/** A lost tree must not look like a program without pools. */
-export function withoutTree({ name, services }: Pick<SentProgram, 'name' | 'services'>): SentProgram {
-  return { name, services, websites: [], pools: [], hasUnknownPools: true }
-}
 
 export const programSchema = z.union([
   wholeProgram,

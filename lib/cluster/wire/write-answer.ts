@@ -1,10 +1,10 @@
+import { withoutTree } from '../../balancers/program.ts'
 import { cutLists } from '../../core/finding.ts'
 import { limits, outputLimits } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { View } from './answer.ts'
 import type { Look } from './look.ts'
-import { withoutTree } from './program.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
 export const logNotes = {

@@ -57,9 +57,10 @@ function nounOf(targets: readonly Target[]): string {
   return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
 }
 
-function describeEffect({ statement: { rule, clients, values }, isSeen, part }: Harm): string {
+function describeEffect({ statement: { rule, clients, values, state }, isSeen, part }: Harm): string {
   if (rule === 'several-leaders') return 'Clients write to several leaders at'
-  if (rule === 'no-back-end' && part !== undefined) return 'Clients get errors from'
+  if (rule === 'no-back-end' && part !== undefined)
+    return state === 'WARNING' ? 'Some clients may get no answer from' : 'Clients get errors from'
   if (rule === 'sorry-server-active') return 'Clients only get the sorry server at'
   if (clients === 'slow') return isSeen ? 'Clients wait too long for' : 'Clients may wait too long for'
   const who = clients === 'some fail' ? 'Some clients' : 'Clients'
