@@ -82,5 +82,5 @@ export type SentProgram = TypeOf<typeof wholeProgram>
 
 export const programSchema = z.union([
   wholeProgram,
-  z.object({ name, services: names }).transform(withoutTree),
+  z.object({ name, services: names }).transform((each): SentProgram => withoutTree(each)),
 ])

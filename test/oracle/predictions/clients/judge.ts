@@ -41,10 +41,14 @@ export async function playDesign(design: Design | PoolsDesign): Promise<Result> 
   await pair.happen()
   await sleep(times.settled)
   let harm = await measure()
-  // "Not safe" is also right if it says that a website stays down.
-  const staysDown = before.length > 0 && /^not safe: .* still fails?, as now/.test(stdout)
+  // "Not safe" is also right if it names a website that has failed before, and still does.
+  const named: string[] = before.filter(each =>
+    stdout.split('\n')[0]?.includes(/\w+\.example\.com|^[\d.:]+5000/.exec(each)?.[0] ?? each),
+  )
+  const staysDown =
+    hasProxy && verdict === 'not safe' && (await listHarm(pair, 'every')).some(each => named.includes(each))
   const contradicts = () =>
-    verdict !== 'cannot tell' && !(hasProxy && staysDown) && (verdict === 'not safe') !== harm.length > 0
+    verdict !== 'cannot tell' && !staysDown && (verdict === 'not safe') !== harm.length > 0
   // A busy machine may delay a failover or a page, so a contradiction must last.
   for (let round = 0; contradicts() && (round < 5 || Date.now() < began + times.longest); round++)
     harm = await measure()
