@@ -12,6 +12,8 @@ import { withCertificates } from '../../../cluster/certificates.ts'
 import { measured, planned, renderMetrics, unreadable, weak } from '../../../cluster/metrics/scenes.ts'
 import { healthy, recorded } from '../../../cluster/support.ts'
 import { freePort, startDaemon } from '../../../daemons/daemon.ts'
+import { readRecording } from '../../../gallery/recording.ts'
+import { openLook } from '../../../lab/status/look-files.ts'
 import { runBinary, runProgram } from '../../../support/binary.ts'
 import { need } from '../../../support/need.ts'
 import { siteOf } from '../../../support/plan.ts'
@@ -26,6 +28,7 @@ const scenes: Readonly<Record<string, readonly [Look, ...alerts: string[]]>> = {
   healthy: [measured],
   'failed-over': [recorded('failover')],
   planned: [planned],
+  database: [openLook(readRecording('dr-primary-only').healthy?.looks.nrpe ?? '')],
   outage: [recorded('no-master'), 'LvsClientsNotServed'],
   expired: [recorded('certificate-expired'), 'LvsClientsNotServed'],
   expiring: [
