@@ -3,15 +3,10 @@ import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { Director } from '../situation.ts'
 import type { ServiceCourse } from './course.ts'
 import { fingerprintLength, type Load, type Sample } from './kernel.ts'
-import { countOpen, type Member, type SimulatedPool } from './pool.ts'
-
-/** A virtual server on one of the two directors of a failover. */
-export interface Side {
-  readonly director: Director
-  readonly pool: SimulatedPool
-}
+import { countOpen, type DirectorPool, type Member, type SimulatedPool } from './pool.ts'
 
 type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
+type Uncopied = Readonly<Record<'idle' | 'busy', number>>
 
 /** Single copies can get lost. */
 const leastEnded = 3
@@ -19,7 +14,7 @@ const leastEnded = 3
 const tolerance = 0.1
 
 /** The established connections of a virtual server that break if another director gets their packets. */
-export function countLosses(old: Side, next: Side, isStarting: boolean): Losses {
+export function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const uncopied = countUncopied(old, next, isStarting)
   const isLeft = ({ address, real }: Member): boolean =>
     isOfLoopback(address) ||
@@ -29,7 +24,7 @@ export function countLosses(old: Side, next: Side, isStarting: boolean): Losses 
   return left > 0 && left >= (uncopied.broken ?? 0) ? { broken: left, loss: 'own server' } : uncopied
 }
 
-function countUncopied(old: Side, next: Side, isStarting: boolean): Losses {
+function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const open = old.director.kernel?.services && countOpen(old.pool.members)
   const isSynced = [old, next].every(({ director }) => director.model.global.syncDaemon !== undefined)
   const isFailing = isSynced && !isStarting && isSyncFailing(old.director, next.director)
@@ -57,14 +52,14 @@ function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Direc
   return (sender?.sample?.ended ?? 0) >= leastEnded && receiver?.sample?.endedCopies === 0
 }
 
-function findLacking(old: Side, next: Side): { idle: number; busy: number } | undefined {
+function findLacking(old: DirectorPool, next: DirectorPool): Uncopied | undefined {
   const [own, other] = [old.director.kernel?.sample, next.director.kernel?.sample]
   if (own === undefined || other === undefined) return undefined
   if (own.hasFingerprints && other.hasFingerprints) return compareFingerprints(old.pool.load, next.pool.load)
   return compareCounters(own, countOpen(old.pool.members), countOpen(next.pool.members))
 }
 
-function compareFingerprints(own: Load | undefined, other: Load | undefined): { idle: number; busy: number } {
+function compareFingerprints(own: Load | undefined, other: Load | undefined): Uncopied {
   const copies = new Set([other?.idle, other?.busy, other?.closed].flatMap(split))
   const count = (text: string | undefined) => split(text).filter(each => !copies.has(each)).length
   return { idle: count(own?.idle), busy: count(own?.busy) }
@@ -80,7 +75,7 @@ function compareCounters(
   { idleShare }: Sample,
   open: number | undefined,
   copies: number | undefined,
-): { idle: number; busy: number } | undefined {
+): Uncopied | undefined {
   if (open === undefined || copies === undefined) return undefined
   const missing = Math.round(open * idleShare) - copies
   // The root covers the chance in small numbers.

@@ -1,6 +1,6 @@
 import type { Director, Situation } from '../situation.ts'
 import { countEntries } from './outcome.ts'
-import { poolsOf, type SimulatedPool } from './pool.ts'
+import { type DirectorPool, poolsOf } from './pool.ts'
 import { translateKey } from './twins.ts'
 
 /**
@@ -9,19 +9,14 @@ import { translateKey } from './twins.ts'
  */
 export type Leaders = ReadonlyMap<string, string>
 
-/** A virtual server on one director. */
-export interface Placed {
-  readonly director: Director
-  readonly pool: SimulatedPool
+export interface Placed extends DirectorPool {
   /** This director has its clients. */
   readonly isActive: boolean
 }
 
 /** By the address of a real server: its virtual servers on all directors whose keepalived may run. */
 export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMap<string, readonly Placed[]> {
-  const { directors } = situation
-  const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
-  const held = new Map(alive.map(each => [each, listHeld(each)]))
+  const { alive, held } = indexHolders(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
   const placed = new Map<string, Placed[]>()
   for (const [key, sides] of Map.groupBy(all, ({ pool, director }) =>
@@ -39,14 +34,18 @@ export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMa
   return placed
 }
 
-/** The directors that may run, and among them those that get the clients of a VIP or an instance. */
-export function indexHolders({ directors }: Situation): {
-  alive: readonly Director[]
+interface Holders {
+  /** The directors whose keepalived may run. */
+  readonly alive: readonly Director[]
+  readonly held: ReadonlyMap<Director, ReadonlySet<string>>
+  /** Those that get the clients of a VIP or an instance. */
   find(leader: string): readonly Director[]
-} {
+}
+
+export function indexHolders({ directors }: Situation): Holders {
   const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
   const held = new Map(alive.map(each => [each, listHeld(each)]))
-  return { alive, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
+  return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
 }
 
 /** Its VIPs, and the names of their instances. */
@@ -58,10 +57,7 @@ function listHeld({ model, instances }: Director): ReadonlySet<string> {
 }
 
 /** No instance shows who has the clients. Any MASTER may have them, or else any director. The busiest one comes first. */
-function guessActive<Side extends Omit<Placed, 'isActive'>>(
-  sides: Side[],
-  held: ReadonlyMap<Director, ReadonlySet<string>>,
-): Side[] {
+function guessActive(sides: DirectorPool[], held: Holders['held']): DirectorPool[] {
   sides.sort((one, other) => countEntries(other.pool) - countEntries(one.pool))
   const masters = sides.filter(({ director }) => (held.get(director)?.size ?? 0) > 0)
   return masters.length > 0 ? masters : sides

@@ -5,7 +5,8 @@ import { addressesOf, countOpen, hasFlows, isDown, isServing, type Member } from
 import { timeToNotice } from './timing.ts'
 
 /** What happens to a virtual server if the real server with these addresses stops answering. */
-export function loseServer({ director, pool }: Placed, addresses: ReadonlySet<string>): ServiceCourse {
+export function loseServer(placed: Placed, addresses: ReadonlySet<string>): ServiceCourse {
+  const { director, pool } = placed
   const isLost = ({ address }: Member) => addresses.has(address)
   const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
   const lost = pool.members.filter(isLost)
@@ -24,7 +25,7 @@ export function loseServer({ director, pool }: Placed, addresses: ReadonlySet<st
     noticed: timeToNotice(serving),
     broken: director.kernel?.services && countOpen(lost),
   }
-  const flows = findFlows({ director, pool }, lost)
+  const flows = findFlows(placed, lost)
   // A sorry server has no health check either.
   const unnoticed = rest.members.filter(each => isLost(each) && isServing(each))
   if (unnoticed.length > 0) {
@@ -50,10 +51,7 @@ export function loseServer({ director, pool }: Placed, addresses: ReadonlySet<st
 }
 
 /** ip_vs_in() only gives up an entry if its real server has left the table. Weight 0 moves no entry. */
-function findFlows(
-  { director: { kernel }, pool }: Omit<Placed, 'isActive'>,
-  lost: readonly Member[],
-): ServiceCourse['flows'] {
+function findFlows({ director: { kernel }, pool }: Placed, lost: readonly Member[]): ServiceCourse['flows'] {
   const isMarked = ({ address, entries }: Member) =>
     pool.vip === undefined && entries > 0 && kernel?.sample?.flows.some(([each]) => each === address)
   const used = lost.filter(

@@ -32,9 +32,9 @@ export function moveServices(
   for (const move of moves) {
     const { vips, instance } = move.course
     // A director that only has the virtual server afterwards has not had clients for it.
-    const { byVip } = indexKeys((move.from ?? move.to).model)
-    const pools = poolsOf(move.from ?? move.to)
-    for (const vip of vips) for (const key of byVip.get(vip) ?? []) add(key, move)
+    const owner = move.from ?? move.to
+    const pools = poolsOf(owner)
+    for (const vip of vips) for (const key of listKeys(owner.model, vip)) add(key, move)
     for (const leader of [...vips, instance])
       for (const key of led.get(leader) ?? []) if (pools.has(key)) add(key, move)
   }
@@ -43,7 +43,7 @@ export function moveServices(
     if (move === undefined) continue
     const keeps = course.vips.some(({ after }) => from !== undefined && after.includes(from.name))
     const isSure = !keeps && own.every(({ to }) => to === move.to)
-    for (const key of indexKeys((from ?? move.to).model).marks)
+    for (const key of listKeys((from ?? move.to).model, undefined))
       if (!leaders.has(key)) add(key, move, isSure ? undefined : true)
   }
   for (const parted of findParted(course, leaders, found)) found.set(parted.key, parted)
@@ -81,19 +81,15 @@ function moveService(key: string, { from, to, course }: Move, before: Situation)
   }
 }
 
-interface Keys {
-  readonly byVip: ReadonlyMap<string | undefined, readonly string[]>
-  readonly marks: readonly string[]
-}
+const knownKeys = new WeakMap<DescribedModel, ReadonlyMap<string | undefined, readonly string[]>>()
 
-const knownKeys = new WeakMap<DescribedModel, Keys>()
-
-function indexKeys(model: DescribedModel): Keys {
-  return knownKeys.getOrInsertComputed(model, () => {
+/** @param vip undefined for the firewall marks */
+function listKeys(model: DescribedModel, vip: string | undefined): readonly string[] {
+  const byVip = knownKeys.getOrInsertComputed(model, () => {
     const pools = poolsOf({ model })
-    const byVip = Map.groupBy(pools.keys(), key => pools.get(key)?.vip)
-    return { byVip, marks: byVip.get(undefined) ?? [] }
+    return Map.groupBy(pools.keys(), key => pools.get(key)?.vip)
   })
+  return byVip.get(vip) ?? []
 }
 
 /** With NAT, the answers must pass the director that has the VIP. So the gateway of the real servers must be there too. */

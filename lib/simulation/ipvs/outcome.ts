@@ -2,16 +2,16 @@ import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from './course.ts'
 import { addressesOf, countOpen, isServing, type Member, type SimulatedPool } from './pool.ts'
 
-type Result = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
+type ClientResult = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
 
-const known = new WeakMap<SimulatedPool, Result>()
+const known = new WeakMap<SimulatedPool, ClientResult>()
 
 /** What new clients get from a virtual server. */
-export function serve(pool: SimulatedPool): Result {
+export function serve(pool: SimulatedPool): ClientResult {
   return known.getOrInsertComputed(pool, schedule)
 }
 
-function schedule(pool: SimulatedPool): Result {
+function schedule(pool: SimulatedPool): ClientResult {
   if (pool.isMissing) return { after: [], outcome: 'missing' }
   const serving = pool.members.filter(isServing)
   const after = addressesOf(serving)

@@ -22,6 +22,12 @@ export interface SimulatedPool {
   readonly load?: Load
 }
 
+/** A virtual server on one director. */
+export interface DirectorPool {
+  readonly director: Director
+  readonly pool: SimulatedPool
+}
+
 export interface Member {
   readonly address: string
   /** Absent for a sorry server, and for a real server that was added by hand. */
@@ -37,7 +43,7 @@ export interface Member {
   readonly open?: number
 }
 
-export type Pools = ReadonlyMap<string, SimulatedPool>
+type Pools = ReadonlyMap<string, SimulatedPool>
 
 /** A short line can configure a huge range of addresses, each with all real servers. */
 const mostPools = 20_000
@@ -112,10 +118,8 @@ function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedR
 }
 
 /** A sorry server that is also a real server has no entry of its own. */
-export function idleWeightOfSorry({
-  sorryServer: sorry,
-  realServers,
-}: DescribedVirtualServer): 0 | undefined {
+export function idleWeightOfSorry(block: DescribedVirtualServer): 0 | undefined {
+  const { sorryServer: sorry, realServers } = block
   const isTwin = realServers.some(({ address, port }) => address === sorry?.address && port === sorry.port)
   return sorry?.inhibit && !isTwin ? 0 : undefined
 }

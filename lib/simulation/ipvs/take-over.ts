@@ -1,10 +1,11 @@
 import type { Seconds } from '../situation.ts'
-import { countLosses, type Side } from './connections.ts'
+import { countLosses } from './connections.ts'
 import type { ServiceCourse } from './course.ts'
 import { failChecks, isOverloaded, serve } from './outcome.ts'
 import {
   addressesOf,
   countOpen,
+  type DirectorPool,
   isDown,
   isServing,
   type Member,
@@ -20,7 +21,11 @@ type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
  * @param old undefined if no director had them
  * @param started if its keepalived has only just started: the seconds from then until it gets the clients
  */
-export function takeOver(old: Side | undefined, next: Side, started: Seconds | undefined): Effects {
+export function takeOver(
+  old: DirectorPool | undefined,
+  next: DirectorPool,
+  started: Seconds | undefined,
+): Effects {
   const { after: before = [], outcome: was } = old ? serve(old.pool) : {}
   const isUnchecked = started !== undefined || next.pool.block.haSuspend
   const { pool, ...first } = isUnchecked
@@ -55,7 +60,11 @@ function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
 }
 
 /** The health checks of the director have not run yet. They will find what those of the other director have found. */
-function beginChecks(old: SimulatedPool | undefined, next: Side, started: Seconds | undefined): First {
+function beginChecks(
+  old: SimulatedPool | undefined,
+  next: DirectorPool,
+  started: Seconds | undefined,
+): First {
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
   const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))

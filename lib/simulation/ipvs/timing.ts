@@ -11,14 +11,15 @@ export function timeToNotice(
   members: readonly Member[],
   first: 'delayLoop' | 'warmup' = 'delayLoop',
 ): Seconds | undefined {
-  return findLast(members, checkers => {
-    const times = checkers.flatMap(each => timeToFail(each, each[first]) ?? [])
+  let last: Seconds | undefined
+  for (const { real } of members) {
+    const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
     if (times.length === 0) return undefined
-    return {
-      least: times.reduce((all, { least }) => Math.min(all, least), Infinity),
-      most: times.reduce((all, { most }) => Math.min(all, most), Infinity),
-    }
-  })
+    const least = times.reduce((all, each) => Math.min(all, each.least), Infinity)
+    const most = times.reduce((all, each) => Math.min(all, each.most), Infinity)
+    if (last === undefined || most > last.most) last = { least, most }
+  }
+  return last
 }
 
 function timeToFail(checker: DescribedChecker, wait: number | undefined): Seconds | undefined {
@@ -27,27 +28,11 @@ function timeToFail(checker: DescribedChecker, wait: number | undefined): Second
   return { least: retry * delayBeforeRetry, most: wait + timeout + retry * (delayBeforeRetry + timeout) }
 }
 
-function findLast(
-  members: readonly Member[],
-  timeOf: (checkers: readonly DescribedChecker[]) => Seconds | undefined,
-): Seconds | undefined {
-  let last: Seconds | undefined
-  for (const { real } of members) {
-    const time = timeOf(real?.checkers ?? [])
-    if (time === undefined) return undefined
-    if (last === undefined || time.most > last.most) last = time
-  }
-  return last
-}
-
 /** With alpha: how long it takes until the first of these real servers has passed all its health checks. */
 export function timeToAdmit(members: readonly Member[], first: 'delayLoop' | 'warmup'): Seconds | undefined {
   const most = members.reduce((soonest, { real }) => {
-    const waits = (real?.checkers ?? []).map(each => each[first] ?? Infinity)
-    return Math.min(
-      soonest,
-      waits.reduce((all, each) => Math.max(all, each), 0),
-    )
+    const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)
+    return Math.min(soonest, wait)
   }, Infinity)
   return Number.isFinite(most) ? { least: 0, most } : undefined
 }

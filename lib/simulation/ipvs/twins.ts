@@ -1,18 +1,15 @@
 import { formatService } from '../../core/service.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { findTwinMarks } from '../../parsers/keepalived/twin-marks.ts'
-
-interface Configured {
-  readonly model: DescribedModel
-}
+import type { Director } from '../situation.ts'
 
 const known = new WeakMap<DescribedModel, WeakMap<DescribedModel, ReadonlyMap<string, string>>>()
 
 /** The key of a virtual server on this director. It may use another firewall mark than the director from which the key comes. */
 export function translateKey(
   key: string,
-  { model }: Configured,
-  { directors }: { readonly directors: readonly Configured[] },
+  { model }: Pick<Director, 'model'>,
+  { directors }: { readonly directors: readonly Pick<Director, 'model'>[] },
 ): string {
   if (!key.startsWith('FWM')) return key
   return directors.map(other => mapTwins(other.model, model).get(key)).find(each => each !== undefined) ?? key

@@ -10,7 +10,7 @@ interface Changes {
   readonly next: DescribedModel
 }
 
-interface Defect {
+interface ReloadDefect {
   /** The first release without it. A distribution may have fixed it earlier. */
   readonly fixedIn: string
   /** Earlier releases are known not to have it. */
@@ -69,7 +69,7 @@ export const defects = {
           ) === true,
       ),
   },
-} as const satisfies Record<string, Defect>
+} as const satisfies Record<string, ReloadDefect>
 
 export type DefectName = keyof typeof defects
 
@@ -77,7 +77,7 @@ export function listDefects(changes: Changes): DefectName[] {
   const names = Object.keys(defects) as DefectName[]
   const { version } = changes.loaded.global
   return names.filter(name => {
-    const { since, fixedIn, isMet }: Defect = defects[name]
+    const { since, fixedIn, isMet }: ReloadDefect = defects[name]
     return !isNewer(since, version) && isNewer(fixedIn, version) && isMet(changes)
   })
 }

@@ -11,7 +11,7 @@ export const effects = [
   'ignored until a restart',
   'changed in place',
 ] as const
-export type Effect = (typeof effects)[number]
+export type ReloadEffect = (typeof effects)[number]
 
 /** If one of these settings differs, keepalived refuses the whole reload: reload_config() of its main.c. With the first version. */
 const fixed: ReadonlyMap<string, string | undefined> = new Map([
@@ -33,7 +33,7 @@ const atStart =
   /^(?:state|startup_script(?:_timeout)?|lvs_flush|use_pid_dir|namespace_with_ipsets|net_namespace_ipvs|vrrp_startup_delay|vrrp_delay_after_boot|enable_snmp_\w+|snmp_socket)$/
 
 /** What a reload does with a difference, unless its instance is made again. */
-export function findEffect({ within, before, after }: Difference, version: string): Effect {
+export function findEffect({ within, before, after }: Difference, version: string): ReloadEffect {
   const [keyword = '', , , block] = after[0] ?? before[0] ?? []
   if (block !== undefined || keyword === '')
     return before.length === 0 ? 'added' : after.length === 0 ? 'removed' : 'changed in place'

@@ -101,11 +101,8 @@ function toBlock(keyword: string, name: string, entries: Outline): Entry {
 }
 
 function toList(keyword: string, lines: readonly { readonly value: string }[]): Entry {
-  return toBlock(
-    keyword,
-    '',
-    lines.map(({ value }) => ['', value, '']),
-  )
+  const entries = lines.map(({ value }): Entry => ['', value, ''])
+  return toBlock(keyword, '', entries)
 }
 
 function toLines(settings: Readonly<Record<string, Value>>): Entry[] {

@@ -1,9 +1,9 @@
-import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Director } from '../situation.ts'
+import { identifyInstance } from '../vrrp/identity.ts'
 import { compareOutlines, type Difference } from './compare-outlines.ts'
 import { type DefectName, listDefects } from './defects.ts'
-import { type Effect, findEffect } from './effects.ts'
-import { listMovedVips, type MovedVip, matchInstances, type Succession } from './instances.ts'
+import { findEffect, type ReloadEffect } from './effects.ts'
 import type { Outline, Outlined } from './outline.ts'
 import { outlineModel } from './outline-model.ts'
 import { planServices, type ServicePlan } from './services.ts'
@@ -15,7 +15,7 @@ export interface Configuration {
   readonly outline?: Outlined | undefined
 }
 
-export interface Candidate extends Configuration {
+interface NewFile extends Configuration {
   /** It has a mistake on which keepalived ends. */
   readonly isFatal: boolean
   /** `keepalived -t` fails. */
@@ -23,7 +23,23 @@ export interface Candidate extends Configuration {
 }
 
 export interface Edit extends Difference {
-  readonly effect: Effect
+  readonly effect: ReloadEffect
+}
+
+/** An instance of the new file, and the loaded one that it follows. */
+interface Succession {
+  readonly instance: DescribedInstance
+  /** Absent: it is new. */
+  readonly predecessor?: DescribedInstance
+  /** keepalived does not recognise it: it gives up the old one, and starts this one from the beginning. */
+  readonly isRemade: boolean
+}
+
+interface MovedVip {
+  readonly address: string
+  /** The name of the loaded instance. */
+  readonly from: string
+  readonly to: DescribedInstance
 }
 
 /** What a reload does on one director. */
@@ -45,7 +61,7 @@ export interface ReloadPlan {
 
 export function planReload(
   loaded: Configuration,
-  next: Candidate,
+  next: NewFile,
   state: Pick<Director, 'table' | 'kernel'>,
 ): ReloadPlan {
   const instances = matchInstances(loaded.model, next.model)
@@ -58,11 +74,8 @@ export function planReload(
   const predecessors = new Map(
     instances.map(({ instance, predecessor }) => [instance.name, predecessor?.name]),
   )
-  const differences = compareOutlines(
-    chooseLines(loaded, compared),
-    chooseLines(next, compared),
-    predecessors,
-  )
+  const lines = (side: Configuration): Outline => chooseLines(side, compared)
+  const differences = compareOutlines(lines(loaded), lines(next), predecessors)
   const services = planServices({ ...state, model: loaded.model }, next.model)
   const edits = [...listEdits(differences, instances, services, loaded.model.global.version)]
   return {
@@ -74,6 +87,43 @@ export function planReload(
     services,
     defects: listDefects({ differences, services, loaded: loaded.model, next: next.model }),
   }
+}
+
+/** keepalived ignores the names. But people mean the same instance if it has the same name or VIP. */
+function matchInstances(loaded: DescribedModel, next: DescribedModel): Succession[] {
+  const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
+  const known = new Map(loaded.instances.map(each => [identify(each), each]))
+  const kept = new Set(next.instances.map(identify))
+  const free = new Set(loaded.instances.filter(each => !kept.has(identify(each))))
+  const byName = new Map(free.values().map(each => [each.name, each]))
+  const byVip = new Map(
+    free.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
+  )
+  return next.instances.map(instance => {
+    const same = known.get(identify(instance))
+    if (same !== undefined) return { instance, predecessor: same, isRemade: false }
+    const similar = [byName.get(instance.name), ...instance.vips.map(({ address }) => byVip.get(address))]
+    const predecessor = similar.find(each => each !== undefined && free.delete(each))
+    return { instance, predecessor, isRemade: predecessor !== undefined }
+  })
+}
+
+/** VIPs that go from one instance to another one, while both go on. One may add the address before the other removes it. */
+function listMovedVips(successions: readonly Succession[]): MovedVip[] {
+  const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
+    predecessor === undefined || isRemade ? [] : { instance, predecessor },
+  )
+  const owners = new Map(kept.flatMap(each => each.predecessor.vips.map(({ address }) => [address, each])))
+  return kept.flatMap(({ instance }) =>
+    instance.vips.flatMap(({ address }) => {
+      const owner = owners.get(address)
+      const isKept =
+        owner === undefined ||
+        owner.instance === instance ||
+        owner.instance.vips.some(each => each.address === address)
+      return isKept ? [] : { address, from: owner.predecessor.name, to: instance }
+    }),
+  )
 }
 
 /** Both sides must be of the same kind. */
@@ -131,7 +181,7 @@ function hasKeyword({ before, after }: Difference, pattern: RegExp): boolean {
 }
 
 /** In the order of keepalived: the test, the settings of the parent, and then the children. */
-function findResult(loaded: Configuration, next: Candidate, edits: readonly Edit[]): ReloadPlan['result'] {
+function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]): ReloadPlan['result'] {
   if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
   if (edits.some(({ effect }) => effect === 'refused')) return 'refused'
   if (next.isFatal) return 'fatal'

@@ -39,25 +39,15 @@ export function planServices(
 ): ServicePlan[] {
   const [loaded, configured] = [poolsOf(director), poolsOf({ model: next })]
   const [oldKeys, newKeys] = [identifyBlocks(director.model), identifyBlocks(next)]
-  const gone = [...loaded.values()].filter(({ key }) => !configured.has(key))
-  return [
-    ...[...configured.values()].map(pool => {
-      const before = loaded.get(pool.key)
-      return planService(
-        pool,
-        before,
-        before !== undefined && oldKeys.get(before.block) === newKeys.get(pool.block),
-      )
-    }),
-    ...gone.map(before => ({
-      key: before.key,
-      vip: before.vip,
-      before,
-      servers: [],
-      removed: [],
-      strangers: [],
-    })),
-  ]
+  const plans = [...configured.values()].map(pool => {
+    const before = loaded.get(pool.key)
+    const isKnown = before !== undefined && oldKeys.get(before.block) === newKeys.get(pool.block)
+    return planService(pool, before, isKnown)
+  })
+  for (const [key, before] of loaded)
+    if (!configured.has(key))
+      plans.push({ key, vip: before.vip, before, servers: [], removed: [], strangers: [] })
+  return plans
 }
 
 /** keepalived knows a block of a group by its position among the users of this group, and any other by its service. */
@@ -122,7 +112,7 @@ function listFormers(pool: SimulatedPool | undefined): Former[] {
   return pool.members.flatMap(member => {
     const loaded = member.real
     if (loaded === undefined) return []
-    const isDead = (areAllDown && loaded.weight > 0) || (!isReplaced && isDown(member, pool) === true)
+    const isDead = (areAllDown && loaded.weight > 0) || (!isReplaced && isDown(member, pool))
     return { member, loaded, isDown: isDead, isReplaced: isReplaced && !isDead && loaded.weight > 0 }
   })
 }

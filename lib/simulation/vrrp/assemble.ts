@@ -1,5 +1,5 @@
 /** Builds the machine of an arena, in the state that the directors report. */
-import { findRefusal, type Guesses, hasSwitch, type Refusal } from './adverts.ts'
+import { type AdvertRefusal, findRefusal, type Guesses, hasSwitch } from './adverts.ts'
 import { isDisturbing } from './clock.ts'
 import type { Arena, Seat } from './layout.ts'
 import {
@@ -19,14 +19,14 @@ import { isEager } from './priority.ts'
 export const largestCircle = 64
 
 /** The part of an arena that no event changes. */
-export interface Wiring {
+interface Wiring {
   readonly seats: readonly Seat[]
   readonly settings: readonly Settings[]
   /** The ends are places in `seats`. */
   readonly wires: readonly {
     readonly from: number
     readonly to: number
-    readonly refusal: Refusal | undefined
+    readonly refusal: AdvertRefusal | undefined
   }[]
   readonly places: ReadonlyMap<Seat, number>
 }
@@ -35,6 +35,12 @@ export interface Wiring {
 export interface Stance {
   readonly role: Role
   readonly condition: Condition
+  /** The part of its priority that no known tracker explains. */
+  readonly offset: number
+  /** It is in FAULT state for an unknown reason. */
+  readonly isStuck: boolean
+  /** It is not in FAULT state, although a tracker should cause that. */
+  readonly isExcused: boolean
 }
 
 /** What nobody can know about the timers. */
@@ -52,7 +58,7 @@ export interface Start {
 }
 
 const wirings = new WeakMap<Arena, Map<string, Wiring>>()
-const filtered: Refusal = { reason: 'packet filter', isLost: true }
+const filtered: AdvertRefusal = { reason: 'packet filter', isLost: true }
 
 export function findWiring(arena: Arena, guesses: Guesses): Wiring {
   const known = wirings.getOrInsertComputed(arena, () => new Map())

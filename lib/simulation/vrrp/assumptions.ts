@@ -1,8 +1,7 @@
 /** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
-import { listsPeer } from './addresses.ts'
-import { findTraits, hasSwitch } from './adverts.ts'
+import { findTraits, hasSwitch, listsPeer } from './adverts.ts'
 import { findWiring, largestCircle } from './assemble.ts'
 import { type Before, findBefore } from './before.ts'
 import type { Doubt } from './course.ts'
@@ -94,11 +93,8 @@ function listAbsences({ seats }: Arena, reports: World['reports']): Assumption[]
 
 function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
   return [...Map.groupBy(seats, ({ director }) => director)].flatMap(([director, own]) => {
-    const {
-      unseen,
-      director: { keepalived },
-    } = reportOf(reports, own[0] as Seat)
-    const isSilent = keepalived === 'unknown'
+    const { unseen, director: reported } = reportOf(reports, own[0] as Seat)
+    const isSilent = reported.keepalived === 'unknown'
     if (unseen.size === 0 && !isSilent) return []
     const watches = own
       .flatMap(({ instance }) => listWatches(instance))
@@ -162,21 +158,16 @@ function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Ass
       refusal?.isSkippable && !wiring.seats[from]?.isNext ? (wiring.seats[to] ?? []) : [],
     )
     .find(({ unit, isNext }) => unit.length > 1 && !isNext)
-  const skips: Assumption[] =
-    skipping === undefined
-      ? []
-      : [
-          {
-            isHeldBack: true,
-            doubt: notModelled(skipping.director, 'skip_check_adv_addr in a sync group whose files differ'),
-          },
-        ]
-  const hearings = hasUnexplainedSplit ? (['one way', 'both ways'] as const) : []
-  return [
-    ...[...listVersions(arena), ...peers].filter(changesAdverts),
-    ...skips,
-    ...hearings.map(hearing => ({ hearing, doubt: notModelled(director, 'a network that loses adverts') })),
-  ]
+  const guesses: Assumption[] = [...listVersions(arena), ...peers].filter(changesAdverts)
+  if (skipping !== undefined) {
+    const doubt = notModelled(skipping.director, 'skip_check_adv_addr in a sync group whose files differ')
+    guesses.push({ isHeldBack: true, doubt })
+  }
+  if (hasUnexplainedSplit) {
+    const doubt = notModelled(director, 'a network that loses adverts')
+    guesses.push({ hearing: 'one way', doubt }, { hearing: 'both ways', doubt })
+  }
+  return guesses
 }
 
 function listVersions({ seats }: Arena): Assumption[] {
@@ -203,30 +194,26 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
     new Set(seats.map(({ director }) => director)).size <= 2
   if (blind !== undefined && !hasOneHeir())
     return { director: blind.director, kind: 'no candidate', subject: blind.instance.name }
-  const isMiscounted = ({ director, instance }: Seat): boolean =>
-    director === event.director &&
-    listWatches(instance).some(
-      ({ kind, weight, isReversed }) => kind === 'script' && weight === 0 && isReversed,
-    )
-  // After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
-  if ((event.kind === 'fails' || event.kind === 'recovers') && seats.some(isMiscounted))
+  const own = seats.filter(({ director }) => director === event.director)
+  if ((event.kind === 'fails' || event.kind === 'recovers') && own.some(isMiscounted))
     return notModelled(event.director, 'a script with weight 0 reverse')
-  if (event.kind === 'starts' && seats.some(seat => seat.director === event.director && racesWithDelay(seat)))
+  if (event.kind === 'starts' && own.some(racesWithDelay))
     return notModelled(event.director, 'priority 255 with a delay at the start')
-  if (event.kind === 'starts' && seats.some(seat => seat.director === event.director && missesSequence(seat)))
+  if (event.kind === 'starts' && own.some(missesSequence))
     return notModelled(event.director, 'a start with priority 255 and auth_type AH')
-  const model =
-    event.kind === 'reloads'
-      ? event.model
-      : event.kind === 'starts'
-        ? seats.find(({ director }) => director === event.director)?.host.model
-        : undefined
+  const started = event.kind === 'starts' ? own[0]?.host.model : undefined
+  const model = event.kind === 'reloads' ? event.model : started
   if (event.director !== undefined && model !== undefined && crashes.getOrInsertComputed(model, mayCrash))
     return notModelled(
       event.director,
       `unicast after multicast on one interface (keepalived ${model.global.version} may crash)`,
     )
   return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+}
+
+/** After a reload, keepalived miscounts the faults of such an instance, and nothing shows that. */
+function isMiscounted({ instance }: Seat): boolean {
+  return listWatches(instance).some(each => each.kind === 'script' && each.weight === 0 && each.isReversed)
 }
 
 /** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */

@@ -1,16 +1,15 @@
 /** The state of an arena before the event. The reported roles and priorities outrank what the trackers imply. */
-import { compareSources } from './addresses.ts'
+import { compareSources } from './adverts.ts'
 import { assemble, type Chance, findWiring, type Stance, type Start } from './assemble.ts'
 import { findCalm, run } from './clock.ts'
 import type { Arena, Seat } from './layout.ts'
-import { type Condition, isAccepted, isLive, type Role, yieldsTo } from './machine.ts'
+import { type Condition, isAccepted, isLive, never, type Role, yieldsTo } from './machine.ts'
 import { findEffect } from './priority.ts'
 import { keyOf } from './trackers.ts'
 import { listActive, read, reportOf, stateOf, toCondition, type World } from './world.ts'
 
 export interface Before extends Start {
   readonly world: World
-  readonly stances: readonly Explained[]
   /** How many reports contradict the assumption. */
   readonly misfits: number
   /** Two MASTERs should hear each other. */
@@ -19,15 +18,6 @@ export interface Before extends Start {
   readonly isUnsettled: boolean
   /** Set as soon as a tie is decided between unknown addresses. */
   readonly ties: { guessedFor?: string }
-}
-
-export interface Explained extends Stance {
-  /** The part of its priority that no known tracker explains. */
-  readonly offset: number
-  /** It is in FAULT state for an unknown reason. */
-  readonly isStuck: boolean
-  /** It is not in FAULT state, although a tracker should cause that. */
-  readonly isExcused: boolean
 }
 
 export const noChance: Chance = { phaseOf: () => 0, latenessOf: () => 0 }
@@ -55,7 +45,7 @@ export function findBefore(arena: Arena, world: World): Before {
   const unheard = findUnheard(first, world)
   const isFiltered: Start['isFiltered'] = (sender, receiver) =>
     isDeaf(sender, receiver) || unheard.get(sender)?.has(receiver) === true
-  const { stances, surprises, isUnsettled } = fillRoles({ ...first, isFiltered }, reported, world)
+  const { stances, surprises, isUnsettled } = fillRoles({ ...first, isFiltered }, world)
   const misfits = reported.filter(
     ({ offset, isStuck, isExcused }) => offset !== 0 || isStuck || isExcused,
   ).length
@@ -71,7 +61,7 @@ export function findBefore(arena: Arena, world: World): Before {
   }
 }
 
-function explainAll({ seats }: Arena, world: World): Explained[] {
+function explainAll({ seats }: Arena, world: World): Stance[] {
   const implied = new Map(seats.map(seat => [seat, imply(world, seat)]))
   const faulty = new Set(seats.flatMap(seat => (implied.get(seat)?.isFault ? [seat.unit] : [])))
   const states = new Map(seats.map(seat => [seat, stateOf(world.reports, seat)]))
@@ -126,12 +116,12 @@ function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat
 /** Gives each instance with an unknown role the one that an election leads to. A surprise is a known role that could not last. */
 function fillRoles(
   start: Start,
-  stances: readonly Explained[],
   { reports }: World,
 ): Pick<Before, 'stances' | 'isUnsettled'> & { surprises: number } {
+  const { stances } = start
   const machine = assemble(start, noChance)
-  if (findCalm(machine) === Number.POSITIVE_INFINITY) return { stances, surprises: 0, isUnsettled: false }
-  const isUnsettled = !run(machine, Number.POSITIVE_INFINITY)
+  if (findCalm(machine) === never) return { stances, surprises: 0, isUnsettled: false }
+  const isUnsettled = !run(machine, never)
   const open = new Set(machine.nodes.map(({ seat }) => seat.unit))
   for (const { seat } of machine.nodes) if (stateOf(reports, seat) !== undefined) open.delete(seat.unit)
   const surprises = machine.nodes.filter(

@@ -1,17 +1,17 @@
 /** Lets the timers of a machine run until the roles have settled. */
 import {
+  type AdvertLink,
   deliver,
   expire,
   isAccepted,
   isHolding,
   isLive,
-  type Link,
   type Machine,
   type Node,
+  never,
   yieldsTo,
 } from './machine.ts'
 
-const never = Number.POSITIVE_INFINITY
 /** If the roles have not settled after so many rounds of the slowest timer, they never do. */
 const mostRounds = 16
 /** Bounds the work for an arena: timers that it looks at. */
@@ -97,6 +97,6 @@ function findHeld(node: Node): number {
 }
 
 /** Each rejected advert postpones the next own one, perhaps for ever. */
-export function isDisturbing(link: Link): boolean {
+export function isDisturbing(link: AdvertLink): boolean {
   return isLive(link) && !isAccepted(link) && link.to.settings.answersLower
 }

@@ -2,7 +2,6 @@
 import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Director } from '../situation.ts'
 import { familyOf, identifyInstance } from './identity.ts'
-import { findNetworks } from './networks.ts'
 import { findDevice, keyOf, listUses } from './trackers.ts'
 
 export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
@@ -39,17 +38,20 @@ export interface Arena {
   readonly lots: readonly Lot[]
 }
 
-export interface Layout {
+export interface ArenaLayout {
   readonly arenas: readonly Arena[]
   /** The arenas in which a director uses a tracker, by the name of the director and keyOf(). */
   readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<Arena>>>
 }
 
 /** All failures of a cluster start from the same models. */
-const latest = new WeakMap<DescribedModel, { readonly hosts: readonly Host[]; readonly layout: Layout }>()
+const latest = new WeakMap<
+  DescribedModel,
+  { readonly hosts: readonly Host[]; readonly layout: ArenaLayout }
+>()
 
 /** @param next a director with the model that it reloads */
-export function findLayout(hosts: readonly Host[], next?: Host): Layout {
+export function findLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
   const first = hosts[0]?.model
   if (first === undefined || next !== undefined) return makeLayout(hosts, next)
   const known = latest.get(first)
@@ -62,7 +64,7 @@ export function findLayout(hosts: readonly Host[], next?: Host): Layout {
   return layout
 }
 
-function makeLayout(hosts: readonly Host[], next?: Host): Layout {
+function makeLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
   const present = hosts.flatMap(each => listSeats(each, false))
   const seats = next === undefined ? present : [...present, ...listSeats(next, true)]
   const networkOf = findNetworks(next === undefined ? [seats] : [present, seats])
@@ -100,6 +102,51 @@ function listSeats(host: Host, isNext: boolean): Seat[] {
   for (const unit of Map.groupBy(seats, seat => groups.get(seat.instance.name) ?? seat).values())
     for (const seat of unit) seat.unit = unit
   return seats
+}
+
+/** The strongest evidence comes first. */
+const clues: readonly ((instance: DescribedInstance) => readonly string[])[] = [
+  ({ vips }) => vips.map(({ address }) => address),
+  ({ name }) => [name],
+  ({ interface: device }) => (device === undefined ? [] : [device.value]),
+  ({ routerId }) => [String(routerId?.value)],
+]
+
+interface Network {
+  readonly id: number
+  /** The interface of each director. */
+  readonly ports: Map<string, string>
+}
+
+/**
+ * Numbers the networks. No file says which interfaces are connected, and their names may differ between hosts. So two interfaces
+ * count as connected if their instances have something in common. Two interfaces of one director never do.
+ * @param batches a later one cannot change what an earlier one has shown
+ */
+function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => number {
+  const networks = new Map<string, Network>()
+  const find = ({ director, instance }: Seat): Network => {
+    const port = `${director}\0${instance.interface?.value ?? `\0${instance.name}`}`
+    return networks.getOrInsertComputed(port, () => ({
+      id: networks.size,
+      ports: new Map([[director, port]]),
+    }))
+  }
+  const join = (one: Network, other: Network): void => {
+    if (other.ports.keys().some(director => one.ports.has(director))) return
+    for (const [director, port] of other.ports) {
+      one.ports.set(director, port)
+      networks.set(port, one)
+    }
+  }
+  for (const batch of batches) {
+    for (const listClues of clues) {
+      const first = new Map<string, Seat>()
+      for (const seat of batch)
+        for (const clue of listClues(seat.instance)) join(find(first.getOrInsert(clue, seat)), find(seat))
+    }
+  }
+  return seat => find(seat).id
 }
 
 function listLots(seats: readonly Seat[]): Lot[] {
@@ -144,7 +191,7 @@ function connect(lists: readonly (readonly Seat[])[]): (seat: Seat) => Seat {
   return findRoot
 }
 
-function indexUsers(arenas: readonly Arena[]): Layout['users'] {
+function indexUsers(arenas: readonly Arena[]): ArenaLayout['users'] {
   const users = new Map<string, Map<string, Set<Arena>>>()
   for (const arena of arenas) {
     for (const { director, instance } of arena.seats) {

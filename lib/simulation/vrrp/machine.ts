@@ -1,5 +1,5 @@
 /** The states and timers of instances, as in vrrp.c, vrrp_sync.c and vrrp_scheduler.c of keepalived. Times are in seconds. */
-import type { Refusal } from './adverts.ts'
+import type { AdvertRefusal } from './adverts.ts'
 import { preempts } from './election.ts'
 import type { Seat } from './layout.ts'
 import { owner } from './priority.ts'
@@ -36,8 +36,8 @@ export interface Node {
   readonly settings: Settings
   /** The members of its sync group, or itself alone. */
   readonly unit: readonly Node[]
-  readonly incoming: Link[]
-  readonly outgoing: Link[]
+  readonly incoming: AdvertLink[]
+  readonly outgoing: AdvertLink[]
   /** Its timers expire so much too late. */
   readonly lateness: number
   role: Role
@@ -60,10 +60,10 @@ export interface Node {
   readonly changes: number[]
 }
 
-export interface Link {
+export interface AdvertLink {
   readonly from: Node
   readonly to: Node
-  readonly refusal: Refusal | undefined
+  readonly refusal: AdvertRefusal | undefined
 }
 
 export interface Machine {
@@ -75,7 +75,7 @@ export interface Machine {
   readonly winsTie: (one: Seat, other: Seat) => boolean
 }
 
-const never = Number.POSITIVE_INFINITY
+export const never = Number.POSITIVE_INFINITY
 
 function findSkew({ settings, masterInterval }: Node, priority: number): number {
   return ((256 - priority) / 256) * (settings.isVersion3 ? masterInterval : 1)
@@ -119,7 +119,7 @@ export function deliver(machine: Machine): void {
   queue.length = 0
 }
 
-export function isAccepted({ from, to, refusal }: Link): boolean {
+export function isAccepted({ from, to, refusal }: AdvertLink): boolean {
   if (to.settings.ignoresAdverts) return false
   return (
     refusal === undefined ||
@@ -130,14 +130,14 @@ export function isAccepted({ from, to, refusal }: Link): boolean {
 }
 
 /** The sender is MASTER, and its adverts arrive. */
-export function isLive({ from, to, refusal }: Link): boolean {
+export function isLive({ from, to, refusal }: AdvertLink): boolean {
   return (
     from.role === 'MASTER' && !from.condition.isCut && !to.condition.isCut && refusal?.isLost === undefined
   )
 }
 
 /** The adverts on this link keep a BACKUP in its role for good. */
-export function isHolding(link: Link): boolean {
+export function isHolding(link: AdvertLink): boolean {
   const { from, to } = link
   return (
     isLive(link) &&
@@ -146,7 +146,7 @@ export function isHolding(link: Link): boolean {
   )
 }
 
-export function hearAsBackup(machine: Machine, link: Link, priority: number): void {
+export function hearAsBackup(machine: Machine, link: AdvertLink, priority: number): void {
   const { from, to: node } = link
   const { now } = machine
   const { nopreempt, preemptDelay, isVersion3 } = node.settings
@@ -173,14 +173,14 @@ export function hearAsBackup(machine: Machine, link: Link, priority: number): vo
 
 export function yieldsTo(
   { winsTie }: Machine,
-  { from, to }: Link,
+  { from, to }: AdvertLink,
   priority = from.condition.priority,
 ): boolean {
   const own = to.condition.priority
   return priority > own || (priority === own && winsTie(from.seat, to.seat))
 }
 
-function hearAsMaster(machine: Machine, link: Link, priority: number): void {
+function hearAsMaster(machine: Machine, link: AdvertLink, priority: number): void {
   const { from, to: node } = link
   const { answersLower, answersHigher, isVersion3 } = node.settings
   const isHeard = isAccepted(link)
@@ -194,7 +194,6 @@ function hearAsMaster(machine: Machine, link: Link, priority: number): void {
   if (answersLower) restartTimer(machine, node)
 }
 
-/** The timer of an instance expires. */
 export function expire(machine: Machine, node: Node): void {
   if (node.role === 'MASTER') {
     send(machine, node)

@@ -9,16 +9,15 @@ import { type Contest, findDefeat, toObstacle } from './election.ts'
 import type { Lot, Seat } from './layout.ts'
 import { isAccepted, isLive, type Machine, type Node } from './machine.ts'
 import { findEffect } from './priority.ts'
-import { type Happening, nodeOf, type Plan, stanceOf } from './steps.ts'
-import { findTrackers, keyOf, listUses, listWatches } from './trackers.ts'
+import { type EventPlan, type Happening, nodeOf, stanceOf } from './steps.ts'
+import { findTrackers, isSameTracker, keyOf, listUses, listWatches } from './trackers.ts'
 import type { Fate } from './trial.ts'
 
 export interface Ending {
   readonly before: Before
-  readonly plan: Plan
+  readonly plan: EventPlan
   readonly machine: Machine
-  /** Absent: nothing has happened to this arena. */
-  readonly event: Happening | undefined
+  readonly event: Happening
   /** For each unit that uses the tracker of the event, how it does so. */
   readonly uses: ReadonlyMap<readonly Seat[], Watch>
 }
@@ -27,15 +26,11 @@ export function findUses(seats: readonly Seat[], event: Happening): Ending['uses
   const uses = new Map<readonly Seat[], Watch>()
   if (event.kind !== 'fails' && event.kind !== 'recovers') return uses
   for (const { director, instance, unit } of seats) {
-    const use =
-      director === event.director ? listUses(instance).find(each => isSame(each, event.tracker)) : undefined
+    if (director !== event.director) continue
+    const use = listUses(instance).find(each => isSameTracker(each, event.tracker))
     if (use !== undefined && (!uses.has(unit) || !use.ignoredFor)) uses.set(unit, use)
   }
   return uses
-}
-
-function isSame(one: Tracked, other: Tracked): boolean {
-  return one.name === other.name && one.kind === other.kind
 }
 
 export function listObstacles(
@@ -45,25 +40,20 @@ export function listObstacles(
 ): Obstacle[] {
   const { before, machine, event, uses } = ending
   const isReplaced = (seat: Seat): boolean =>
-    event?.kind === 'reloads' && seat.director === event.director && !seat.isNext
+    event.kind === 'reloads' && seat.director === event.director && !seat.isNext
   const nodes = lot.claims.flatMap(({ seat }) => (isReplaced(seat) ? [] : nodeOf(before, machine, seat)))
   const holders = nodes.filter(({ seat }) => after.includes(seat.director))
   if (holders.length > 1 || isRestless) return explainSplit(holders, ending)
   const [holder] = holders
-  if (holder !== undefined && (event?.kind !== 'fails' || !uses.has(holder.seat.unit)))
+  if (holder !== undefined && (event.kind !== 'fails' || !uses.has(holder.seat.unit)))
     return explainLateness(holder, nodes, ending)
   const others = [...before.world.reports.keys()].filter(
-    name => name !== (holder?.seat.director ?? (event?.kind === 'reloads' ? undefined : event?.director)),
+    name => name !== (holder?.seat.director ?? (event.kind === 'reloads' ? undefined : event.director)),
   )
-  return others.flatMap(
-    name =>
-      explainStandby(
-        name,
-        nodes.find(({ seat }) => seat.director === name),
-        holder,
-        ending,
-      ) ?? [],
-  )
+  return others.flatMap(name => {
+    const node = nodes.find(({ seat }) => seat.director === name)
+    return explainStandby(name, node, holder, ending) ?? []
+  })
 }
 
 function at({ director }: Seat, mark: Mark | undefined): Pick<Obstacle, 'place'> {
@@ -127,7 +117,7 @@ function explainLateness(holder: Node, nodes: readonly Node[], { before, event }
     const place = at(seat, slowest.seat.instance.candidate?.conduct?.delayMark)
     return [{ kind: 'preempt delay', director: seat.director, seconds, ...place }]
   }
-  if (event?.kind !== 'reloads') return []
+  if (event.kind !== 'reloads') return []
   return nodes
     .filter(
       ({ role, settings, condition }) =>
@@ -195,14 +185,10 @@ function explainStandby(
     return member === node
       ? undefined
       : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
-  const own = listWatches(from.seat.instance).find(each => isSame(each, use) && !each.ignoredFor)
+  const own = listWatches(from.seat.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
+  const failing: Tracked[] = listFailing([member], ending, false)
   return {
-    ...toObstacle(
-      defeat,
-      { director, holder: holder.seat.director },
-      own,
-      listFailing([member], ending, false),
-    ),
+    ...toObstacle(defeat, { director, holder: holder.seat.director }, own, failing),
     ...(defeat.kind === 'nopreempt'
       ? at(member.seat, member.seat.instance.nopreempt)
       : at(holder.seat, (own ?? use).mark)),
@@ -214,10 +200,8 @@ function listFailing(nodes: readonly Node[], { plan }: Ending, causesFault: bool
   const found = nodes.flatMap(({ seat }) =>
     listWatches(seat.instance).filter(watch => {
       const key = keyOf(watch)
-      const [now, healthy] = [
-        plan.readAfter(seat, key),
-        findTrackers(seat.host.model).get(key)?.healthy ?? 0,
-      ].map(each => findEffect(watch, each))
+      const now = findEffect(watch, plan.readAfter(seat, key))
+      const healthy = findEffect(watch, findTrackers(seat.host.model).get(key)?.healthy ?? 0)
       return causesFault ? now === 'FAULT' : Number(now) < Number(healthy)
     }),
   )

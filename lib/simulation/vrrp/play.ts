@@ -4,10 +4,10 @@
  */
 import type { Director, Event, InstanceState, Situation, Tracked } from '../situation.ts'
 import type { Course, VipCourse } from './course.ts'
-import { type Arena, findLayout, type Layout, type Lot } from './layout.ts'
-import { leaveAlone, nameLot, type Resolved, resolve } from './resolve.ts'
+import { type Arena, type ArenaLayout, findLayout } from './layout.ts'
+import { leaveAlone, type Resolved, resolve } from './resolve.ts'
 import { dropSecondaries } from './secondaries.ts'
-import { findTrackers, keyOf } from './trackers.ts'
+import { findTrackers, isSameTracker, keyOf } from './trackers.ts'
 import { findReports, type World } from './world.ts'
 
 export function play(situation: Situation, event: Event): Course {
@@ -26,7 +26,7 @@ export function play(situation: Situation, event: Event): Course {
   return dropSecondaries(situation, { after, vips })
 }
 
-function listConcerned({ arenas, users }: Layout, event: Event): Arena[] {
+function listConcerned({ arenas, users }: ArenaLayout, event: Event): Arena[] {
   if (event.kind === 'fails' || event.kind === 'recovers')
     return [...(users.get(event.director)?.get(keyOf(event.tracker)) ?? [])]
   return arenas.filter(({ seats }) => seats.some(({ director }) => director === event.director))
@@ -39,11 +39,7 @@ function findIdle(reports: World['reports'], director: string): (arena: Arena) =
   const known = idles
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(director, () => new WeakMap())
-  const make = (arena: Arena): VipCourse[] =>
-    leaveAlone(arena, reports).map((course, at) => ({
-      ...course,
-      instance: nameLot(arena.lots[at] as Lot, director),
-    }))
+  const make = (arena: Arena): readonly VipCourse[] => leaveAlone(arena, reports, director)
   return arena => known.getOrInsertComputed(arena, make)
 }
 
@@ -60,8 +56,7 @@ function apply(director: Director, event: Event): Director {
       return { ...director, keepalived: 'running' }
     case 'fails':
     case 'recovers': {
-      const isOther = ({ kind, name }: Tracked): boolean =>
-        name !== event.tracker.name || kind !== event.tracker.kind
+      const isOther = (each: Tracked): boolean => !isSameTracker(each, event.tracker)
       const failing = [
         ...director.failing.filter(isOther),
         ...(event.kind === 'fails' ? [event.tracker] : []),

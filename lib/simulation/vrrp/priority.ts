@@ -12,9 +12,12 @@ export function isEager({ state, priority }: DescribedInstance): boolean {
 }
 
 /** A change of the priority, or the FAULT state. */
-export type Effect = number | 'FAULT'
+export type TrackerEffect = number | 'FAULT'
 
-export function findEffect({ kind, weight, isReversed, ignoredFor }: Tracker, reading: Reading): Effect {
+export function findEffect(
+  { kind, weight, isReversed, ignoredFor }: Tracker,
+  reading: Reading,
+): TrackerEffect {
   if (ignoredFor !== undefined) return 0
   const hurts = (reading !== 0) !== (isReversed === true)
   if (weight === 0) return hurts ? 'FAULT' : 0
@@ -22,7 +25,7 @@ export function findEffect({ kind, weight, isReversed, ignoredFor }: Tracker, re
   return reading * weight <= -254 ? 'FAULT' : Math.min(253, reading * weight)
 }
 
-export function addEffects(priority: number, effects: readonly Effect[]): number {
+export function addEffects(priority: number, effects: readonly TrackerEffect[]): number {
   if (priority === owner) return priority
   const total = effects.reduce<number>((sum, each) => sum + (each === 'FAULT' ? 0 : each), priority)
   return Math.max(1, Math.min(owner - 1, total))
@@ -35,8 +38,6 @@ export function findPriority<Tracked extends Tracker>(
 ): number {
   const read = (tracker: Tracked): Reading =>
     findReadings([tracker])[isFailing(tracker) ? 'failed' : 'healthy']
-  return addEffects(
-    priority,
-    trackers.map(each => findEffect(each, read(each))),
-  )
+  const effects = trackers.map(each => findEffect(each, read(each)))
+  return addEffects(priority, effects)
 }

@@ -8,7 +8,7 @@ import type { Arena, Lot, Seat } from './layout.ts'
 import { type Ending, findUses, listObstacles } from './obstacles.ts'
 import { type Happening, makePlan, stanceOf } from './steps.ts'
 import { type Fate, findTrials, listHolders, type Trial } from './trial.ts'
-import { read, stateOf, type World } from './world.ts'
+import { stateOf, type World } from './world.ts'
 
 export interface Resolved {
   readonly vips: readonly VipCourse[]
@@ -65,26 +65,24 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
   return { vips, states: listStates(ending, boots) }
 }
 
-/** An arena that the event does not touch. Each course has the name that its instance has on the first director. */
-export function leaveAlone(arena: Arena, reports: World['reports']): readonly VipCourse[] {
+/** An arena that an event on this director does not touch. */
+export function leaveAlone(arena: Arena, reports: World['reports'], director: string): readonly VipCourse[] {
   const before = listBefores(arena, reports)[0] as Before
-  if (before.isUnsettled || findReplay(before) !== undefined)
-    return resolve(arena, reports, { kind: 'nothing' }).vips
-  const plan = { steps: [], readAfter: (seat: Seat, key: string) => read(before.world, seat, key) }
-  const ending = { before, plan, machine: assemble(before, noChance), event: undefined, uses: new Map() }
+  const event: Happening = { kind: 'nothing' }
+  if (before.isUnsettled || findReplay(before) !== undefined) {
+    const { vips } = resolve(arena, reports, event)
+    return vips.map((course, at) => ({ ...course, instance: nameLot(arena.lots[at] as Lot, director) }))
+  }
+  const machine = assemble(before, noChance)
+  const ending: Ending = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
   return arena.lots.map(lot => {
     const after = listHolders(lot, before)
-    return {
-      vips: lot.vips,
-      instance: nameLot(lot),
-      before: after,
-      after,
-      obstacles: listObstacles(lot, { after, isRestless: false }, ending),
-    }
+    const obstacles = listObstacles(lot, { after, isRestless: false }, ending)
+    return { vips: lot.vips, instance: nameLot(lot, director), before: after, after, obstacles }
   })
 }
 
-export function nameLot({ claims }: Lot, director?: string): string {
+function nameLot({ claims }: Lot, director: string | undefined): string {
   return (claims.findLast(({ seat }) => seat.director === director) ?? claims[0])?.seat.instance.name ?? ''
 }
 
@@ -138,7 +136,7 @@ function listStates({ before, machine, event, plan }: Ending, boots: boolean): R
     const reported = stateOf(before.world.reports, plan.forebears?.get(seat) ?? seat)
     if (role === 'off' || reported === undefined) continue
     // A computed priority must not pass for one that a log has shown, except where the trackers cannot imply it.
-    const isBooted = boots && seat.director === event?.director
+    const isBooted = boots && seat.director === event.director
     const isKnown =
       (reported !== 'off' && reported.priority !== undefined) ||
       (isBooted && condition.priority !== stanceOf(before, seat).condition.priority)

@@ -19,7 +19,7 @@ interface Subnet {
 }
 
 /** A VIP that a director lacks afterwards, although its instance is MASTER. */
-interface Loss {
+interface LostVip {
   readonly director: string
   readonly vip: string
   /** The VIP that takes it along. */
@@ -51,7 +51,7 @@ function findLosses(
   { name, lostVips = [] }: Director,
   { vips, primary, isSeen }: Subnet,
   courseOf: ReadonlyMap<string, VipCourse>,
-): Loss[] {
+): LostVip[] {
   const held = vips.filter(vip => courseOf.get(vip)?.before.includes(name))
   // After a short vacancy, keepalived has added the VIP again.
   const stays = (vip: string) => {
@@ -68,7 +68,7 @@ function findLosses(
   })
 }
 
-function split(course: VipCourse, lossOf: ReadonlyMap<string, Loss>): VipCourse[] {
+function split(course: VipCourse, lossOf: ReadonlyMap<string, LostVip>): VipCourse[] {
   if (course.doubt !== undefined || !course.vips.some(vip => lossOf.has(vip))) return [course]
   return [...Map.groupBy(course.vips, vip => lossOf.get(vip)?.primary).values()].map(vips => {
     const loss = lossOf.get(vips[0] ?? '')

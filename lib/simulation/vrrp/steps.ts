@@ -2,23 +2,24 @@
 import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { Event, Seconds } from '../situation.ts'
 import { findTraits } from './adverts.ts'
-import type { Before, Explained } from './before.ts'
+import type { Stance } from './assemble.ts'
+import type { Before } from './before.ts'
 import { identifyInstance } from './identity.ts'
 import type { Seat } from './layout.ts'
 import { boot, type Condition, change, end, type Machine, type Node, type Role } from './machine.ts'
-import { type Effect, findEffect } from './priority.ts'
-import { findTrackers, keyOf, type Reading } from './trackers.ts'
+import { findEffect, type TrackerEffect } from './priority.ts'
+import { findTrackers, isSameTracker, keyOf, type Reading } from './trackers.ts'
 import { listActive, read, reportOf, runsScript, toCondition } from './world.ts'
 
 /** An event, the start of all directors at once, or only the passing of time. */
 export type Happening = Event | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
 
-export interface Step {
+interface Step {
   readonly at: number
   readonly apply: (machine: Machine) => void
 }
 
-export interface Plan {
+export interface EventPlan {
   readonly steps: readonly Step[]
   /** From the event until time 0: the next runs of a script. */
   readonly noticed?: Seconds
@@ -33,9 +34,9 @@ export interface Plan {
 /** keepalived runs each script at once. */
 const firstAnswer = 0.001
 
-export function makePlan(before: Before, event: Happening): Plan {
+export function makePlan(before: Before, event: Happening): EventPlan {
   const { world, wiring } = before
-  const readAfter: Plan['readAfter'] = (seat, key) => read(world, seat, key)
+  const readAfter: EventPlan['readAfter'] = (seat, key) => read(world, seat, key)
   const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
   switch (event.kind) {
     case 'nothing':
@@ -56,8 +57,8 @@ export function makePlan(before: Before, event: Happening): Plan {
   }
 }
 
-export function stanceOf({ wiring, stances }: Before, seat: Seat): Explained {
-  return stances[wiring.places.get(seat) ?? 0] as Explained
+export function stanceOf({ wiring, stances }: Before, seat: Seat): Stance {
+  return stances[wiring.places.get(seat) ?? 0] as Stance
 }
 
 export function nodeOf({ wiring }: Before, { nodes }: Pick<Machine, 'nodes'>, seat: Seat): Node {
@@ -87,22 +88,22 @@ function planTracker(
   before: Before,
   own: readonly Seat[],
   event: Event & { kind: 'fails' | 'recovers' },
-): Plan {
+): EventPlan {
   const { world } = before
   const key = keyOf(event.tracker)
   const known = own[0] && findTrackers(own[0].host.model).get(key)
   const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
-  const readAfter: Plan['readAfter'] = (seat, each) =>
+  const readAfter: EventPlan['readAfter'] = (seat, each) =>
     each === key && seat.director === event.director ? reading : read(world, seat, each)
   const [links, conditions] = [new Map<Seat, Condition>(), new Map<Seat, Condition>()]
   const { kind, name } = event.tracker
-  const isIt = (watch: Watch): boolean => watch.name === name && watch.kind === kind
+  const isIt = (watch: Watch): boolean => isSameTracker(watch, event.tracker)
   for (const seat of own) {
     const watches = listActive(world, seat)
     if (!watches.some(isIt) && (kind !== 'interface' || seat.instance.interface?.value !== name)) continue
     const { role, condition, offset, isStuck, isExcused } = stanceOf(before, seat)
     if (role === 'off') continue
-    const effects = watches.map((watch): Effect => {
+    const effects = watches.map((watch): TrackerEffect => {
       const effect = findEffect(watch, readAfter(seat, keyOf(watch)))
       return effect === 'FAULT' && isExcused && !isIt(watch) ? 0 : effect
     })
@@ -136,7 +137,7 @@ function planTracker(
   return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }
 }
 
-function planReload(before: Before, own: readonly Seat[]): Pick<Plan, 'steps' | 'forebears'> {
+function planReload(before: Before, own: readonly Seat[]): Pick<EventPlan, 'steps' | 'forebears'> {
   const [old, next] = [own.filter(({ isNext }) => !isNext), own.filter(({ isNext }) => isNext)]
   const { reports, assumption } = before.world
   const { keepalived } = reportOf(reports, own[0] as Seat).director
@@ -156,7 +157,7 @@ function planReload(before: Before, own: readonly Seat[]): Pick<Plan, 'steps' | 
 }
 
 /** @param forebears absent at a start */
-function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['forebears']): Step[] {
+function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['forebears']): Step[] {
   const { world } = before
   const first = unit[0] as Seat
   const { director } = reportOf(world.reports, first)
@@ -185,14 +186,14 @@ function weighBooted(
   before: Before,
   seat: Seat,
   hasAnswers: boolean,
-  forebears: Plan['forebears'],
+  forebears: EventPlan['forebears'],
 ): Condition {
   const { world } = before
   const isReload = forebears !== undefined
   const waits = !isReload || !findTraits(seat, world.assumption).trustsNewScripts
   let isWaiting = false
   const watches = listActive(world, seat)
-  const effects = watches.map((watch): Effect => {
+  const effects = watches.map((watch): TrackerEffect => {
     const reading = read(world, seat, keyOf(watch))
     if (watch.kind !== 'script') return findEffect(watch, reading)
     // If keepalived already has the result of a script, it forgets `reverse`.
@@ -213,6 +214,8 @@ function weighBooted(
   const lasts =
     forebear !== undefined &&
     !listActive(world, forebear).some(({ kind, isReversed }) => kind === 'script' && isReversed)
-  const unexplained: Effect[] = lasts ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0] : []
+  const unexplained: TrackerEffect[] = lasts
+    ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0]
+    : []
   return { ...toCondition(seat, [...effects, ...unexplained], key => read(world, seat, key)), isWaiting }
 }

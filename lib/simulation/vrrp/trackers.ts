@@ -15,13 +15,13 @@ import type { Director, Seconds, Tracked } from '../situation.ts'
 /** The content of a file. For other trackers, 0 means success and 1 means an error. */
 export type Reading = number
 
-export interface Readings {
+interface Readings {
   readonly healthy: Reading
   readonly failed: Reading
 }
 
 /** A tracker of a director, with all its uses. */
-export interface Known extends Readings {
+interface KnownTracker extends Readings {
   readonly tracked: Tracked
   /** keepalived only runs a script if some instance does not ignore it. */
   readonly isUsed: boolean
@@ -29,11 +29,15 @@ export interface Known extends Readings {
   readonly noticed: (reading: Reading) => Seconds
 }
 
-const known = new WeakMap<DescribedModel, ReadonlyMap<string, Known>>()
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, KnownTracker>>()
 const uses = new WeakMap<DescribedInstance, readonly Watch[]>()
 
 export function keyOf({ kind, name }: Tracked): string {
   return `${kind} ${name}`
+}
+
+export function isSameTracker(one: Tracked, other: Tracked): boolean {
+  return one.name === other.name && one.kind === other.kind
 }
 
 /** All that can fail on a director, also the interfaces of its instances. */
@@ -42,7 +46,7 @@ export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
 }
 
 /** By keyOf(). */
-export function findTrackers(model: DescribedModel): ReadonlyMap<string, Known> {
+export function findTrackers(model: DescribedModel): ReadonlyMap<string, KnownTracker> {
   return known.getOrInsertComputed(model, () => {
     const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOf)
     return new Map([...byKey].map(([key, watches]) => [key, describe(watches)]))
@@ -71,13 +75,8 @@ export function findDevice(
 }
 
 /** The description of an old agent has no candidates, but it names the scripts and interfaces. */
-export function listWatches({
-  candidate,
-  trackScripts,
-  trackInterfaces,
-  interface: own,
-  mark,
-}: DescribedInstance): readonly Watch[] {
+export function listWatches(instance: DescribedInstance): readonly Watch[] {
+  const { candidate, trackScripts, trackInterfaces, interface: own, mark } = instance
   if (candidate?.conduct !== undefined) return candidate.conduct.watches
   const guess = (kind: Tracker['kind'], { value }: { readonly value: string }): Watch => ({
     kind,
@@ -100,7 +99,7 @@ export function findReadings(uses: readonly Tracker[]): Readings {
   return isInverted ? { healthy: 1, failed: 0 } : { healthy: 0, failed: 1 }
 }
 
-function describe(uses: readonly Watch[]): Known {
+function describe(uses: readonly Watch[]): KnownTracker {
   const { kind, name, interval = 1, fall = 1, rise = 1, downDelay = 0, upDelay = 0 } = uses[0] as Watch
   const noticed = (reading: Reading): Seconds => {
     const [runs, delay] = reading === 0 ? [rise, upDelay] : [fall, downDelay]

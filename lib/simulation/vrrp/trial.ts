@@ -4,8 +4,8 @@ import { assemble, type Chance } from './assemble.ts'
 import { type Before, noChance } from './before.ts'
 import { findCalm, run } from './clock.ts'
 import type { Arena, Claim, Lot, Seat } from './layout.ts'
-import { deliver, type Machine } from './machine.ts'
-import { nodeOf, type Plan, stanceOf } from './steps.ts'
+import { deliver, type Machine, never } from './machine.ts'
+import { type EventPlan, nodeOf, stanceOf } from './steps.ts'
 import { keyOf, type Reading } from './trackers.ts'
 import { read, reportOf } from './world.ts'
 
@@ -28,13 +28,13 @@ export interface Trial {
   readonly fates: readonly Fate[]
 }
 
-const never = Number.POSITIVE_INFINITY
 const none: Seconds = { least: 0, most: 0 }
+const timeless = { settled: undefined, vacant: none, shared: none }
 
 const latest = new WeakMap<Before, { readonly key: string; readonly trials: readonly Trial[] }>()
 
 /** The trackers of a large sync group often have the same effect, one after the other. */
-export function findTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): readonly Trial[] {
+export function findTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): readonly Trial[] {
   const known = latest.get(before)
   if (known !== undefined && known.key === plan.key) return known.trials
   const trials = runTrials(arena, before, plan, isOnce)
@@ -42,7 +42,7 @@ export function findTrials(arena: Arena, before: Before, plan: Plan, isOnce: boo
   return trials
 }
 
-function runTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): Trial[] {
+function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
   const trials: Trial[] = []
   for (const chance of isOnce ? [noChance] : listChances(arena, before)) {
@@ -114,12 +114,12 @@ function listNames({ world }: Before, claims: readonly Claim[]): string[] {
   return [...world.reports.keys()].filter(name => names.has(name))
 }
 
-function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restlessFrom: number): Fate {
+function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, restlessFrom: number): Fate {
   const first = listHolders(lot, before)
   const isStill = ({ seat }: Claim): boolean => nodeOf(before, machine, seat).changes.length === 0
   // Only a plan without a key can change an interface.
   if (plan.key !== undefined && lot.claims.every(isStill))
-    return { after: first, isRestless: false, settled: undefined, vacant: none, shared: none }
+    return { after: first, isRestless: false, ...timeless }
   const spans = lot.claims
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {
@@ -127,32 +127,19 @@ function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restle
       const times = stanceOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
       return { claim, times: isLost(lot, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
     })
-  const holdersAt = (time: number): string[] =>
-    listNames(
-      before,
-      spans
-        .filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0)
-        .map(({ claim }) => claim),
-    )
+  const listClaimsAt = (time: number): Claim[] =>
+    spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
   const moments = [...new Set([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))])].sort(
     (one, other) => one - other,
   )
   if ((moments.at(-1) ?? 0) > restlessFrom) {
     const involved = spans.filter(({ times }) => times.length % 2 === 1 || (times.at(-1) ?? 0) > restlessFrom)
-    return {
-      after: listNames(
-        before,
-        involved.map(({ claim }) => claim),
-      ),
-      isRestless: true,
-      settled: undefined,
-      vacant: none,
-      shared: none,
-    }
+    const claims = involved.map(({ claim }) => claim)
+    return { after: listNames(before, claims), isRestless: true, ...timeless }
   }
   let [after, since, changed, vacant, shared] = [first, 0, false, 0, 0]
   for (const time of moments) {
-    const holders = holdersAt(time)
+    const holders = listNames(before, listClaimsAt(time))
     if (holders.length === after.length && holders.every((name, at) => name === after[at])) continue
     if (after.length === 0) vacant += time - since
     if (after.length > 1) shared += time - since
@@ -175,7 +162,7 @@ function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restle
 }
 
 /** A reload moves a VIP between two MASTERs. keepalived goes through its old instances in order, so the later one removes it again. */
-function isLost({ claims }: Lot, { seat }: Claim, before: Before, { forebears }: Plan): boolean {
+function isLost({ claims }: Lot, { seat }: Claim, before: Before, { forebears }: EventPlan): boolean {
   const forebear = forebears?.get(seat)
   if (forebears === undefined || forebear === undefined || stanceOf(before, forebear).role !== 'MASTER')
     return false

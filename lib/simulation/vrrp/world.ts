@@ -6,7 +6,7 @@ import { type Guesses, hasSwitch } from './adverts.ts'
 import type { Doubt } from './course.ts'
 import type { Seat } from './layout.ts'
 import type { Condition } from './machine.ts'
-import { addEffects, type Effect } from './priority.ts'
+import { addEffects, type TrackerEffect } from './priority.ts'
 import { findTrackers, keyOf, listWatches, type Reading } from './trackers.ts'
 
 /** One way to fill the gaps of a situation. */
@@ -30,7 +30,7 @@ export interface Assumption extends Guesses {
 }
 
 /** A director, prepared for look-ups. */
-export interface Report {
+interface DirectorReport {
   readonly director: Director
   readonly order: number
   readonly failing: ReadonlySet<string>
@@ -38,14 +38,14 @@ export interface Report {
 }
 
 export interface World {
-  readonly reports: ReadonlyMap<string, Report>
+  readonly reports: ReadonlyMap<string, DirectorReport>
   readonly assumption: Assumption
 }
 
 const reports = new WeakMap<Situation, World['reports']>()
 
 export function findReports(situation: Situation): World['reports'] {
-  const prepare = (director: Director, order: number): [string, Report] => {
+  const prepare = (director: Director, order: number): [string, DirectorReport] => {
     const failing = new Set(director.failing.map(keyOf))
     return [
       director.name,
@@ -55,8 +55,8 @@ export function findReports(situation: Situation): World['reports'] {
   return reports.getOrInsertComputed(situation, () => new Map(situation.directors.map(prepare)))
 }
 
-export function reportOf(all: World['reports'], { director }: Seat): Report {
-  return all.get(director) as Report
+export function reportOf(all: World['reports'], { director }: Seat): DirectorReport {
+  return all.get(director) as DirectorReport
 }
 
 /** `off`: it does not run. undefined: its state is unknown. */
@@ -122,7 +122,7 @@ export function isDroppable(
 
 export function toCondition(
   seat: Seat,
-  effects: readonly Effect[],
+  effects: readonly TrackerEffect[],
   readInterface: (key: string) => Reading,
 ): Condition {
   const { instance } = seat
