@@ -1,13 +1,35 @@
 import { deflateSync } from 'node:zlib'
+import { type Gap, gapLimit } from '../../../core/gap.ts'
+import { addAddress } from '../../../parsers/host/boot/commands.ts'
+import { unknown } from '../../../parsers/host/boot/shell.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { type Boot, type Known, ofKeepalived, readBoot } from '../../../probe/host/boot/boot.ts'
+import type { Effect } from '../../../probe/host/boot/effect.ts'
+import type { Topic, Unread } from '../../../probe/host/boot/files.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type BootAnswer, bootFormat } from '../../wire/boot.ts'
-import { compareWithBoot } from './compare.ts'
-import { readRoles } from './roles.ts'
+import { type BootAnswer, type BootFact, bootFormat, mostFacts } from '../../wire/boot.ts'
+import { type Filters, findMarks, readFilters } from './find/filter.ts'
+import { findAddresses, findGateways, findGueGap, findInterfaces, findVips } from './find/network.ts'
+import { findOpenings } from './find/openings.ts'
+import { findKeepalived, findServices } from './find/services.ts'
+import { findModules, findSettings } from './find/settings.ts'
+import { type OwnKeepalived, type Roles, readRoles } from './roles.ts'
+import type { FoundNeed } from './search.ts'
 
 /** NRPE silently cuts an answer at 64 KiB. */
 const limit = 60_000
+
+const subjects: Readonly<Record<Topic, string>> = {
+  units: 'a service',
+  scripts: 'a script of the boot',
+  cron: 'the jobs of cron',
+  network: 'the settings of the network',
+  firewall: 'the saved rules of the packet filter',
+  openings: 'the packet filter after a boot',
+  marks: 'the marks after a boot',
+  sysctl: 'the settings of the kernel',
+}
 
 /**
  * What `check_lvs_cluster --agent --boot` prints: one line of JSON. wire/boot.ts reads it.
@@ -31,4 +53,99 @@ export function writeBoot(answer: Outcome<BootAnswer>): string {
   return packed.length < limit
     ? `${JSON.stringify({ boot: bootFormat, packed })}\n`
     : writeBoot(failure('malformed', `its answer is too long: the limit is ${limit} bytes`))
+}
+
+/** Lists what the cluster needs from this host, and looks for the place that restores each after a boot. */
+async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline): Promise<BootAnswer> {
+  const { director, scripts, interfaces } = roles
+  const known: Known = { commands: listCommands(director), scripts, interfaces }
+  const read: Boot = await readBoot(known, probes, deadline)
+  const boot: Boot = { ...read, effects: [...read.effects, ...listStatic(director)] }
+  const filters: Filters = await readFilters(roles, boot)
+  const found: FoundNeed[] = [
+    ...(director === undefined ? [] : [await findKeepalived(director, boot)]),
+    ...(await findServices(roles, boot)),
+    ...findInterfaces(roles, boot),
+    ...findAddresses(roles, boot),
+    ...(await findVips(roles, boot, filters)),
+    ...(await findGateways(roles, boot)),
+    ...(await findModules(roles, boot)),
+    ...(await findSettings(roles, boot)),
+    ...findMarks(roles, filters),
+    ...(await findOpenings(roles, filters)),
+  ]
+  const unread: Unread[] = selectUnread(found, boot)
+  const facts: BootFact[] = found
+    .map(each => weigh(each, unread))
+    .toSorted((one, other) => Number(one.effect === 'restored') - Number(other.effect === 'restored'))
+    .slice(0, mostFacts)
+  return {
+    facts: facts.filter(({ kind }) => kind !== 'filter'),
+    filter: facts.filter(({ kind }) => kind === 'filter'),
+    gaps: [...unread.map(toGap), ...(await findGueGap(roles, boot))],
+    hasSystemd: boot.services.hasSystemd,
+    strict: director && findStrictness(director),
+    entries: [],
+  }
+}
+
+/** The scripts that keepalived runs after its start. A tracked script often starts the program that it misses. */
+function listCommands(director: OwnKeepalived | undefined): Known['commands'] {
+  return (director?.model.scripts ?? [])
+    .filter(({ keyword }) =>
+      /^(?:notify(?:_master|_backup)?|script|startup_script|quorum_up|.*fifo_script)$/.test(keyword),
+    )
+    .map(({ keyword, words, mark }) => ({
+      words: keyword === 'notify' ? [...words, 'INSTANCE', unknown, 'MASTER'] : words,
+      place: `${mark.file}:${mark.line}`,
+    }))
+}
+
+function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
+  if (!lines.some(({ text }) => /^reload_check_config\b/.test(text))) return undefined
+  const hasScripts: boolean = model.scripts.some(
+    ({ keyword }) => !/^(?:startup|shutdown)_script$/.test(keyword),
+  )
+  return hasScripts && !model.global.scriptSecurity ? 'insecure' : 'yes'
+}
+
+/** keepalived adds the addresses of static_ipaddress at its start. */
+function listStatic(director: OwnKeepalived | undefined): Effect[] {
+  let isInside = false
+  const lines = (director?.lines ?? []).filter(({ text }) => {
+    const isPart: boolean = isInside || text.startsWith('static_ipaddress')
+    isInside = isPart && !text.includes('}')
+    return isPart
+  })
+  return lines.flatMap(({ text, place }) => {
+    const [, address = '', device = ''] = /(\S+) (?:.* )?dev (\S+)/.exec(text.replace(/.*\{ ?/, '')) ?? []
+    return addAddress(address, device).map(each => ({ ...each, task: ofKeepalived, place, isSure: true }))
+  })
+}
+
+/** Only those that matter. A file of sysctl.d may also override what another one restores. */
+function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
+  const open = found.filter(({ effect }) => effect !== 'restored')
+  const topics = new Set<Topic>(['openings', ...open.flatMap(each => each.topics ?? [])])
+  if (open.some(({ effect }) => effect === 'not found')) topics.add('cron')
+  if (found.some(({ kind }) => kind === 'setting')) topics.add('sysctl')
+  const byTopic = Map.groupBy(files.unread.values(), ({ topic }) => topic)
+  return [...topics].flatMap(topic => byTopic.get(topic)?.slice(0, 2) ?? []).slice(0, gapLimit + 2)
+}
+
+/** A loss is only certain if no unread file could prevent it. */
+function weigh({ topics = [], ...fact }: FoundNeed, unread: readonly Unread[]): BootFact {
+  if (fact.effect === 'restored') return fact
+  const at: number = unread.findIndex(({ topic }) => topic !== 'cron' && topics.includes(topic))
+  if (at >= 0) return { ...fact, effect: 'not found', hiddenBy: at }
+  return unread.some(({ topic }) => topics.includes(topic)) ? { ...fact, effect: 'not found' } : fact
+}
+
+function toGap({ topic, problem }: Unread): Gap {
+  // Nobody should open the crontab of root to an agent.
+  return {
+    subject: subjects[topic],
+    reason: problem.text,
+    actions: topic === 'cron' ? [] : (problem.hint?.slice(0, 1) ?? []),
+  }
 }

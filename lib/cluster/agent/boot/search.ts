@@ -1,10 +1,11 @@
 import type { Boot } from '../../../probe/host/boot/boot.ts'
 import type { Effect, Obstacle } from '../../../probe/host/boot/effect.ts'
 import type { Topic } from '../../../probe/host/boot/files.ts'
-import type { Fate } from '../../wire/boot.ts'
+import type { Fate, Need } from '../../wire/boot.ts'
 
 /** A fate, and the kinds of files that could change it if they were readable. */
 export type Found = Fate & { readonly topics?: readonly Topic[] }
+export type FoundNeed = Need & Found
 
 const indexes = new WeakMap<readonly Effect[], Map<string, Effect[]>>()
 
@@ -60,6 +61,11 @@ export function conclude(
   // The crontab of root is a usual way to start a script, and only root can read it.
   const hiding: readonly Topic[] = obstacle.reason === 'init script disabled' ? [...topics, 'cron'] : topics
   return { effect: isCertain(obstacle) ? 'lost' : 'not found', place, obstacle, topics: hiding }
+}
+
+/** This place may restore something, but the agent does not understand it. */
+export function doubtPlace(place: string, topics: readonly Topic[]): Found {
+  return conclude(place, { reason: 'unknown form', name: place }, topics)
 }
 
 const uncertain: readonly Obstacle['reason'][] = [

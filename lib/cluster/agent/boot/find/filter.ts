@@ -8,9 +8,8 @@ import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { mayAdminister, readFirewall } from '../../../../probe/host/firewall.ts'
 import { failure } from '../../../../probe/outcome.ts'
-import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, type Found, select } from '../search.ts'
+import { conclude, doubtPlace, type Found, type FoundNeed, select } from '../search.ts'
 
 /** The packet filter after a boot, and now. */
 export interface Filters {
@@ -61,22 +60,19 @@ function load(loads: readonly Effect[]): Ruleset | undefined {
 }
 
 /** Looks for the saved rule that gives something. Without one, a rule that works now exists only at run time. */
-export function findRule(
+export function findSavedRule(
   name: string,
   gives: (ruleset: Ruleset) => boolean,
   { loads, saved, live, hasFirewalld, boot }: Filters,
 ): Found {
   const givesAlone = (effects: readonly Effect[]): boolean => gives(load(effects) ?? [])
-  if (saved !== undefined && gives(saved))
-    return {
-      effect: 'restored',
-      place: (loads.slice(0, 20).find(each => givesAlone([each])) ?? loads[0])?.place,
-    }
   if (saved === undefined) {
     const place = loads.find(({ isSure, value }) => !isSure || value === undefined)?.place ?? loads[0]?.place
-    return place === undefined
-      ? { effect: 'not found', topics }
-      : conclude(place, { reason: 'unknown form', name: place }, topics)
+    return place === undefined ? { effect: 'not found', topics } : doubtPlace(place, topics)
+  }
+  if (gives(saved)) {
+    const giver = loads.slice(0, 20).find(each => givesAlone([each])) ?? loads[0]
+    return { effect: 'restored', place: giver?.place }
   }
   const blocked = Map.groupBy(
     select(boot, 'rules').filter(({ obstacle }) => obstacle !== undefined),
@@ -109,20 +105,17 @@ export function makePacket(
   const family = familyOf(address)
   const named: string[] = roles.director?.model.instances.flatMap(each => each.interface?.value ?? []) ?? []
   const others: string[] = roles.interfaces.flatMap(({ name }) => (name === 'lo' ? [] : name))
-  const way = {
-    in: named.length > 0 ? named : others,
-    place: 'local',
-    states: ['new'],
-    flags: ['syn'],
-    mark: 0,
-  }
   return {
     family,
     address,
     source: strangers[family],
     protocol: protocol.toLowerCase(),
     ...(port && { port }),
-    ...way,
+    in: named.length > 0 ? named : others,
+    place: 'local',
+    states: ['new'],
+    flags: ['syn'],
+    mark: 0,
   }
 }
 
@@ -130,11 +123,11 @@ export function makePacket(
 export function findRedirect(vip: string, roles: Roles, filters: Filters): Found {
   const service = roles.targets.find(each => each.vip === vip)?.service
   const packet: Packet = makePacket(vip, service?.protocol ?? 'tcp', service?.port, roles)
-  return findRule(vip, ruleset => follow(ruleset, ['prerouting'], packet)?.how === 'redirected', filters)
+  return findSavedRule(vip, ruleset => follow(ruleset, ['prerouting'], packet)?.how === 'redirected', filters)
 }
 
 /** Without its mark, no packet reaches a virtual server. Each packet that gets it now must get it again. */
-export function findMarks(roles: Roles, filters: Filters): (Need & Found)[] {
+export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   const vips: string[] = instances.flatMap(each => each.vips.map(({ address }) => address))
   const marks = virtualServers.flatMap(({ targets }) =>
@@ -160,7 +153,7 @@ export function findMarks(roles: Roles, filters: Filters): (Need & Found)[] {
     const now: Packet[] = listMarked(filters.live ?? [])
     const gives = (ruleset: Ruleset): boolean =>
       now.length > 0 ? now.every(packet => isMarked(ruleset, packet)) : listMarked(ruleset).length > 0
-    const found: Found = findRule(`${mark}`, gives, filters)
+    const found: Found = findSavedRule(`${mark}`, gives, filters)
     if (found.effect !== 'restored' || filters.live !== undefined)
       return { kind: 'mark', name: `${mark}`, ...found }
     // The saved rule may be for other packets than the active one.

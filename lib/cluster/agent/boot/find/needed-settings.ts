@@ -8,7 +8,7 @@ import type { Roles } from '../roles.ts'
 import { listInterfaces, listOwnVips } from './network.ts'
 
 /** A setting of the kernel that the cluster depends on. */
-export interface Setting {
+export interface Sysctl {
   /** Its path below /proc/sys. */
   readonly key: string
   /** Another name for the same value. */
@@ -34,7 +34,7 @@ const ofIpvs: Readonly<Record<string, string>> = {
   sync_threshold: '3 50',
 }
 
-export async function listSettings(roles: Roles, boot: Boot): Promise<Setting[]> {
+export async function listSettings(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const all = [
     ...(await listArp(roles, boot)),
     ...(await listFilters(roles, boot)),
@@ -52,26 +52,26 @@ async function readLive(key: string, { files }: Boot): Promise<string | undefine
   return readNumbers((await files.read(`/proc/sys/${key}`, 'sysctl')) ?? '', 2)
 }
 
-async function readOfInterface(name: string, device: string, boot: Boot): Promise<Setting> {
+async function readOfInterface(name: string, device: string, boot: Boot): Promise<Sysctl> {
   const [key, ofInterface] = [`net/ipv4/conf/all/${name}`, `net/ipv4/conf/${device}/${name}`]
   const values = [await readLive(key, boot), await readLive(ofInterface, boot)]
   return { key, ofInterface, value: `${Math.max(...values.map(each => Number(each ?? 0)))}`, initial: '0' }
 }
 
-async function listArp(roles: Roles, boot: Boot): Promise<Setting[]> {
+async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   // A director without VRRP has VIPs of its own too, but it may answer for them.
   const served = new Set(roles.targets.map(({ vip }) => vip))
   const vips: string[] = listOwnVips(roles).filter(vip => familyOf(vip) === 4 && served.has(vip))
   const devices = new Set(vips.flatMap(vip => findFacing(vip, [], roles.interfaces)))
   // The VIP script resets them when it removes the VIP. With the VIP, other values mean that the packet filter does this job.
   const isStopped: boolean = vips.every(vip => holdingsOf(vip, roles.interfaces).length === 0)
-  const settings: Setting[] = []
+  const settings: Sysctl[] = []
   for (const device of devices)
     for (const [name, usual, alike] of [
       ['arp_ignore', '1', ['1', '2']],
       ['arp_announce', '2', ['2']],
     ] as const) {
-      const live: Setting = await readOfInterface(name, device, boot)
+      const live: Sysctl = await readOfInterface(name, device, boot)
       if (live.value !== '0' || isStopped)
         settings.push({ ...live, value: live.value === '0' ? usual : live.value, alike })
     }
@@ -79,7 +79,7 @@ async function listArp(roles: Roles, boot: Boot): Promise<Setting[]> {
 }
 
 /** A strict rp_filter drops what comes out of a tunnel, and asymmetric traffic of a director. */
-async function listFilters(roles: Roles, boot: Boot): Promise<Setting[]> {
+async function listFilters(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const instances = roles.director?.model.instances ?? []
   // For use_vmac, keepalived sets it by itself.
   const ofDirector = instances.some(({ useVmac }) => useVmac)
@@ -92,7 +92,7 @@ async function listFilters(roles: Roles, boot: Boot): Promise<Setting[]> {
   return live.filter(({ value }) => value !== '1').map(each => ({ ...each, alike: ['0', '2'] }))
 }
 
-async function listSwitches({ director, local }: Roles, boot: Boot): Promise<Setting[]> {
+async function listSwitches({ director, local }: Roles, boot: Boot): Promise<Sysctl[]> {
   if (director === undefined) return []
   const { instances, virtualServers } = director.model
   const vips = instances.flatMap(each =>
@@ -105,7 +105,7 @@ async function listSwitches({ director, local }: Roles, boot: Boot): Promise<Set
   )
   const sockets = await readSockets(boot.files.probes, boot.files.deadline)
   const bound = new Set(sockets.ok ? sockets.value.sockets.map(({ address }) => address) : [])
-  const needed: Pick<Setting, 'key' | 'alias'>[] = []
+  const needed: Pick<Sysctl, 'key' | 'alias'>[] = []
   for (const family of [4, 6]) {
     const forwarding = `net/ipv${family}/conf/all/forwarding`
     if ((isRouter ? vips : natted).some(each => each.family === family))

@@ -11,10 +11,8 @@ import { type Boot, isGiven } from '../../../../probe/host/boot/boot.ts'
 import { readDefaultRoutes, readFouPorts } from '../../../../probe/host/iproute.ts'
 import { mostFacts, type Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { type Found, select, weighEffects } from '../search.ts'
+import { type Found, type FoundNeed, select, weighEffects } from '../search.ts'
 import { type Filters, findRedirect } from './filter.ts'
-
-type Fact = Need & Found
 
 const topics = ['network', 'scripts', 'units'] as const
 const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
@@ -31,7 +29,7 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   )
 }
 
-export async function findVips(roles: Roles, boot: Boot, filters: Filters): Promise<Fact[]> {
+export async function findVips(roles: Roles, boot: Boot, filters: Filters): Promise<FoundNeed[]> {
   const vips: string[] = listOwnVips(roles)
   const routes = await readLocalRoutes(vips, boot.files.probes, boot.files.deadline)
   return vips.map(vip => {
@@ -84,7 +82,7 @@ function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   return [...new Set([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))]
 }
 
-export function findInterfaces(roles: Roles, boot: Boot): Fact[] {
+export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
   const virtual = listInterfaces(roles).filter(each => !isGiven(each))
   return virtual.map(({ name, kind: type = '' }) => {
     const effects = select(boot, 'interface', name).map(each =>
@@ -95,7 +93,7 @@ export function findInterfaces(roles: Roles, boot: Boot): Fact[] {
 }
 
 /** The addresses from which a director sends adverts and health checks, or at which it reaches a real server. */
-export function findAddresses(roles: Roles, boot: Boot): Fact[] {
+export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
   const moving = new Set([
@@ -156,9 +154,9 @@ function listSources(
 export async function findGateways(
   { gateways, targets, interfaces, director }: Roles,
   boot: Boot,
-): Promise<Fact[]> {
+): Promise<FoundNeed[]> {
   if (director !== undefined || !targets.some(({ method }) => method === 'NAT')) return []
-  const facts: Fact[] = []
+  const facts: FoundNeed[] = []
   for (const family of new Set(gateways.map(familyOf))) {
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
     const shown: string = routes.ok ? JSON.stringify(routes.value) : ''

@@ -13,18 +13,15 @@ import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import { mayAdminister } from '../../../../probe/host/firewall.ts'
 import { failure } from '../../../../probe/outcome.ts'
-import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, type Found } from '../search.ts'
-import { type Filters, findRule, makePacket, topics } from './filter.ts'
-
-type Fact = Need & Found
+import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
+import { type Filters, findSavedRule, makePacket, topics } from './filter.ts'
 
 const mostPackets = 200
 /** The engines of containers make these chains again. */
 const ofEngines = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
 
-export async function findOpenings(roles: Roles, filters: Filters): Promise<Fact[]> {
+export async function findOpenings(roles: Roles, filters: Filters): Promise<FoundNeed[]> {
   const { boot, hasFirewalld, saved, loads } = filters
   const tracks: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
   const all = [...new Map(listJourneys(roles, tracks))].slice(0, mostPackets)
@@ -40,7 +37,7 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Fact
     return []
   }
   if (saved === undefined) return noteDoubt('clients')
-  return all.flatMap(([name, journeys]): Fact[] => {
+  return all.flatMap(([name, journeys]): FoundNeed[] => {
     const found = journeys.flatMap(each => [
       compareNat(name, each, filters),
       compareFilter(name, each, saved, filters),
@@ -61,10 +58,9 @@ function compareNat(name: string, { hooks, packet }: Journey, filters: Filters):
   }
   const { live, saved = [], loads } = filters
   const now = live && describe(live)
-  if (now !== undefined) return findRule(name, ruleset => describe(ruleset) === now, filters)
+  if (now !== undefined) return findSavedRule(name, ruleset => describe(ruleset) === now, filters)
   if (live === undefined || describe(saved) === undefined) return undefined
-  const place: string = loads[0]?.place ?? name
-  return conclude(place, { reason: 'unknown form', name: place }, topics)
+  return doubtPlace(loads[0]?.place ?? name, topics)
 }
 
 function compareFilter(
@@ -88,7 +84,7 @@ function compareFilter(
   const isOpen: boolean = live !== undefined && passes(live)
   if (isDropped(saved, hooks, isOpen ? packet : general))
     return conclude(place, { reason: 'run time', name }, topics)
-  return isOpen ? conclude(place, { reason: 'unknown form', name: place }, topics) : 'unknown'
+  return isOpen ? doubtPlace(place, topics) : 'unknown'
 }
 
 /** @param tracks net.ipv4.vs.conntrack */
@@ -97,10 +93,8 @@ function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [strin
   for (const { vips, unicastPeers } of instances) {
     const packet = makePacket(vips[0]?.family === 6 ? 'ff02::12' : '224.0.0.18', 'vrrp', undefined, roles)
     const { address: _, place: __, ...ofUnicast } = packet
-    yield [
-      'VRRP',
-      [{ hooks: into, packet: unicastPeers.length > 0 ? ofUnicast : { ...packet, place: 'multicast' } }],
-    ]
+    const advert: Packet = unicastPeers.length > 0 ? ofUnicast : { ...packet, place: 'multicast' }
+    yield ['VRRP', [{ hooks: into, packet: advert }]]
   }
   const services = [
     ...roles.local,
@@ -124,23 +118,19 @@ function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [strin
       if (method !== 'NAT' || !port) continue
       const { in: _, place: __, source, ...request } = makePacket(address, protocol, port, roles)
       const answer = { ...request, address: source, source: address, port: undefined, sourcePort: port }
-      yield [
-        `${protocol} ${port} between clients and ${address}`,
-        [
-          { hooks: out, packet: { ...request, source } },
-          ...answersThroughNat(protocol === 'TCP', tracks).map(
-            (about): Journey => ({
-              hooks: ['prerouting', 'forward'],
-              packet: { ...answer, ...about, skipsNat: true },
-            }),
-          ),
-        ],
-      ]
+      const answers = answersThroughNat(protocol === 'TCP', tracks).map(
+        (about): Journey => ({
+          hooks: ['prerouting', 'forward'],
+          packet: { ...answer, ...about, skipsNat: true },
+        }),
+      )
+      const name = `${protocol} ${port} between clients and ${address}`
+      yield [name, [{ hooks: out, packet: { ...request, source } }, ...answers]]
     }
 }
 
 /** firewalld shows both of its configurations, but only to root. */
-async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): Promise<Fact[]> {
+async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): Promise<FoundNeed[]> {
   const mayAsk: boolean = await mayAdminister(files.probes)
   const list = async (...words: string[]): Promise<string[] | undefined> =>
     (mayAsk ? await files.ask('firewall-cmd', ...words, '--list-all-zones') : undefined)

@@ -6,14 +6,14 @@ import type { Manager } from '../../../../probe/host/keepalived-manager.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
-import { conclude, type Found, select, weighEffects } from '../search.ts'
+import { conclude, type Found, type FoundNeed, select, weighEffects } from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
 const mostPorts = 200
 /** They start programs of others, so their own start proves nothing. */
 const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
-export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<Need & Found> {
+export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<FoundNeed> {
   const boot: Boot = { ...whole, effects: whole.effects.filter(({ task }) => task !== ofKeepalived) }
   const { manager, isExtra, path } = location
   const need: Need = { kind: 'keepalived', name: 'keepalived' }
@@ -73,10 +73,7 @@ async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boo
 }
 
 /** The programs behind the ports. A service may be stopped for the maintenance: then its settings show its port. */
-export async function findServices(
-  { targets, local, director }: Roles,
-  boot: Boot,
-): Promise<(Need & Found)[]> {
+export async function findServices({ targets, local, director }: Roles, boot: Boot): Promise<FoundNeed[]> {
   const ports = new Map<string, { readonly port: number; readonly mayWait: boolean }>()
   for (const { vip, protocol, port } of local)
     ports.set(`${protocol} ${port}`, {
@@ -89,9 +86,10 @@ export async function findServices(
   if (ports.size === 0) return []
   const owners = await listOwners(boot)
   const configured = new Map<string, Promise<string[]>>()
-  const facts: (Need & Found)[] = []
+  const facts: FoundNeed[] = []
   for (const [name, { port, mayWait }] of ports.entries().take(mostPorts)) {
-    const own = await Promise.all((owners.get(name) ?? []).slice(0, 20).map(group => findOwner(group, boot)))
+    const groups: string[] = [...(owners.get(name) ?? [])].slice(0, 20)
+    const own = await Promise.all(groups.map(group => findOwner(group, boot)))
     const known = own.filter(each => each !== undefined)
     const found =
       known.find(({ effect }) => effect !== 'restored') ??
@@ -108,7 +106,7 @@ export async function findServices(
 }
 
 /** The control groups of the sockets on each port, as /proc/PID/cgroup has them. */
-async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, string[]>> {
+async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, Set<string>>> {
   let answer = await probes.command('ss', ['-Hlntup', '--cgroup'], deadline)
   // Older versions do not know --cgroup.
   if (answer.ok && answer.value.exitCode !== 0) answer = await probes.command('ss', ['-Hlntup'], deadline)
@@ -125,7 +123,7 @@ async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<st
       .getOrInsert(`${protocol.toUpperCase()} ${local.slice(local.lastIndexOf(':') + 1)}`, new Set())
       .add(file?.ok ? file.value : `0::${group}`)
   }
-  return new Map([...owners].map(([name, groups]) => [name, [...groups]]))
+  return owners
 }
 
 /** undefined if the control group does not show who has started the program. */

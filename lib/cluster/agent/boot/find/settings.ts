@@ -8,21 +8,20 @@ import { matches } from '../../../../probe/files/glob.ts'
 import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
 import type { Effect } from '../../../../probe/host/boot/effect.ts'
 import { sysctlConf } from '../../../../probe/host/boot/sysctl.ts'
-import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, type Found, select, weighEffects } from '../search.ts'
-import { listSettings, type Setting } from './needed-settings.ts'
+import { conclude, doubtPlace, type Found, type FoundNeed, select, weighEffects } from '../search.ts'
+import { listSettings, type Sysctl } from './needed-settings.ts'
 
 const topics = ['sysctl', 'scripts', 'units'] as const
 
 /** The value of a key after a boot. Without a place, it is that of the kernel. */
-interface Value {
+interface BootValue {
   readonly key: string
   readonly value: string
   readonly place?: string
 }
 
-export async function findSettings(roles: Roles, boot: Boot): Promise<(Need & Found)[]> {
+export async function findSettings(roles: Roles, boot: Boot): Promise<FoundNeed[]> {
   const isBuiltIn: boolean = !(await listModules(boot)).has('ip_vs')
   const isEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
   const facts = (await listSettings(roles, boot)).flatMap(setting => {
@@ -35,7 +34,7 @@ export async function findSettings(roles: Roles, boot: Boot): Promise<(Need & Fo
 }
 
 /** keepalived loads ip_vs, and IPVS its schedulers. But nothing loads the helper for FTP. */
-export async function findModules({ director }: Roles, boot: Boot): Promise<(Need & Found)[]> {
+export async function findModules({ director }: Roles, boot: Boot): Promise<FoundNeed[]> {
   const name = 'ip_vs_ftp'
   if (!director?.model.virtualServers.length || !(await listModules(boot)).has(name)) return []
   const place = boot.modules.get(name)
@@ -53,11 +52,11 @@ async function listModules({ files }: Boot): Promise<Set<string>> {
  * @param isEarly its module is loaded before the boot applies sysctl.d
  */
 function findSetting(
-  setting: Setting,
+  setting: Sysctl,
   isEarly: boolean,
   boot: Boot,
 ): (Found & { readonly name?: string }) | undefined {
-  const fits = ({ value }: Value): boolean =>
+  const fits = ({ value }: BootValue): boolean =>
     value === setting.value || setting.alike?.includes(value) === true
   // The keys of IPVS only exist with its module.
   const loading = new Set([
@@ -71,23 +70,18 @@ function findSetting(
     .map(each => (isEarly || loading.has(each.task) ? each : { ...each, isSure: false }))
   const running: Effect[] = writes.filter(({ obstacle }) => obstacle === undefined)
   const files: readonly Assignment[] = isEarly ? boot.assignments : []
-  const possible: Value[] = predict(setting, files, running)
+  const possible: BootValue[] = predict(setting, files, running)
   const [good, bad] = [possible.find(fits), possible.find(each => !fits(each))]
   if (bad === undefined)
     return good?.place === undefined ? undefined : { effect: 'restored', place: good.place }
-  if (good !== undefined) {
-    const place: string = bad.place ?? good.place ?? ''
-    return conclude(place, { reason: 'unknown form', name: place }, topics)
-  }
+  if (good !== undefined) return doubtPlace(bad.place ?? good.place ?? '', topics)
   const word: string = setting.key.split('/').at(-1) ?? ''
   const [mention] = [word, swapSeparators(setting.key), ...(isEarly ? [] : ['ip_vs'])]
     .flatMap(each => select(boot, 'mention', each))
     .filter(each => !each.obstacle)
   const weaken = (found: Found): Found => (mention === undefined ? found : { ...found, effect: 'not found' })
-  for (const blocked of Map.groupBy(
-    writes.filter(({ obstacle }) => obstacle),
-    ({ task }) => task,
-  ).values()) {
+  const prevented: Effect[] = writes.filter(({ obstacle }) => obstacle)
+  for (const blocked of Map.groupBy(prevented, ({ task }) => task).values()) {
     const [fixed, ...others] = predict(setting, files, [...running, ...blocked])
     if (fixed && [fixed, ...others].every(fits))
       return weaken(conclude(fixed.place, blocked[0]?.obstacle, topics))
@@ -104,24 +98,21 @@ function findSetting(
 }
 
 /** All values that the setting may have after a boot. Scripts run after sysctl.d, but in any order. */
-function predict(setting: Setting, files: readonly Assignment[], writes: readonly Effect[]): Value[] {
+function predict(setting: Sysctl, files: readonly Assignment[], writes: readonly Effect[]): BootValue[] {
   const { key, alias = key, ofInterface, initial } = setting
-  const read = (keys: readonly string[], before: Value): Value[] => {
-    const ofTasks = new Map<string, Value[]>()
+  const read = (keys: readonly string[], before: BootValue): BootValue[] => {
+    const ofTasks = new Map<string, BootValue[]>()
     let isReplaced = false
     for (const { name, value = '', place, task, isSure } of writes) {
       if (!keys.some(each => matches(name, each))) continue
-      const written: Value = {
-        key: before.key,
-        value: readNumbers(value, initial.split(' ').length) ?? '-1',
-        place,
-      }
+      const numbers: string = readNumbers(value, initial.split(' ').length) ?? '-1'
+      const written: BootValue = { key: before.key, value: numbers, place }
       ofTasks.set(task, isSure ? [written] : [...(ofTasks.get(task) ?? []).slice(-9), written])
       isReplaced ||= isSure
     }
     return [...ofTasks.values(), isReplaced ? [] : [before]].flat().slice(-50)
   }
-  const general: Value[] = read(
+  const general: BootValue[] = read(
     [key, alias],
     readFiles(key, setting, files) ?? readFiles(alias, setting, files) ?? { key, value: initial },
   )
@@ -129,11 +120,11 @@ function predict(setting: Setting, files: readonly Assignment[], writes: readonl
   // An interface inherits the default when it appears.
   const inherited =
     readFiles(ofInterface, setting, files) ?? readFiles(key.replace('/all/', '/default/'), setting, files)
-  const own: Value[] = read([ofInterface], { value: initial, ...inherited, key: ofInterface })
+  const own: BootValue[] = read([ofInterface], { value: initial, ...inherited, key: ofInterface })
   return general.flatMap(one => own.map(other => (Number(other.value) > Number(one.value) ? other : one)))
 }
 
-function readFiles(key: string, { initial }: Setting, files: readonly Assignment[]): Value | undefined {
+function readFiles(key: string, { initial }: Sysctl, files: readonly Assignment[]): BootValue | undefined {
   const { value: written = '', place } = findAssignment(key, files, matches) ?? {}
   const value = readNumbers(written, initial.split(' ').length)
   return value === undefined ? undefined : { key, value, place }
