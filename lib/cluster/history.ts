@@ -22,7 +22,7 @@ import {
 } from './wire/history.ts'
 import type { Look } from './wire/look.ts'
 
-type Naming = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
+type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
 export interface Recording {
   /** The result of writeSavedLook({ look }), if the caller has it. It may lack the hosts in maintenance. */
@@ -33,7 +33,7 @@ export interface Recording {
 }
 
 /** The key of a cluster. It stays the same while its site file is unreadable. */
-export function nameHistory(options: Naming): string {
+export function nameHistory(options: HistoryOptions): string {
   const { site, config } = options
   return nameInCache(options, basename(site ?? config[0] ?? '').replace(/\.ya?ml$/, '') || 'lvs', ...config)
 }
@@ -44,7 +44,7 @@ export function nameHistory(options: Naming): string {
  */
 export async function recordLook(
   look: Look,
-  options: Naming,
+  options: HistoryOptions,
   { store }: Probes,
   { text, interval = 60, recorder = 'check' }: Recording = {},
 ): Promise<void> {

@@ -2,7 +2,8 @@ import type { Probes } from '../probe/probes.ts'
 import { nameInCache } from './look/last-known.ts'
 import { listCertificates } from './model/certificates.ts'
 import type { ClusterOptions } from './site/options.ts'
-import { readCertificates } from './wire/certificate.ts'
+import { certificateSchema } from './wire/certificate.ts'
+import { readStoredList } from './wire/fields.ts'
 import type { Look } from './wire/look.ts'
 
 /** Bytes. */
@@ -16,7 +17,8 @@ export async function recallCertificates(
 ): Promise<Look> {
   const name: string = nameInCache(options, 'certificates', options.config, options.cluster)
   const stored = await store.read(name, sizeLimit)
-  const whole: Look = { ...look, lastCertificates: stored.ok ? readCertificates(stored.value) : [] }
+  const lastCertificates = stored.ok ? readStoredList(certificateSchema.array(), stored.value) : []
+  const whole: Look = { ...look, lastCertificates }
   await store.write(name, JSON.stringify(listCertificates(whole)))
   return whole
 }

@@ -2,18 +2,17 @@
 
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
-import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
+import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
 import { askingOptions, type ClusterOptions } from './site/options.ts'
 import { expandWords } from './site/typed-words.ts'
 import type { Look } from './wire/look.ts'
-import { readOwnLook } from './wire/own-look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
 const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
 export async function takeLook(given: ClusterOptions, context: Context): Promise<Look> {
   const options: ClusterOptions = await expandWords(given, context.probes)
-  const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
+  const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]))
   const look = (await readLook(place, options, context)) ?? (await lookAndStore(place, options, context))
   if (options.certificates === 'only')
     return (await import('./recall-certificates.ts')).recallCertificates(look, options, context.probes)
@@ -30,7 +29,7 @@ function addDowntimes(look: Look, { downtimes }: ClusterOptions): Look {
 }
 
 async function readLook(
-  place: Place,
+  place: SharedFile,
   options: ClusterOptions,
   { probes, deadline }: Context,
 ): Promise<Look | undefined> {
@@ -45,16 +44,31 @@ async function readLook(
   return options.configuration ? selectConfiguration(look, Number(compared)) : addDowntimes(look, options)
 }
 
+/**
+ * Reads what writeSavedLook() of this version has written to the private store. Most services of a cluster do that, and the
+ * schema for files of other people would double their cost. Returns undefined for a damaged text.
+ */
+function readOwnLook(text: string): Look | undefined {
+  try {
+    return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).look
+  } catch {
+    return undefined
+  }
+}
+
+function restoreNumber(_: string, value: unknown): unknown {
+  const { number } = Object(value)
+  return ['NaN', 'Infinity', '-Infinity'].includes(number) ? Number(number) : value
+}
+
 /** The whole look explains a director without a description in another way, so --configuration then asks for itself. */
 function selectConfiguration(look: Look, compared: number): Look | undefined {
   if (look.sources === undefined || look.sources.some(({ silence }) => silence !== undefined))
     return undefined
-  const reports = look.reports.slice(look.reports.length - compared)
-  const lapses = look.lapses?.filter(({ kind }) => kind !== 'silent agent')
   return {
     ...look,
-    reports,
-    lapses,
+    reports: look.reports.slice(look.reports.length - compared),
+    lapses: look.lapses?.filter(({ kind }) => kind !== 'silent agent'),
     views: [],
     direct: undefined,
     skipped: undefined,
@@ -62,13 +76,13 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
   }
 }
 
-async function lookAndStore(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
+async function lookAndStore(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
   const { watchStore } = await import('./look/unstored.ts')
   const isService: boolean = (options.shared ?? options.generated ?? options.previous) !== undefined
   return watchStore(context.probes, isService, probes => lookAgain(place, options, { ...context, probes }))
 }
 
-async function lookAgain(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
+async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
@@ -87,9 +101,7 @@ async function lookAgain(place: Place, options: ClusterOptions, context: Context
       share(findOutputs(options, address), sent, moment, probes),
     ),
   ])
-  await (await import('./history.ts')).recordLook(own, options, probes, {
-    text,
-    interval: options.shared?.seconds,
-  })
+  const { recordLook } = await import('./history.ts')
+  await recordLook(own, options, probes, { text, interval: options.shared?.seconds })
   return own
 }

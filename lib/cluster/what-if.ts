@@ -7,7 +7,7 @@ import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
 import { askReload } from './ask-reload.ts'
-import type { Found } from './look/agents.ts'
+import type { AskedCluster } from './look/agents.ts'
 import { askAboutBoot } from './look/boot.ts'
 import { readFiles } from './look/files.ts'
 import { surveyWhole } from './look/whole-cluster.ts'
@@ -27,7 +27,7 @@ import { Refusal } from './site/refusal.ts'
 import type { Look } from './wire/look.ts'
 
 /** At most one of the first five is set. Without any, the question is about every single failure. */
-export interface Questions {
+interface Questions {
   /** `HOST` or `HOST:TRACKER` */
   readonly fail: readonly string[]
   readonly stop: string | undefined
@@ -66,7 +66,7 @@ export async function predictFromLook(
   questions: Questions,
   look: Look,
   context: Context,
-  found?: Found,
+  found?: AskedCluster,
 ): Promise<Predicted> {
   const cluster = { ...makeCluster(look), isSaved: found === undefined }
   if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
@@ -80,7 +80,7 @@ export async function predictFromLook(
 async function predict(
   questions: Questions,
   cluster: Cluster,
-  found: Found | undefined,
+  found: AskedCluster | undefined,
   context: Context,
 ): Promise<Prediction[]> {
   const predictions = await answer(questions, cluster, found, context)
@@ -96,7 +96,7 @@ async function predict(
 async function answer(
   { fail, stop, reboot, restart, reload }: Questions,
   cluster: Cluster,
-  found: Found | undefined,
+  found: AskedCluster | undefined,
   { probes, deadline }: Context,
 ): Promise<Prediction[]> {
   if (reload.length > 0) {
@@ -115,10 +115,8 @@ async function answer(
   if (subject !== undefined) {
     if (reboot !== undefined)
       throw new Refusal(`--reboot must ask the host, but a back end has no agent: use --stop ${subject.name}`)
-    return addDirectors(
-      [(stop === undefined ? predictServerFailure : predictServerStop)(cluster, subject)],
-      cluster,
-    )
+    const predictServer = stop === undefined ? predictServerFailure : predictServerStop
+    return addDirectors([predictServer(cluster, subject)], cluster)
   }
   if (stop !== undefined) {
     const host = findHost('--stop', stop, cluster)
@@ -177,12 +175,12 @@ function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
 
-type Named = Director | RealServer
+type AnyHost = Director | RealServer
 
-const isDirector = (host: Named): host is Director => 'keepalived' in host
+const isDirector = (host: AnyHost): host is Director => 'keepalived' in host
 
 /** Each host by its name and its addresses. A director that is a real server too counts as a director. */
-function listNames({ directors, realServers }: Cluster): Map<string, Named> {
+function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
   return new Map(
     [...realServers, ...directors].flatMap(host =>
       [...host.addresses, host.name].map(name => [name, host] as const),
@@ -194,12 +192,11 @@ function findWithoutAgent(word: string, cluster: Cluster): Subject | undefined {
   return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
 }
 
-function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
+function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): AnyHost {
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
-  const names = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))].map(
-    each => each.name,
-  )
+  const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
+  const names = hosts.map(each => each.name)
   const advice = advise(name, names, 'lvs-checks status shows their names')
   throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

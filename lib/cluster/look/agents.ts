@@ -19,10 +19,10 @@ import { hasRawOutputs, readAnswer } from '../wire/read-answer.ts'
 import type { MoreAnswers } from '../wire/write-answer.ts'
 import { estimateQueue } from './ssh.ts'
 import type { Survey } from './survey.ts'
-import { callAgent, nameTransport, type Remote, type Request } from './transport.ts'
+import { type AgentRequest, callAgent, nameTransport, type Remote } from './transport.ts'
 
 /** A host with the command lines of its checks. */
-export interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
+interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
   readonly calls: readonly (readonly string[])[]
   /** The check of the services that a director serves itself. */
   readonly localCall?: readonly string[]
@@ -47,13 +47,12 @@ export type Asking = Context & {
 }
 
 /** All that is needed to ask a cluster further questions after a run. */
-export interface Found {
+export interface AskedCluster {
   readonly directors: readonly Director[]
   readonly plan: Plan
   readonly asking: Asking
 }
 
-/** What an agent has answered. */
 interface Reply extends Heard {
   readonly more: MoreAnswers
   readonly failure?: Failure
@@ -99,7 +98,7 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   const asked = deadline.today()
   const since = agent.kind === 'director' ? findSince(options, asking) : undefined
   const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
-  const request: Request = {
+  const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
     words: seconds => agentWords(agent.calls, seconds, since),
     newer: added.flatMap(call => (call ? ['--with', joinCall(call)] : [])),
@@ -152,10 +151,8 @@ async function askAboutServices(
   const { reports, view, problem } = run.value
   const time = asking.deadline.today()
   // Agents before 0.12.0 do not send the states of their call.
-  const states = [...listStates(asking.site, 'check_lvs_realserver')].map(([rule, state]) => ({
-    rule,
-    state,
-  }))
+  const given = listStates(asking.site, 'check_lvs_realserver')
+  const states = [...given].map(([rule, state]) => ({ rule, state }))
   if (view?.services !== undefined)
     return {
       reports: reports.map(each => ({
@@ -191,9 +188,8 @@ async function giveUpIfSilent<Answer>(
   const queued: number = estimateQueue()
   const isUnreached = isPortSilent(agent, asking)
   if (!(await agent.isSilent)) return running
-  return (await isUnreached)
-    ? undefined
-    : waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
+  if (await isUnreached) return undefined
+  return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
@@ -202,11 +198,8 @@ async function isPortSilent(
   { site, options, probes, deadline }: Asking,
 ): Promise<boolean> {
   if (site.transport !== 'nrpe') return false
-  const request = askNrpeVersion({
-    host: address,
-    port: findOwnPort(name, site) ?? site.nrpe.port,
-    family: chosenFamily(options),
-  })
+  const port: number = findOwnPort(name, site) ?? site.nrpe.port
+  const request = askNrpeVersion({ host: address, port, family: chosenFamily(options) })
   const reply = await probes.tcp(request, withinSeconds(connectSeconds, deadline))
   return !reply.ok && reply.kind === 'timeout' && reply.connection === undefined
 }

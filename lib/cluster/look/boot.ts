@@ -7,13 +7,13 @@ import { addBoundServices } from '../site/local-calls.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { type HeardBoot, readBootAnswer } from '../wire/boot.ts'
-import type { Found } from './agents.ts'
+import type { AskedCluster } from './agents.ts'
 import { callAgent } from './transport.ts'
 
 /** Asks a host what it would restore after a reboot. */
 export async function askAboutBoot(
   host: PlanHost,
-  { directors, plan: planned, asking }: Found,
+  { directors, plan: planned, asking }: AskedCluster,
 ): Promise<Outcome<HeardBoot>> {
   const { site, options } = asking
   // Without a site file, the sockets of the directors show their services.

@@ -3,11 +3,11 @@ import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepa
 import { isOwnServer } from '../../parsers/keepalived/own-servers.ts'
 import { findTwinMarks } from '../../parsers/keepalived/twin-marks.ts'
 import type { Outcome } from '../../probe/outcome.ts'
-import type { DirectorSource } from '../site/directors.ts'
+import { type DirectorSource, vipsOf } from '../site/directors.ts'
 import type { Description } from '../wire/description/description.ts'
 
 /** All that may tell what a director has. */
-export interface Heard {
+export interface SourceClues {
   /** As the site file or the command line names it, with its copy if it has one. */
   readonly named: DirectorSource
   /** Its last known description. The time is in milliseconds since the epoch. */
@@ -17,7 +17,7 @@ export interface Heard {
 }
 
 /** The director wins. If it does not answer, the newer of its last known description and its copy counts. */
-export function chooseSource({ named, earlier, answer }: Heard, now: number): DirectorSource {
+export function chooseSource({ named, earlier, answer }: SourceClues, now: number): DirectorSource {
   const fresh = answer?.ok ? answer.value : undefined
   const silence = answer?.ok === false ? answer : undefined
   const use = (description: Description) => ({ ...named, description, model: description.model })
@@ -56,14 +56,8 @@ export function narrowModel(
     current.flatMap(each => matchInstances(old.instances, each.instances).pairs.map(([own]) => own)),
   )
   const blocks = current.flatMap(({ virtualServers }) => virtualServers)
-  const vips = new Set(
-    current.flatMap(({ instances }) => instances.flatMap(each => each.vips.map(({ address }) => address))),
-  )
-  const covered = new Set([
-    ...vips,
-    ...[...shared].flatMap(each => each.vips.map(({ address }) => address)),
-    ...blocks.map(placeOf),
-  ])
+  const vips = new Set(current.flatMap(({ instances }) => instances.flatMap(vipsOf)))
+  const covered = new Set([...vips, ...[...shared].flatMap(vipsOf), ...blocks.map(placeOf)])
   const members = new Set(
     blocks.flatMap(block => block.realServers.map(({ address }) => `${keyOf(block)} ${address}`)),
   )

@@ -16,11 +16,11 @@ import type {
   DescribedVirtualServer,
 } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import type { Director } from '../site/directors.ts'
+import { type Director, vipsOf } from '../site/directors.ts'
 
-type Described = Pick<Director, 'name' | 'model' | 'next' | 'description'>
+type ComparedDirector = Pick<Director, 'name' | 'model' | 'next' | 'description'>
 
-export interface Comparison {
+interface Comparison {
   readonly host: string
   readonly peer: string
   readonly finding: Finding
@@ -34,7 +34,7 @@ const mostDifferences = 300
  * @param absent the models of further directors, which are not known to be current
  */
 export function compareDirectors(
-  directors: readonly Described[],
+  directors: readonly ComparedDirector[],
   absent: readonly DescribedModel[],
 ): Comparison[] {
   // Most directors do not differ.
@@ -43,7 +43,7 @@ export function compareDirectors(
     blocks ??= indexBlocks(directors)
     return mark && blocks.get(mark)
   }
-  const compare = (own: Described, peer: Described) => {
+  const compare = (own: ComparedDirector, peer: ComparedDirector) => {
     const others = [
       ...directors.flatMap(each => (each === own || each === peer ? [] : each.model)),
       ...absent,
@@ -57,7 +57,7 @@ export function compareDirectors(
   const pairs = directors.flatMap((own, at) =>
     directors.slice(at + 1).map(peer => ({ own, peer, differences: compare(own, peer) })),
   )
-  const countOdd = (director: Described) =>
+  const countOdd = (director: ComparedDirector) =>
     pairs.filter(({ own, peer, differences }) => [own, peer].includes(director) && differences.length > 0)
       .length
   return pairs.map(pair => {
@@ -68,11 +68,8 @@ export function compareDirectors(
       .toSorted((one, other) => severity(stateOf(one.rule)) - severity(stateOf(other.rule)))
       .slice(0, mostDifferences)
       .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), findBlock))
-    return {
-      host: own.name,
-      peer: peer.name,
-      finding: findings.length === 0 ? state('OK', '') : group('', joinDifferences(findings)),
-    }
+    const finding = findings.length === 0 ? state('OK', '') : group('', joinDifferences(findings))
+    return { host: own.name, peer: peer.name, finding }
   })
 }
 
@@ -88,7 +85,10 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
 }
 
 /** During a change, the files may agree already. Returns the hint for a difference that only needs a reload. */
-function findReload(own: Described, peer: Described): (difference: Difference) => Hint | undefined {
+function findReload(
+  own: ComparedDirector,
+  peer: ComparedDirector,
+): (difference: Difference) => Hint | undefined {
   const waiting = [own, peer].flatMap(({ name, next, description }) =>
     next === undefined ? [] : { host: name, manager: description?.manager },
   )
@@ -99,7 +99,7 @@ function findReload(own: Described, peer: Described): (difference: Difference) =
   return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
 }
 
-function nameFixes({ fixes }: Difference, own: Described, peer: Described): Hint {
+function nameFixes({ fixes }: Difference, own: ComparedDirector, peer: ComparedDirector): Hint {
   const names: Readonly<Record<string, string>> = { host: own.name, peer: peer.name }
   return fixes.map(each => elsewhere(fix(spell(each, ({ of, text }) => names[of] ?? text))))
 }
@@ -127,8 +127,7 @@ interface Block {
 
 type FindBlock = (mark: object | undefined) => Block | undefined
 
-/** The block of each mark in some models. */
-function indexBlocks(directors: readonly Described[]): ReadonlyMap<object, Block> {
+function indexBlocks(directors: readonly ComparedDirector[]): ReadonlyMap<object, Block> {
   const blocks = new Map<object, Block>()
   const add = (part: unknown, block: Block): void => {
     if (typeof part !== 'object' || part === null) return
@@ -159,7 +158,7 @@ function indexBlocks(directors: readonly Described[]): ReadonlyMap<object, Block
 }
 
 function aboutInstances(instances: readonly DescribedInstance[]): About {
-  const vips = instances.flatMap(each => each.vips.map(({ address }) => address))
+  const vips = instances.flatMap(vipsOf)
   return { instances: instances.map(({ name }) => name), vips: vips.length === 0 ? undefined : vips }
 }
 

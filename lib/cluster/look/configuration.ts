@@ -1,20 +1,22 @@
 import { resolve } from 'node:path'
+import { parseEndpoint } from '../../core/endpoint.ts'
 import { override } from '../../core/finding.ts'
 import { summarize } from '../agent/summarize.ts'
-import { type Director, type DirectorSource, hasOnlyCopies } from '../site/directors.ts'
+import { type Director, type DirectorSource, hasOnlyCopies, listVirtualServices } from '../site/directors.ts'
+import { listBoundPorts } from '../site/local-calls.ts'
 import type { Plan } from '../site/plan.ts'
 import { findOutdated } from '../site/read-copy.ts'
 import { formatSiteKey } from '../site/service-key.ts'
+import type { Site } from '../site/site.ts'
 import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Lapse } from '../wire/lapse.ts'
-import type { Asking, Found } from './agents.ts'
+import type { AskedCluster, Asking } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
-import { findUnmonitored } from './unmonitored.ts'
 
 /** Compares the descriptions of the directors with each other, with their copies, and with the site file. */
 export async function checkConfiguration(
-  { directors, plan, asking }: Found,
+  { directors, plan, asking }: AskedCluster,
   silentPeers: readonly DirectorSource[],
 ): Promise<{ readonly reports: Report[]; readonly lapses: Lapse[] }> {
   const { site, options, deadline } = asking
@@ -87,4 +89,40 @@ function findMismatch({ mismatches }: Plan): Lapse | undefined {
   }
   const refusal = mismatches[0]?.refusal
   return refusal && { kind: 'other mismatch', reason: refusal.message, actions: refusal.hint }
+}
+
+/** A port that the directors serve on a VIP, although the site file lacks it. Somebody may have added it on only one of them. */
+function findUnmonitored(directors: readonly Director[], site: Site): Lapse | undefined {
+  const current: Director[] = directors.filter(
+    ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
+  )
+  const balanced: ReadonlySet<string> = new Set(listVirtualServices(directors).map(({ key }) => key))
+  const named: ReadonlySet<string> = new Set([...Object.keys(site.services), ...balanced])
+  const ports = new Set([...named].map(key => parseEndpoint(key)?.port))
+  const all = current.flatMap(({ description }) => description?.listening ?? [])
+  // The packet filter may redirect a monitored port without a socket to any other one.
+  const mayBeRedirected: boolean = Object.entries(site.services).some(([key, service]) => {
+    const port = balanced.has(key) || service?.check === 'none' ? undefined : parseEndpoint(key)?.port
+    return port !== undefined && all.every(each => each.port !== port)
+  })
+  if (mayBeRedirected) return undefined
+  // A proxy on each address need not be meant for each VIP.
+  const isBound = (key: string): boolean =>
+    all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
+  const isNamed = (key: string): boolean =>
+    named.has(key) || (!isBound(key) && ports.has(parseEndpoint(key)?.port))
+  const served: string[] = listBoundPorts(current).flat()
+  const [first, ...others] = new Set(served.filter(key => !isNamed(key)))
+  if (first === undefined) return undefined
+  const { host: vip, port } = parseEndpoint(first) ?? {}
+  const listHosts = (test: (open: ReadonlySet<number | undefined>) => boolean): string[] =>
+    current.flatMap(({ name, model, description }) => {
+      const mayHold: boolean = model.instances.some(({ vips }) => vips.some(({ address }) => address === vip))
+      return mayHold && test(new Set(description?.listening.map(each => each.port))) ? name : []
+    })
+  // A standby without any of the ports may start its proxy at the failover.
+  const lacking: string[] = listHosts(open => !open.has(port) && !open.isDisjointFrom(ports))
+  const serving: string[] = listHosts(open => open.has(port))
+  if (serving.length === 0) return undefined
+  return { kind: 'unmonitored ports', ports: [first, ...others], serving, lacking }
 }

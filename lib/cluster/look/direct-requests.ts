@@ -11,7 +11,7 @@ import { type Checked, runCheck } from '../agent/run-check.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { agentCommands, agentWords } from '../site/agent-commands.ts'
 import { type Call, type Checks, checkOf, commandOf } from '../site/call.ts'
-import type { DirectRequest, PlanHost } from '../site/plan.ts'
+import type { PlanHost } from '../site/plan.ts'
 import type { Report, View } from '../wire/answer.ts'
 import type { DirectAnswer } from '../wire/look.ts'
 import { readAnswer } from '../wire/read-answer.ts'
@@ -23,9 +23,8 @@ const connectMs = 1_300
 /** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
 const tries = 3
 
-type Subject = Pick<DirectAnswer, 'host' | 'key'>
 /** A request to one director, with its command line. */
-type Question = Subject & { readonly words: readonly string[] }
+type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonly string[] }
 
 /** The answers at the own addresses of the directors. A request without a connection has none. */
 export async function askDirectly(
@@ -34,13 +33,15 @@ export async function askDirectly(
   asking: Asking,
 ): Promise<DirectAnswer[]> {
   const all = hosts.flatMap(({ name: host, local }) =>
-    (local?.requests ?? []).map(({ key, call }): Question => ({ host, key, words: commandOf(call, checks) })),
+    (local?.requests ?? []).map(
+      ({ key, call }): DirectCall => ({ host, key, words: commandOf(call, checks) }),
+    ),
   )
   const answers = await runInTurns(all, each => asking.once([each], () => askUntilSure(each, asking)))
   return answers.flatMap(each => each ?? [])
 }
 
-async function askUntilSure(question: Question, asking: Asking): Promise<DirectAnswer | undefined> {
+async function askUntilSure(question: DirectCall, asking: Asking): Promise<DirectAnswer | undefined> {
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
     const began = asking.deadline.elapsed()
@@ -54,7 +55,7 @@ async function askUntilSure(question: Question, asking: Asking): Promise<DirectA
 }
 
 /** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
-function runUnlessFiltered({ host, key, words }: Question, asking: Asking): Promise<Checked | undefined> {
+function runUnlessFiltered({ host, key, words }: DirectCall, asking: Asking): Promise<Checked | undefined> {
   // UDP has no connection that could show an open port.
   if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
   const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
@@ -81,26 +82,25 @@ export async function askThroughAgents(
 ): Promise<DirectAnswer[]> {
   const answers = await runInTurns(hosts, async ({ name, address, local }) => {
     const { services = [] } = views.find(({ host }) => host === name) ?? {}
-    const isMissing = ({ key }: DirectRequest): boolean =>
+    const isMissing = (key: string): boolean =>
       services.some(each => each.key === key && each.socket === 'open') &&
       !known.some(each => each.host === name && each.key === key)
-    const missing = (local?.requests ?? []).filter(each => each.agentCall !== undefined && isMissing(each))
-    if (missing.length === 0) return []
-    const calls = missing.flatMap(({ agentCall }) => (agentCall ? [commandOf(agentCall, checks)] : []))
-    const request = {
-      command: agentCommands.requests,
-      words: (seconds: number) => agentWords(calls, seconds),
-    }
-    const run = await asking.once([name, address, calls], () =>
-      callAgent({ name, address }, request, readAnswer, asking),
+    const missing = (local?.requests ?? []).flatMap(({ key, agentCall: call }) =>
+      call !== undefined && isMissing(key) ? { key, call } : [],
     )
-    return missing.flatMap(each => {
+    if (missing.length === 0) return []
+    const calls = missing.map(({ call }) => commandOf(call, checks))
+    const words = (seconds: number) => agentWords(calls, seconds)
+    const run = await asking.once([name, address, calls], () =>
+      callAgent({ name, address }, { command: agentCommands.requests, words }, readAnswer, asking),
+    )
+    return missing.flatMap(({ key, call }) => {
       // NRPE runs the requests of its file, which may be others.
-      const target = each.agentCall && targetOf(each.agentCall, checks)
+      const target = targetOf(call, checks)
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
       // An agent does not show whether it had a connection.
       const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && isHeard && toAnswer({ host: name, key: each.key }, report, 'agent', asking)) || []
+      return (report && isHeard && toAnswer({ host: name, key }, report, 'agent', asking)) || []
     })
   })
   return answers.flat()
@@ -112,7 +112,7 @@ function targetOf(call: Call, checks: Checks): string | undefined {
 }
 
 function toAnswer(
-  { host, key }: Subject,
+  { host, key }: Pick<DirectAnswer, 'host' | 'key'>,
   { state, problems, certificateEnd }: Pick<Report, 'state' | 'problems' | 'certificateEnd'>,
   from: DirectAnswer['from'],
   { deadline }: Asking,
@@ -123,8 +123,6 @@ function toAnswer(
   const problem = problems.find(({ clients }) => clients !== 'nothing yet') ?? problems[0]
   if (problem === undefined) return heard
   const { rule, values, text, clients } = problem
-  return {
-    ...heard,
-    problem: { rule, symptom: `${values?.symptom ?? text}`, doesHurt: clients !== 'nothing yet' },
-  }
+  const symptom = `${values?.symptom ?? text}`
+  return { ...heard, problem: { rule, symptom, doesHurt: clients !== 'nothing yet' } }
 }

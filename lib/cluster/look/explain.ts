@@ -16,7 +16,7 @@ import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
 
 /** A call by ssh, as far as its hints need it. */
-export interface Attempt extends Omit<Login, 'settings'> {
+interface SshCall extends Omit<Login, 'settings'> {
   readonly address: string
   readonly family: Family | undefined
   readonly site: Site
@@ -31,7 +31,6 @@ export const unresolved: Failure = explain('its name has no address', fix('Add i
 /** A second try prints them although nothing is wrong. */
 const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
 const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
-const keyTrouble = /IDENTIFICATION HAS CHANGED|Host key verification failed/
 const loginRefusal = /Permission denied \(|Too many authentication failures/
 
 function explain(text: string, ...hint: Hint): Failure {
@@ -87,7 +86,7 @@ export function explainNrpe(
 }
 
 /** The exit code decides, because a shell profile may print anything. */
-export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: Attempt): Failure {
+export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: SshCall): Failure {
   if (exitCode === 255) {
     const { jump, message } = locateFailure(stderr.replace(verboseLines, ''), attempt.jumps)
     const end: string = message.slice(-4_000)
@@ -129,7 +128,7 @@ function lastLine(output: string): string {
   return output.trimEnd().split('\n').at(-1) ?? ''
 }
 
-function explainConnection(message: string, attempt: Attempt): Failure {
+function explainConnection(message: string, attempt: SshCall): Failure {
   const { family, unreadKey } = attempt
   if (/IDENTIFICATION HAS CHANGED/.test(message))
     return explain('its host key has changed', adviseChangedKey(message, attempt))
@@ -143,11 +142,8 @@ function explainConnection(message: string, attempt: Attempt): Failure {
     return explain('other users can read the private key', elsewhere(protect))
   }
   if (loginRefusal.test(message)) {
-    if (unreadKey === undefined)
-      return explain(
-        'the login is refused',
-        ...adviseLogin('Copy your key from here', 'ssh-copy-id', attempt),
-      )
+    const copy: Hint = adviseLogin('Copy your key from here', 'ssh-copy-id', attempt)
+    if (unreadKey === undefined) return explain('the login is refused', ...copy)
     const check: Action = look('Check its path and its owner there', `namei -l ${quoteWord(unreadKey)}`)
     return explain(`the monitoring host cannot read the key ${quote(unreadKey)}`, elsewhere(check))
   }
@@ -178,10 +174,10 @@ export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
 }
 
 /** A command would seem to be for the host of the agent, so the hints only have those for the monitoring host. */
-function explainJump(message: string, { name, destination }: Jump, attempt: Attempt): Failure {
+function explainJump(message: string, { name, destination }: Jump, attempt: SshCall): Failure {
   const { site, isSetUp, unreadKey } = attempt
   const host = `the jump host ${name}`
-  if (keyTrouble.test(message)) {
+  if (/IDENTIFICATION HAS CHANGED|Host key verification failed/.test(message)) {
     if (/HAS CHANGED/.test(message))
       return explain(
         `the host key of ${host} has changed`,
@@ -210,11 +206,11 @@ function explainJump(message: string, { name, destination }: Jump, attempt: Atte
   return explain(`${host} fails: ${text}`, elsewhere(look(reasons)))
 }
 
-function repeatSetup({ siteFile = 'FILE' }: Attempt, text = 'Run as root on the monitoring host'): Action {
+function repeatSetup({ siteFile = 'FILE' }: SshCall, text = 'Run as root on the monitoring host'): Action {
   return elsewhere(fix(text, `lvs-checks ssh-setup --site ${quoteWord(siteFile)} --run`))
 }
 
-function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: Attempt): string {
+function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: SshCall): string {
   const { key, 'known-hosts': knownHosts } = site.ssh
   const [user, port] = [findSshUser(site), findSshPort(site)]
   const words: string[] = [
@@ -229,7 +225,7 @@ function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: Attempt):
 }
 
 /** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
-function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Attempt): Hint {
+function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: SshCall): Hint {
   const { site, siteFile, isSetUp } = attempt
   const { key, 'known-hosts': knownHosts } = site.ssh
   const byHand: Action = elsewhere(fix(text, writeLogin(program, attempt)))
@@ -239,7 +235,7 @@ function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Atte
 }
 
 /** Somebody else may answer at this address, so the hint has a condition. */
-function adviseChangedKey(message: string, attempt: Attempt): Action {
+function adviseChangedKey(message: string, attempt: SshCall): Action {
   const condition = 'If you have replaced this host or its key, run on the monitoring host'
   if (attempt.isSetUp && attempt.site.ssh['known-hosts'] === undefined) return repeatSetup(attempt, condition)
   const [, file] = /^Offending \S+ key in ([^\n]+):\d+\s*$/m.exec(message) ?? []

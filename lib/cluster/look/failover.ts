@@ -37,7 +37,9 @@ export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => bo
   const instances = heard.flatMap(({ view }) => view?.instances ?? [])
   const vips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
   const hasMoved =
-    vips.size > 0 || mayBeStarting(heard) || heard.some(({ view }) => view !== undefined && isTorn(view))
+    vips.size > 0 ||
+    mayBeStarting(heard) ||
+    heard.some(({ view }) => view !== undefined && hasInconsistentVips(view))
   const held = listServices(heard).filter(({ isHeld }) => isHeld)
   // The service may have started on a new MASTER between the connection and the look of its agent.
   const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
@@ -63,7 +65,7 @@ function listServices(heard: readonly Heard[]): Readiness[] {
 }
 
 /** The two calls of an agent disagree about its VIPs. */
-function isTorn({ instances = [], services = [] }: View): boolean {
+function hasInconsistentVips({ instances = [], services = [] }: View): boolean {
   return services.some(({ key, isHeld }) => {
     const vip: string = parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
     return instances.some(({ held, notHeld }) => (isHeld ? notHeld : held).includes(vip))

@@ -3,13 +3,13 @@
 import type { ConfigFacts } from '../../checks/keepalived-config/facts.ts'
 import { fix } from '../../core/action.ts'
 import { spell } from '../../core/phrase.ts'
-import { readWhole } from '../../probe/host/config-model.ts'
+import { readModel } from '../../probe/host/config-model.ts'
 import { type Context, runCheck } from '../agent/run-check.ts'
 import { type Director, nameDirectors } from '../site/directors.ts'
 import { makePlan } from '../site/make-plan.ts'
+import { refuseUnknownTrackers } from '../site/mismatches.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import { describeCluster } from '../site/plan-layout.ts'
-import { refuseUnknownPreferences, refuseUnknownScripts } from '../site/preferences.ts'
 import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
@@ -29,8 +29,7 @@ export async function readFiles(
   const directors = await Promise.all(
     nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
   )
-  refuseUnknownPreferences(directors, options.preference, '--preference')
-  refuseUnknownScripts(directors, options['leader-script'], '--leader-script')
+  refuseUnknownTrackers(directors, options)
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
   const now = context.deadline.today()
@@ -60,11 +59,9 @@ async function readFor(
       fix('Name each file', 'lvs-checks what-if --files-only lvs1=lvs1.conf lvs2=lvs2.conf'),
     ])
   if (version === undefined) return director
-  const files = await probes.configFiles(copy.path, copy.id, deadline, version, 'unknown')
-  const read = files.ok ? await readWhole(files.value) : files
+  const read = await readModel(copy.path, copy.id, probes, deadline, version)
   if (!read.ok) throw new Refusal(read.text, read.hint)
-  const { model } = read.value
-  return { ...director, model, copy: { ...copy, model } }
+  return { ...director, model: read.value, copy: { ...copy, model: read.value } }
 }
 
 /** The model of a file with an error may not be what keepalived does. */

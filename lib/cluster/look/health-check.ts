@@ -8,7 +8,7 @@ import { readEnvelope } from '../wire/envelope.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
-type Result = { readonly isFromDirector: true } & (
+type HealthResult = { readonly isFromDirector: true } & (
   | { readonly kind: 'passed' }
   | { readonly kind: 'failed'; readonly text: string }
 )
@@ -26,7 +26,7 @@ export async function askDirector(
   seconds: number,
   { name, addresses: [address = name] }: NamedHost,
   asking: Reaching,
-): Promise<Result | undefined> {
+): Promise<HealthResult | undefined> {
   const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined
   if (words === undefined) return undefined
   const request = {

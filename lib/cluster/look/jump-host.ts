@@ -13,7 +13,7 @@ export interface Jump {
 }
 
 /** What this run adds to the keys that ssh would use for a jump host. */
-export interface Credentials {
+interface Credentials {
   readonly key: string | undefined
   readonly knownHosts: string | undefined
   readonly keyAgent: string | undefined

@@ -2,10 +2,10 @@ import { resolve } from 'node:path'
 import { checksum } from '../../core/checksum.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 
-export type Naming = Pick<DirectorsOptions, 'site' | 'ssh-option'>
+export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
 
 /** Two clusters may use the same addresses, for example behind different jump hosts. */
-export function identifyCluster({ site, 'ssh-option': way }: Naming): string | readonly string[] {
+export function identifyCluster({ site, 'ssh-option': way }: ClusterKey): string | readonly string[] {
   return site === undefined ? way : resolve(site)
 }
 
@@ -14,7 +14,7 @@ export function identifyCluster({ site, 'ssh-option': way }: Naming): string | r
  * @param subject what is remembered: `lvs1`
  * @param more whatever else tells it from others
  */
-export function nameInCache(naming: Naming, subject: string, ...more: readonly unknown[]): string {
+export function nameInCache(naming: ClusterKey, subject: string, ...more: readonly unknown[]): string {
   const key = JSON.stringify([identifyCluster(naming), subject, ...more])
   return `${subject.replace(/[^\w.-]/g, '_').slice(0, 100)}-${checksum(key).toString(16)}`
 }

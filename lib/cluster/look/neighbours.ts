@@ -12,8 +12,7 @@ import type { Asking, Heard } from './agents.ts'
 /** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */
 const patience = { vips: 2_500, directors: 1_500 }
 
-/** The checks of a run, while they are running. */
-export interface Running {
+export interface RunningChecks {
   /** True if no check of a VIP has failed. */
   readonly areVipsWell: Promise<boolean>
   readonly directors: readonly { readonly heard: Promise<Heard>; askAgain(): Promise<Heard> }[]
@@ -25,7 +24,7 @@ export interface Running {
  */
 export async function watchNeighbours(
   layout: Layout,
-  { areVipsWell, directors }: Running,
+  { areVipsWell, directors }: RunningChecks,
   onStale: (vips: ReadonlySet<string>) => void,
   asking: Asking,
 ): Promise<VipNeighbour[] | undefined> {
@@ -74,7 +73,6 @@ function findMissedHolder({ vip, director }: VipNeighbour, views: readonly View[
     ({ instances, addresses }) =>
       instances?.some(({ held }) => held.includes(vip)) || addresses?.includes(vip),
   )
-  return director === undefined || second !== undefined || holder?.host === director
-    ? undefined
-    : holder?.host
+  if (director === undefined || second !== undefined) return undefined
+  return holder?.host === director ? undefined : holder?.host
 }

@@ -12,11 +12,8 @@ export function listOrigins(directors: readonly Director[]): Origin[] {
     // A description has no addresses of a single link.
     const strangers = [...peers.difference(known)].filter(each => isEachKnown && !each.startsWith('fe80:'))
     const isAlone = isEachKnown && directors.length === 1 && instances.length > 0 && peers.size === 0
-    const open = listLocalPorts(
-      instances.flatMap(vipsOf),
-      new Set(),
-      (age === undefined && description?.listening) || [],
-    )
+    const listening = (age === undefined && description?.listening) || []
+    const open = listLocalPorts(instances.flatMap(vipsOf), new Set(), listening)
     return {
       host: name,
       from: description ? (age === undefined ? 'director' : 'earlier answer') : copy ? 'copy' : 'nothing',

@@ -2,7 +2,7 @@ import { splitWords } from '../../core/shell-word.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { systemOf } from '../site/agent-system.ts'
-import { type Call, type Checks, commandOf } from '../site/call.ts'
+import { type Call, type Checks, commandOf, valuesOf } from '../site/call.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { protocolOf } from '../site/questions.ts'
@@ -11,19 +11,18 @@ import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
 import { type Asking, askHost, type Heard } from './agents.ts'
 
-type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
+type Scope = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
 /** A second look repeats the work. */
 type Turn = 1 | 2
 
 export interface Task {
   /** undefined for a check of --call. */
-  readonly about?: About
+  readonly about?: Scope
   run(look?: Turn): Promise<Heard>
 }
 
-/** The work that a plan needs. */
-export interface Tasks {
+interface Tasks {
   /** The checks of services and files, which run in this process. */
   readonly here: readonly Task[]
   readonly checks: Checks
@@ -35,20 +34,17 @@ const overUdp = { protocol: 'UDP' } as const
 
 export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
   const { options } = asking
-  const checks: Checks = new Map(
-    await Promise.all(
-      Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const),
-    ),
-  )
+  const loading = Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const)
+  const checks: Checks = new Map(await Promise.all(loading))
   const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
     asking.once([words, look], async (): Promise<Checked> => {
       // The facts of thousands of connections must not stay in memory.
       const { report } = await runCheck(words, asking, subject)
       return { report: { ...report, time: asking.deadline.today() } }
     })
-  const runCall = (call: Call, about: About, look?: Turn) =>
+  const runCall = (call: Call, about: Scope, look?: Turn) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
-  const runHere = async (call: Call, about: About, look?: Turn): Promise<Heard> => ({
+  const runHere = async (call: Call, about: Scope, look?: Turn): Promise<Heard> => ({
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
@@ -90,19 +86,15 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
 
 /** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
 function askIfUp({ options: all, ...call }: Call): Call {
-  const state = [all.state ?? [], 'port-closed=ok'].flat().map(String)
+  const state = [...valuesOf(all.state), 'port-closed=ok']
   return { ...call, options: { ...all, state, 'ping-first': true } }
 }
 
 /** The host that a check of --call is about. */
-function locate(
-  { check, target }: Pick<Report, 'check' | 'target'>,
-  layout: Layout,
-): Pick<Report, 'host' | 'port'> {
+function locate({ check, target }: Checked['report'], layout: Layout): Pick<Report, 'host' | 'port'> {
   const [address = '', ...rest] = target.split(' ')
-  const host = [...layout.directors, ...layout.realServers].find(({ addresses }) =>
-    addresses.includes(address),
-  )
+  const hosts = [...layout.directors, ...layout.realServers]
+  const host = hosts.find(({ addresses }) => addresses.includes(address))
   if (host !== undefined) return { host: host.name }
   if (check === 'check_vip_conflict' || !layout.vips.includes(address)) return { host: 'the monitoring host' }
   const port = rest.find(word => /^\d+$/.test(word))

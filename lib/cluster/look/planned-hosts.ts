@@ -46,11 +46,8 @@ export function findPlannedHosts(
   }
   const unknown = planned.find(each => findAll(each).length === 0)
   if (unknown === undefined) return { planned: [...new Set([...planned, ...downtimes].flatMap(findAll))] }
-  const advice = advise(
-    unknown,
-    [...hosts.map(({ name }) => name), ...websites],
-    'lvs-checks status shows their names',
-  )
+  const known: string[] = [...hosts.map(({ name }) => name), ...websites]
+  const advice = advise(unknown, known, 'lvs-checks status shows their names')
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
 }
 

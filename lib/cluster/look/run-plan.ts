@@ -11,7 +11,7 @@ import type { Layout, VirtualService } from '../wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
-import { type Running, watchNeighbours } from './neighbours.ts'
+import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 
 /** Milliseconds in which a healthy service answers, without those in which this process is busy. */
@@ -23,7 +23,6 @@ const secondLook = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
 
-/** Runs all checks of a plan. */
 export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gathered> {
   const stale = Promise.withResolvers<ReadonlySet<string>>()
   const isKnownStale = async (address: string) =>
@@ -103,7 +102,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   const listFirst = (kind: PlanHost['kind']) =>
     [...firsts].flatMap(([host, { promise }]) => (host.kind === kind ? { host, heard: promise } : []))
   const ofVips = Promise.all([connecting, ...listFirst('VIP').map(({ heard }) => heard)])
-  const running: Running = {
+  const running: RunningChecks = {
     areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isLost))),
     directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => lookAt(host, 2) })),
   }
@@ -154,7 +153,6 @@ function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
   return [...new Set([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])]
 }
 
-/** The VIP and the real servers of a service. */
 function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {
   return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
 }

@@ -8,10 +8,10 @@ import type { Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 import type { Sharing } from '../site/sharing.ts'
-import { identifyCluster, type Naming, nameInCache } from './last-known.ts'
+import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
 
 /** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
-export interface Moment {
+interface Clocks {
   readonly boot: string
   /** Milliseconds since the boot, and since the epoch. */
   readonly uptime: number
@@ -19,33 +19,31 @@ export interface Moment {
 }
 
 /** The file for one question. Its name is only a hash, so its first line repeats the question. */
-export interface Place {
+export interface SharedFile {
   readonly name: string
   readonly question: string
 }
 
-export interface Shared {
+interface SharedText {
   readonly text: string
   /** Seconds since its run began. */
   readonly age: number
 }
 
 /** @param more whatever else changes the answer */
-export function findPlace(naming: Naming, subject: string, ...more: readonly unknown[]): Place {
+export function findPlace(naming: ClusterKey, subject: string, ...more: readonly unknown[]): SharedFile {
   const question: string = JSON.stringify([version, identifyCluster(naming), subject, ...more])
   return { name: nameInCache(naming, subject, ...more), question }
 }
 
 /** The place for the outputs of the checks of one host. A generated service adds the user of `USER@HOST` as an option. */
-export function findOutputs({ site, 'ssh-option': way }: Naming, address: string): Place {
-  return findPlace(
-    { site, 'ssh-option': way.filter(each => !each.startsWith('User=')) },
-    `outputs-${address}`,
-  )
+export function findOutputs({ site, 'ssh-option': way }: ClusterKey, address: string): SharedFile {
+  const others: string[] = way.filter(each => !each.startsWith('User='))
+  return findPlace({ site, 'ssh-option': others }, `outputs-${address}`)
 }
 
 /** undefined without /proc. Then nothing is shared. */
-export async function readMoment(probes: Probes, deadline: Deadline): Promise<Moment | undefined> {
+export async function readMoment(probes: Probes, deadline: Deadline): Promise<Clocks | undefined> {
   const [boot, uptime] = await Promise.all(
     ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(path => probes.readFile(path, 1_000)),
   )
@@ -59,9 +57,9 @@ export async function readMoment(probes: Probes, deadline: Deadline): Promise<Mo
 
 /** @param began the moment before the first question */
 export function share(
-  { name, question }: Place,
+  { name, question }: SharedFile,
   text: string,
-  began: Moment,
+  began: Clocks,
   probes: Probes,
 ): Promise<Outcome<string>> {
   return probes.store.write(name, `${question}\n${began.boot} ${began.uptime} ${began.time}\n${text}\n`)
@@ -72,11 +70,11 @@ const sizeLimit = 64_000_000
 
 /** Returns undefined unless the text is whole, and both clocks show that it is young enough. */
 export async function findShared(
-  { name, question }: Place,
+  { name, question }: SharedFile,
   sharing: Sharing | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Shared | undefined> {
+): Promise<SharedText | undefined> {
   if (sharing === undefined || sharing.isNew) return undefined
   const file = await probes.store.read(name, sizeLimit)
   if (!file.ok || !file.value.endsWith('\n')) return undefined

@@ -8,8 +8,8 @@ import type { PlanHost } from '../site/plan.ts'
 import type { Site } from '../site/site.ts'
 import { hasTimedService } from '../site/site-options.ts'
 import type { Description } from '../wire/description/description.ts'
-import { type Models, readDescription } from '../wire/description/read.ts'
-import { chooseSource, type Heard, narrowModel } from './choose-source.ts'
+import { type ModelCache, readDescription } from '../wire/description/read.ts'
+import { chooseSource, narrowModel, type SourceClues } from './choose-source.ts'
 import { nameInCache } from './last-known.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
@@ -23,7 +23,7 @@ export interface FoundCluster {
 }
 
 /** A director whose description may come with its results. */
-export interface Expected {
+interface ExpectedDirector {
   /** Its last results have lacked a part. So each part gets a call of its own, and none waits for the results. */
   isAskedApart: boolean
   /** Remembers for the next run whether these results lack a part. */
@@ -32,7 +32,7 @@ export interface Expected {
   deliver(description?: string, failure?: Failure): void
 }
 
-interface Entry extends Heard, Expected {
+interface SurveyEntry extends SourceClues, ExpectedDirector {
   readonly name: string
   readonly address: string
   /** Only another director has named it. */
@@ -43,7 +43,7 @@ interface Entry extends Heard, Expected {
   readonly asked: Promise<void>
 }
 
-interface Described {
+interface DescribeReply {
   readonly answer: Outcome<Description>
   /** What to store. */
   readonly text?: string
@@ -63,8 +63,8 @@ const mostDirectors = 16
 
 /** Asks the directors for their descriptions, and knows at each moment what is known about each. */
 export class Survey {
-  #entries: Entry[] = []
-  readonly #models: Models = new Map()
+  #entries: SurveyEntry[] = []
+  readonly #models: ModelCache = new Map()
   readonly #surveying: Surveying
   readonly #urgency: Urgency
   #seeksPeers = false
@@ -138,8 +138,8 @@ export class Survey {
       if ((await waitAtMost(Math.max(0, until - deadline.elapsed()), this.next())) === undefined) return
   }
 
-  find({ address, description }: Pick<PlanHost, 'address' | 'description'>): Expected | undefined {
-    const isSameFile = ({ named }: Entry) =>
+  find({ address, description }: Pick<PlanHost, 'address' | 'description'>): ExpectedDirector | undefined {
+    const isSameFile = ({ named }: SurveyEntry) =>
       `${callOfDescription(named.given, this.#surveying.site)}` === `${description}`
     return description && this.#entries.find(each => each.address === address && isSameFile(each))
   }
@@ -157,7 +157,7 @@ export class Survey {
 
   async #add(
     named: DirectorSource,
-    { name, address }: Pick<Entry, 'name' | 'address'>,
+    { name, address }: Pick<SurveyEntry, 'name' | 'address'>,
     isPeer = false,
   ): Promise<void> {
     const { probes, options, deadline, site } = this.#surveying
@@ -189,7 +189,7 @@ export class Survey {
       if (addsPeers) await this.#setPeers(source)
       entry.answer ??= answer
     }
-    const entry: Entry = {
+    const entry: SurveyEntry = {
       ...{ named, name, address, isPeer, isAskedApart: false, asked: ask() },
       note: async isLacking => {
         if (isLacking !== entry.isAskedApart)
@@ -204,18 +204,16 @@ export class Survey {
     await recalled
   }
 
-  async #ask({ given }: DirectorSource, name: string, address: string): Promise<Described> {
+  async #ask({ given }: DirectorSource, name: string, address: string): Promise<DescribeReply> {
     if (this.#urgency === 'never') return { answer: failure('missing', 'it was not asked') }
     const { site } = this.#surveying
-    const request = {
-      command: agentCommands.describe,
-      words: (seconds: number) => describeWords(callOfDescription(given, site), seconds),
-    }
+    const words = (seconds: number) => describeWords(callOfDescription(given, site), seconds)
+    const request = { command: agentCommands.describe, words }
     const heard = await callAgent({ name, address }, request, text => this.#read(text), this.#surveying)
     return heard.ok ? heard.value : { answer: heard }
   }
 
-  #read(text: string): Described | undefined {
+  #read(text: string): DescribeReply | undefined {
     const answer = readDescription(text, this.#models)
     return answer && { answer, text: answer.ok ? text : undefined }
   }
@@ -237,7 +235,7 @@ export class Survey {
   }
 }
 
-function isCalled({ name, answer, earlier }: Entry, host: string | undefined): boolean {
+function isCalled({ name, answer, earlier }: SurveyEntry, host: string | undefined): boolean {
   const description = answer?.ok ? answer.value : earlier?.description
   return name === host || description?.hostName.split('.', 1)[0] === host
 }

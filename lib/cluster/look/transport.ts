@@ -12,7 +12,7 @@ import { suggestSiteFile } from '../site/read-cluster.ts'
 import type { Site } from '../site/site.ts'
 import { narrowToHost } from '../site/ssh-login.ts'
 import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
-import { type Naming, nameInCache } from './last-known.ts'
+import { type ClusterKey, nameInCache } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */
@@ -23,8 +23,7 @@ export interface Remote {
   readonly family?: Family
 }
 
-/** What an agent is asked for. */
-export interface Request {
+export interface AgentRequest {
   /** The command of NRPE. */
   readonly command: string
   /** The check that ssh runs. Default: check_lvs_cluster. */
@@ -42,7 +41,7 @@ export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
     Partial<Parameters<typeof chosenFamily>[0]>
 }
 
-const anyCluster: Naming = { site: undefined, 'ssh-option': [] }
+const anyCluster: ClusterKey = { site: undefined, 'ssh-option': [] }
 const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
 /** A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes. */
 const cutBytes = { least: 1_024, most: 1_026 }
@@ -50,22 +49,19 @@ const cutBytes = { least: 1_024, most: 1_026 }
 const fallbackNotice = /^CHECK_NRPE: Receive header underflow.*\n(?!CHECK_NRPE|$)/
 
 /** Returns undefined for an output that is not the expected answer. A shell profile may print something before it. */
-type Reader<Answer> = (output: string, exitCode: number | undefined) => Answer | undefined
+export type AnswerReader<Answer> = (output: string, exitCode: number | undefined) => Answer | undefined
 
-/** Calls an agent by NRPE or ssh. */
 export async function callAgent<Answer>(
   remote: Remote,
-  request: Request,
-  read: Reader<Answer>,
+  request: AgentRequest,
+  read: AnswerReader<Answer>,
   reaching: Reaching,
 ): Promise<Outcome<Answer>> {
   const host = { family: systemOf(remote.name, reaching.site), ...remote }
   using _ = reaching.progress?.waitFor(host.name)
   const site: Site = narrowToHost(host.name, reaching.site)
-  const answer = await (site.transport === 'ssh' ? callBySsh : callByNrpe)(host, request, read, {
-    ...reaching,
-    site,
-  })
+  const call = site.transport === 'ssh' ? callBySsh : callByNrpe
+  const answer = await call(host, request, read, { ...reaching, site })
   if (answer !== unresolved || reaching.options.site !== undefined) return answer
   const hint: Hint | undefined = await suggestSiteFile(host.address, reaching.probes)
   return {
@@ -76,8 +72,8 @@ export async function callAgent<Answer>(
 
 async function callByNrpe<Answer>(
   host: Remote,
-  request: Request,
-  read: Reader<Answer>,
+  request: AgentRequest,
+  read: AnswerReader<Answer>,
   reaching: Reaching,
 ): Promise<Outcome<Answer>> {
   const run = await runNrpe(host, request, reaching)
@@ -98,7 +94,7 @@ export function nameTransport({ transport }: Site): string {
 
 async function runNrpe(
   { address }: Remote,
-  { command }: Request,
+  { command }: AgentRequest,
   asking: Reaching,
 ): Promise<Outcome<CommandResult>> {
   const { site, options, probes, deadline } = asking
@@ -107,11 +103,8 @@ async function runNrpe(
   const ask = async (isVersion3: boolean): Promise<Outcome<CommandResult>> => {
     const seconds = Math.max(1, Math.floor(Math.min(site.nrpe.timeout, secondsLeft(deadline))))
     const words = ['-H', address, '-p', `${site.nrpe.port}`, '-t', `${seconds}`, '-c', command]
-    const run = await probes.command(
-      program.value,
-      [...familyWords(options), ...words, ...(isVersion3 ? ['-3'] : [])],
-      deadline,
-    )
+    if (isVersion3) words.push('-3')
+    const run = await probes.command(program.value, [...familyWords(options), ...words], deadline)
     return run.ok ? success({ ...run.value, stdout: run.value.stdout.replace(fallbackNotice, '') }) : run
   }
   // NRPE 3 needs -3, but NRPE 4 refuses it. After a wrong guess, NRPE logs an error, and check_nrpe falls back to version 2.
@@ -148,8 +141,8 @@ async function findCheckNrpe({ site, options, probes }: Reaching): Promise<Outco
 
 async function callBySsh<Answer>(
   { address, family }: Remote,
-  { check = 'check_lvs_cluster', words, newer }: Request,
-  read: Reader<Answer>,
+  { check = 'check_lvs_cluster', words, newer }: AgentRequest,
+  read: AnswerReader<Answer>,
   { site, options, probes, deadline }: Reaching,
 ): Promise<Outcome<Answer>> {
   const login = await chooseLogin(address, site, probes, deadline)
@@ -171,10 +164,9 @@ async function callBySsh<Answer>(
 }
 
 async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
+  if (!stdout.includes('{"')) return undefined
   // Not imported: a relayed check needs no schema.
-  return stdout.includes('{"')
-    ? (await import('../wire/read-answer.ts')).findExceededLimit(stdout)
-    : undefined
+  return (await import('../wire/read-answer.ts')).findExceededLimit(stdout)
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {

@@ -2,7 +2,7 @@
 import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterOptions } from '../site/options.ts'
-import { names } from '../wire/fields.ts'
+import { names, readStoredList } from '../wire/fields.ts'
 import type { Look } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import { nameInCache } from './last-known.ts'
@@ -15,13 +15,10 @@ export async function recallUsedPools(
 ): Promise<string[] | undefined> {
   const pools = views.flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
   if (pools.length === 0) return undefined
-  const name: string = nameInCache(
-    options,
-    'pools',
-    layout.directors.map(({ addresses }) => addresses[0]),
-  )
+  const directors = layout.directors.map(({ addresses }) => addresses[0])
+  const name: string = nameInCache(options, 'pools', directors)
   const stored = await probes.recall(name)
-  const earlier = new Set(stored.ok ? readNames(stored.value.text) : [])
+  const earlier = new Set(stored.ok ? readStoredList(names, stored.value.text) : [])
   // A pool that has left the files starts again as a new one.
   const isComplete: boolean = layout.directors.every(director =>
     views.some(
@@ -32,12 +29,4 @@ export async function recallUsedPools(
   const next = kept.union(new Set(pools.filter(showsUse).map(pool => pool.name)))
   if (next.symmetricDifference(earlier).size > 0) await probes.remember(name, JSON.stringify([...next]))
   return kept.size === 0 ? undefined : [...kept]
-}
-
-function readNames(text: string): string[] {
-  try {
-    return names.parse(JSON.parse(text))
-  } catch {
-    return []
-  }
 }

@@ -9,18 +9,18 @@ import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/direc
 import { emptyLayout } from '../site/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '../site/local-calls.ts'
 import { makePlan } from '../site/make-plan.ts'
+import { refuseUnknownTrackers } from '../site/mismatches.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { Plan } from '../site/plan.ts'
 import { describeCluster } from '../site/plan-layout.ts'
-import { refuseUnknownPreferences, refuseUnknownScripts } from '../site/preferences.ts'
 import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
 import { listStates } from '../site/site-options.ts'
 import type { Look } from '../wire/look.ts'
-import type { Asking, Found } from './agents.ts'
+import type { SentProgram } from '../wire/program.ts'
+import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
-import { dropNeedlessErrors } from './needless-errors.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { runPlan } from './run-plan.ts'
@@ -43,10 +43,10 @@ interface Round {
 }
 
 /** The results of a run, with all that is needed to ask further questions. */
-export interface Surveyed {
+interface Surveyed {
   readonly look: Look
   /** Absent if nothing was checked. */
-  readonly found?: Found
+  readonly found?: AskedCluster
   /** So many reports at the end compare the configurations. */
   readonly compared?: number
 }
@@ -73,10 +73,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     if (plan === undefined) return { look: finish(gathered) }
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources, new Set())
-    const found: Found = { directors, plan, asking }
+    const found: AskedCluster = { directors, plan, asking }
     const { reports: compared, lapses } = await checkConfiguration(found, silentPeers)
-    refuseUnknownPreferences(directors, given.preference, '--preference')
-    refuseUnknownScripts(directors, given['leader-script'], '--leader-script')
+    refuseUnknownTrackers(directors, given)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const look = finish({
@@ -191,6 +190,23 @@ function asCopies(sources: readonly DirectorSource[], { directors }: Site): read
   const files = new Set(sources.map(({ copy }) => `${copy?.path} ${copy?.id}`))
   if (directors !== undefined || files.size < sources.length) return sources
   return sources.map(each => ({ ...each, given: { ...each.given, copy: each.copy?.path } }))
+}
+
+/** An agent does not know whether the requests of the monitoring host fail. The last error of a program only stays if they do. */
+function dropNeedlessErrors(gathered: Gathered): Gathered {
+  const { reports, views, direct = [] } = gathered
+  const failing = new Set([
+    ...reports.flatMap(({ check, problems }) =>
+      check === 'check_vip_service' ? problems.flatMap(({ about }) => about?.services ?? []) : [],
+    ),
+    ...direct.flatMap(({ key, problem }) => (problem === undefined ? [] : key)),
+  ])
+  const dropError = ({ error, ...program }: SentProgram): SentProgram =>
+    program.services.some(key => failing.has(key)) ? { ...program, error } : program
+  return {
+    ...gathered,
+    views: views.map(view => (view.programs ? { ...view, programs: view.programs.map(dropError) } : view)),
+  }
 }
 
 function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {

@@ -1,7 +1,7 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
-import { callAgent } from '../look/transport.ts'
+import { type AnswerReader, callAgent } from '../look/transport.ts'
 import { directorsOptions } from '../site/directors-options.ts'
 import { addTransport, readSiteFile } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
@@ -14,7 +14,7 @@ import type { RelayOptions } from './options.ts'
 /** Runs one check on another host. A service that finds its result in the shared look does not load this file. */
 export async function askRelay(
   [check, ...words]: readonly string[],
-  read: (output: string, exitCode: number | undefined) => RelayFacts | undefined,
+  read: AnswerReader<RelayFacts>,
   { on, call: _, nrpe: command, ...others }: RelayOptions,
   probes: Probes,
   deadline: Deadline,

@@ -1,15 +1,15 @@
 import type { Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
-import { single, withDefault } from '../../runtime/cli/option.ts'
-import { endpoint, seconds, text } from '../../runtime/cli/option-types.ts'
+import { single } from '../../runtime/cli/option.ts'
+import { endpoint, text } from '../../runtime/cli/option-types.ts'
 import { directorsOptions } from '../site/directors-options.ts'
+import { clusterOptions } from '../site/options.ts'
 import { sharedOption } from '../site/sharing.ts'
 
 const section = 'One check on another host'
 
 const agent: typeof endpoint = { ...endpoint, placeholder: 'HOST[:PORT]', example: '192.0.2.10' }
 
-/** The options of check_lvs_cluster --relay. */
 export const relayOptions = {
   on: single(agent, {
     help: 'Run the check on this director or real server. The port is that of ssh or NRPE.',
@@ -31,13 +31,7 @@ export const relayOptions = {
   site: { ...directorsOptions.site, help: 'The site file with the settings of ssh and NRPE.', section },
   'check-nrpe': { ...directorsOptions['check-nrpe'], section, since: '0.11.0' },
   'ssh-option': { ...directorsOptions['ssh-option'], section },
-  timeout: withDefault(seconds(0.1, 3600), '30', {
-    short: 't',
-    help: 'Time limit of the login and the check together, in seconds.',
-    lastWins: true,
-    section: 'Common',
-    main: true,
-  }),
+  timeout: { ...clusterOptions.timeout, help: 'Time limit of the login and the check together, in seconds.' },
 } as const
 
 export type RelayOptions = Given<typeof relayOptions>

@@ -15,7 +15,7 @@ export interface Subjects<Service> {
   readonly trackers?: ReadonlySet<string>
 }
 
-type Asked = Pick<Report, 'host' | 'port' | 'protocol'>
+type AskedEndpoint = Pick<Report, 'host' | 'port' | 'protocol'>
 
 /** Finds the parts of a cluster by their addresses. */
 export class AddressIndex<Service extends VirtualService = VirtualService> {
@@ -25,12 +25,8 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
   readonly #served = new Map<string, Service[]>()
   readonly #services = new Map<string, Service[]>()
 
-  constructor({
-    directors,
-    realServers,
-    vips,
-    services,
-  }: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
+  constructor(layout: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
+    const { directors, realServers, vips, services } = layout
     // Directors may be real servers. A service may name only the one that has its VIP.
     const used = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
     const areServers = directors.some(({ addresses }) => addresses.some(each => used.has(each)))
@@ -67,15 +63,12 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
 
   /** A real server behind NAT knows its ports, but not the services that lead there. */
   findServed(server: string, { port, ports = port }: Values): Set<Service> | undefined {
-    return setOf(
-      String(ports)
-        .split(' ')
-        .flatMap(each => this.#served.get(`${server} ${each}`) ?? []),
-    )
+    const own: string[] = String(ports).split(' ')
+    return setOf(own.flatMap(each => this.#served.get(`${server} ${each}`) ?? []))
   }
 
   /** The service that a check has connected to. */
-  serviceOf({ host, port, protocol }: Asked): Service | undefined {
+  serviceOf({ host, port, protocol }: AskedEndpoint): Service | undefined {
     if (port === undefined) return undefined
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
@@ -84,13 +77,11 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
   readMentions(mentions: readonly string[]): About {
     const endpoints = mentions.map(each => each.split(' '))
     const addresses = endpoints.map(([address = '']) => address)
-    const keys = endpoints.flatMap(([address = '', port], at) =>
-      address === 'FWM'
-        ? mentions.slice(at, at + 1)
-        : port === undefined
-          ? []
-          : ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`),
-    )
+    const keys = endpoints.flatMap(([address = '', port], at) => {
+      if (address === 'FWM') return mentions.slice(at, at + 1)
+      if (port === undefined) return []
+      return ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`)
+    })
     return {
       vips: addresses.filter(each => this.isVip(each)),
       services: keys.filter(key => this.findServices(key).length > 0),
@@ -98,7 +89,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     }
   }
 
-  findSubjects(report: Asked, about: About): Subjects<Service> {
+  findSubjects(report: AskedEndpoint, about: About): Subjects<Service> {
     const named = {
       servers: setOf(about.backEnds ?? about.realServers?.map(address => this.nameOf(address))),
       instances: setOf(about.instances),

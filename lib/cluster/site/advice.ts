@@ -35,10 +35,7 @@ export function adviseServices(
     : [...advice, ...idle.map(adviseVip)]
 }
 
-/**
- * The VIPs without a service. With NAT, those on an interface of their own are the gateways of the real servers, which have
- * none.
- */
+/** With NAT, the VIPs on an interface of their own are the gateways of the real servers, and need no service. */
 function listIdleVips(
   services: readonly VirtualService[],
   directors: readonly Director[],
@@ -119,9 +116,8 @@ export function adviseOptions(
     lacks.query &&
       `The query was removed from the URLs of these services, because it may contain a token. ${name} a file that contains it, or set url`,
   ]
-  return [
-    { section: 'services', why: reasons.filter(Boolean).join('. '), lines: [`${yamlString(key)}: ${flow}`] },
-  ]
+  const why: string = reasons.filter(Boolean).join('. ')
+  return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow}`] }]
 }
 
 /** Asks whether hosts with one address each are the same. */
@@ -155,11 +151,6 @@ export function adviseNames(sources: readonly DirectorSource[], directors: reado
   const usual = nameDirectors(sources, new Set())
   if (directors.every(({ name }, at) => name === usual[at]?.name)) return []
   const lines = sources.map(({ given }, at) => `- ${JSON.stringify({ name: directors[at]?.name, ...given })}`)
-  return [
-    {
-      section: 'directors',
-      why: 'A downtime of these hosts only counts if the site file has their names',
-      lines,
-    },
-  ]
+  const why = 'A downtime of these hosts only counts if the site file has their names'
+  return [{ section: 'directors', why, lines }]
 }

@@ -20,6 +20,11 @@ export function dropSwitchedOff(options: Readonly<Record<string, Value | false>>
   )
 }
 
+/** The values of a repeatable option. */
+export function valuesOf(value: Value = []): string[] {
+  return [value].flat().map(String)
+}
+
 /** All checks by name. */
 export type Checks = ReadonlyMap<string, Check>
 
@@ -64,7 +69,6 @@ export function optionWordsOf(call: Call, check: Called): string[] {
   )
 }
 
-/** The call that a command line stands for. */
 export function readCall(check: Called, argv: readonly string[]): Call {
   const chosen = check.modes.find(({ flag }) => flag !== undefined && argv.includes(`--${flag}`))
   const mode = chosen ?? check.modes[0]
@@ -82,7 +86,6 @@ export function readCall(check: Called, argv: readonly string[]): Call {
   return { check: check.name, ...(mode === check.modes[0] ? {} : { mode: mode.flag }), options }
 }
 
-/** The mode that a flag selects. Without a flag, the first one. */
 export function modeOf(check: Called, flag: string | undefined): AnyMode {
   const mode = flag === undefined ? check.modes[0] : check.modes.find(each => each.flag === flag)
   if (mode === undefined) throw new RangeError(`${check.name} has no mode --${flag}`)

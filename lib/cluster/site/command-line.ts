@@ -1,12 +1,8 @@
 import { quoteWord } from '../../core/shell-word.ts'
-import type { DirectorsOptions } from './directors-options.ts'
+import type { NamingOptions } from './directors-options.ts'
 
 /** The words that name the same cluster for another command. */
-export function nameCluster({
-  site,
-  config,
-  ssh,
-}: Pick<DirectorsOptions, 'site' | 'config' | 'ssh'>): string[] {
+export function nameCluster({ site, config, ssh }: NamingOptions): string[] {
   return [...(site === undefined ? [] : ['--site', site]), ...config, ...(ssh ? ['--ssh'] : [])]
 }
 

@@ -1,6 +1,6 @@
 import type { directorOptions } from '../../checks/lvs-director/options.ts'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import { type Call, dropSwitchedOff } from './call.ts'
+import { type Call, dropSwitchedOff, valuesOf } from './call.ts'
 import type { Director } from './directors.ts'
 import type { Site, SiteDirector } from './site.ts'
 
@@ -60,6 +60,5 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
 
 /** The option that switches a rule off. The states of the site file stay. */
 export function excuse(check: string, rule: string, site: Site): Call['options'] {
-  const states: string[] = [dropSwitchedOff(site.options[check]).state ?? []].flat().map(String)
-  return { state: [`${rule}=ok`, ...states] }
+  return { state: [`${rule}=ok`, ...valuesOf(dropSwitchedOff(site.options[check]).state)] }
 }

@@ -51,14 +51,11 @@ export const directorsOptions = {
 } as const
 
 export type DirectorsOptions = Values<typeof directorsOptions>
+export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'>
 
 /** A site file or `ssh://HOST` may choose ssh too. */
-export function validateSshOptions({
-  config,
-  site,
-  ssh,
-  'ssh-option': settings,
-}: DirectorsOptions): string | undefined {
+export function validateSshOptions(options: DirectorsOptions): string | undefined {
+  const { config, site, ssh, 'ssh-option': settings } = options
   const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
   return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
 }

@@ -1,4 +1,5 @@
 import { fix } from '../../core/action.ts'
+import { parseAddress } from '../../core/address.ts'
 import { parseHost } from '../../core/endpoint.ts'
 import { formatService, type Service } from '../../core/service.ts'
 import type {
@@ -10,9 +11,10 @@ import type {
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { Description } from '../wire/description/description.ts'
+import type { FloatingAddress } from '../wire/layout.ts'
 import { Refusal } from './refusal.ts'
 import { toSiteKey } from './service-key.ts'
-import type { SiteDirector } from './site.ts'
+import type { Site, SiteDirector } from './site.ts'
 
 /** A director of the site file or the command line, with all that is known about its keepalived.conf. */
 export interface DirectorSource {
@@ -65,7 +67,6 @@ export function hasOnlyCopies(sources: readonly DirectorSource[]): boolean {
   return sources.every(({ copy, description }) => copy !== undefined && description === undefined)
 }
 
-/** A director about which only the name is known. */
 export function undescribed(given: SiteDirector): DirectorSource {
   return { given, model: emptyModel }
 }
@@ -183,9 +184,22 @@ export function lacksQuestions({ realServers }: VirtualService['block']): boolea
   )
 }
 
-/** The addresses that an instance moves between the directors. */
 export function vipsOf({ vips }: DescribedInstance): string[] {
   return vips.map(({ address }) => address)
+}
+
+/** The addresses of the site file that a script moves. */
+export function listFloating({ vips }: Pick<Site, 'vips'>): FloatingAddress[] {
+  return Object.entries(vips).flatMap(([key, { floating, instance, bound = 'master' }]) => {
+    const address = floating ? parseAddress(key)?.text : undefined
+    return address === undefined ? [] : { address, instance, bound }
+  })
+}
+
+/** The addresses that move between the directors, by keepalived or by a script. */
+export function listMoving(directors: readonly Pick<Director, 'model'>[], site: Site): string[] {
+  const configured = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
+  return [...configured, ...listFloating(site).map(({ address }) => address)]
 }
 
 /** Real servers and sorry servers of a block. */

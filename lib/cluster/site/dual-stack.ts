@@ -3,7 +3,7 @@ import { groupAlike } from '../../core/group-alike.ts'
 import type { VirtualService } from './directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */
-export type AddressPair = readonly [ipv4: string, ipv6: string]
+type AddressPair = readonly [ipv4: string, ipv6: string]
 
 /**
  * The addresses that certainly belong to the same real servers: of two services with the same port, host name

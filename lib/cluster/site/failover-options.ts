@@ -3,7 +3,6 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, transportIdle } from './options.ts'
 
-/** The options of check_lvs_failover. */
 export const failoverOptions = {
   ...directorsOptions,
   preference: { ...clusterOptions.preference, since: undefined, main: true },

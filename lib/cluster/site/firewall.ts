@@ -1,4 +1,4 @@
-import type { Call } from './call.ts'
+import { type Call, valuesOf } from './call.ts'
 import type { Site } from './site.ts'
 
 /** The checks with the option --firewall. */
@@ -10,13 +10,12 @@ export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'
   const { check, options } = call
   const firewall: boolean = site.firewall && site.options[check]?.firewall !== false
   if (!firewall || !firewallReaders.includes(check) || options.firewall !== undefined) return call
-  const states: string[] = [options.state ?? []].flat().map(String)
-  return { ...call, options: { ...options, firewall: true, state: [excuse, ...states] } }
+  return { ...call, options: { ...options, firewall: true, state: [excuse, ...valuesOf(options.state)] } }
 }
 
 /** The call as it was before withFirewall(). */
 export function withoutFirewall(call: Call): Call {
   const { firewall: _, state, ...options } = call.options
-  const [first, ...states] = [state ?? []].flat().map(String)
+  const [first, ...states] = valuesOf(state)
   return first === excuse ? { ...call, options: { ...options, state: states } } : call
 }

@@ -1,14 +1,13 @@
 import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { fix } from '../../core/action.ts'
-import { familyOf, parseAddress } from '../../core/address.ts'
+import { familyOf, isOfLoopback, parseAddress } from '../../core/address.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
 import { gatewaysOf } from '../../simulation/ipvs/gateways.ts'
-import { type Call, dropSwitchedOff } from './call.ts'
+import { type Call, dropSwitchedOff, valuesOf } from './call.ts'
 import { callOfDescription } from './director-calls.ts'
-import { type Director, serversOf, type VirtualService } from './directors.ts'
+import { type Director, listMoving, serversOf, type VirtualService } from './directors.ts'
 import { joinAddresses } from './dual-stack.ts'
-import { listMoving } from './floating.ts'
 import type { PlanHost } from './plan.ts'
 import { protocolOf } from './questions.ts'
 import { Refusal } from './refusal.ts'
@@ -53,7 +52,7 @@ export function listRealServers(
   for (const { director, address } of findOwnServers(directors))
     if (director.addresses.includes(address)) all.add(address)
   // A sorry server on the loopback is the director itself.
-  const addresses = [...all].filter(address => !/^127\.|^::1$/.test(address))
+  const addresses = [...all].filter(address => !isOfLoopback(address))
   const directorAt = (address: string) =>
     directors.find(director => director.addresses.includes(address) || director.name === names.get(address))
   const nameOf = (address: string) => directorAt(address)?.name ?? names.get(address)
@@ -120,8 +119,7 @@ export function listInnerGateways(
 
 /** The ping of a VIP that the monitoring host need not reach. */
 export function acceptUnreached(call: Call): Call {
-  const own: string[] = [call.options.state ?? []].flat().map(String)
-  return { ...call, options: { ...call.options, state: [...own, ...acceptSilence] } }
+  return { ...call, options: { ...call.options, state: [...valuesOf(call.options.state), ...acceptSilence] } }
 }
 
 /** Connects to the first TCP port of a VIP. Without one, it asks the first UDP service whose question is known. */
@@ -147,10 +145,7 @@ function chooseAgentPort(site: Site): Call['options'] {
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
 }
 
-/**
- * All hosts of a cluster.
- * @throws Refusal if two of them have the same name
- */
+/** @throws Refusal if two hosts have the same name */
 export function planHosts(
   directors: readonly Director[],
   realServers: readonly RealServerHost[],
@@ -205,10 +200,8 @@ export function planHosts(
           : { ...dropSwitchedOff(site['host-check']), hostname }
         // With NAT only, a real server is in a network behind the directors.
         const behind = addresses.some(each => direct.has(each)) ? [] : parents
-        const planned = host('real server', name, addresses, behind, {
-          check: 'check_lvs_realserver',
-          options,
-        })
+        const call: Call = { check: 'check_lvs_realserver', options }
+        const planned = host('real server', name, addresses, behind, call)
         return isUnreachable ? { ...planned, isRedundant: true } : planned
       }),
     ...listVips(directors, services, site).map(address => {

@@ -5,7 +5,6 @@ import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } fro
 
 const serviceLimit = 20_000
 
-/** A cluster about which nothing is known. */
 export function emptyLayout(name: string): Layout {
   return { name, directors: [], realServers: [], vips: [], services: [] }
 }

@@ -3,7 +3,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { isLoopbackAddress, isWildcard } from '../../parsers/host/socket.ts'
 
 /** A TCP socket of a director. */
-export interface Listener {
+interface Listener {
   readonly address: string
   readonly port: number
 }

@@ -1,10 +1,6 @@
-import { fix } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Protocol } from '../../core/service.ts'
-import type { Director, VirtualService } from './directors.ts'
-import { listMoving } from './floating.ts'
-import { Refusal, refuseUnknown } from './refusal.ts'
+import { type Director, listMoving, type VirtualService } from './directors.ts'
 import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 
@@ -42,31 +38,4 @@ export function toLocalService(
     service: { kind: 'address', protocol, family: familyOf(address), address, port },
     block: { protocol, realServers: [], sorryServer: undefined, persistence: undefined },
   }
-}
-
-/** Refuses services of the site file that the cluster does not have. */
-export function refuseUnknownServices(
-  known: readonly VirtualService[],
-  directors: readonly Director[],
-  site: Site,
-): void {
-  const { services } = site
-  const vips = listMoving(directors, site)
-  const names = Object.keys(services)
-  const bare = names.find(name => vips.includes(name))
-  if (bare !== undefined)
-    throw new Refusal(`services: ${bare} has no port`, [
-      fix(`Write "${formatEndpoint(bare, 80)}", for example`),
-    ])
-  const keys = known.map(({ key }) => key)
-  const local = names.find(name => !keys.includes(name) && vips.includes(parseSiteKey(name)?.host ?? ''))
-  const check = local?.endsWith(':53/udp') ? 'dns' : local?.endsWith('/udp') ? 'udp' : 'tcp'
-  refuseUnknown(
-    'services',
-    names,
-    keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80)),
-    local === undefined
-      ? undefined
-      : [fix(`If a program on the directors answers there, say how to check it: { check: ${check} }`)],
-  )
 }

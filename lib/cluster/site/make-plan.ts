@@ -131,6 +131,7 @@ export function makePlan(
   const serving = addLocalCalls(hosts, directors, { local, balanced }, site)
   const whole = files && planWhole(files, hosts, site)
   const failover = files && planFailover(files, hosts, site)
+  const isUdp = ({ service }: VirtualService) => service.kind === 'address' && service.protocol === 'UDP'
   return {
     cluster: site.cluster,
     hosts: serving,
@@ -143,13 +144,7 @@ export function makePlan(
       ...adviseJoins(virtualServices, realServers),
       ...incomplete,
     ],
-    unasked: Object.fromEntries(
-      unchecked.flatMap(each =>
-        each.service.kind === 'address' && each.service.protocol === 'UDP'
-          ? [[each.key, findWhyUnasked(each)]]
-          : [],
-      ),
-    ),
+    unasked: Object.fromEntries(unchecked.filter(isUdp).map(each => [each.key, findWhyUnasked(each)])),
     whole,
     standby: whole && planStandby(whole, serving, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
@@ -253,7 +248,6 @@ function compareCopies(
   })
 }
 
-/** What the agent of a real server checks. */
 function servicesOfRealServer(
   { name: host, addresses, isDirector, isUnreachable }: RealServerHost,
   models: readonly DescribedModel[],

@@ -1,10 +1,19 @@
+import { fix, type Hint } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { advise } from '../../core/nearest.ts'
+import { quote } from '../../core/text.ts'
 import { dropSwitchedOff } from './call.ts'
-import { type Director, serversOf, type VirtualService } from './directors.ts'
-import { adviseFloating, listMoving, refuseUnclearFloating } from './floating.ts'
-import { refuseUnknownServices } from './local-services.ts'
+import {
+  type Director,
+  listFloating,
+  listMoving,
+  serversOf,
+  type VirtualService,
+  vipsOf,
+} from './directors.ts'
+import type { ClusterOptions } from './options.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
-import { refuseUnknownPreferences, refuseUnknownScripts } from './preferences.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
 import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
@@ -35,7 +44,7 @@ export function findMismatches(
     vips.has(host) || parseAddress(host) === undefined ? [] : { host, port: undefined },
   )
   const hint = adviseFloating([...lost, ...lostVips].find(({ host }) => !vips.has(host))?.host, directors)
-  const advise = (mismatch: Mismatch): Mismatch =>
+  const addHint = (mismatch: Mismatch): Mismatch =>
     hint === undefined
       ? mismatch
       : { ...mismatch, refusal: new Refusal(mismatch.refusal.message, hint), mayFloat: true }
@@ -46,24 +55,110 @@ export function findMismatches(
   )
   const aboutNames = { isAboutNames: true } as const
   return [
-    ...attempt(() => refuseUnknownServices(services, directors, site), { lost }).map(advise),
+    ...attempt(() => refuseUnknownServices(services, directors, site), { lost }).map(addHint),
     ...attempt(() => refuseUnknown('real-servers', namedServers, servers), aboutNames),
-    ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(advise),
+    ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(addHint),
     ...attempt(() => refuseUnclearFloating(directors, site)),
-    ...attempt(() => refuseUnknownPreferences(directors, site.preferences)),
+    ...attempt(() => refuseUnknownPreferences(directors, site.preferences, 'preferences')),
     ...attempt(() => refuseUnknownScripts(directors, site['leader-scripts'], 'leader-scripts')),
     ...attempt(() => refuseUnknown('existing-hosts', site['existing-hosts'], hostNames), aboutNames),
     ...attempt(() => refuseUnknown('unreachable-hosts', site['unreachable-hosts'], serverNames), aboutNames),
   ]
 }
 
+function refuseUnknownServices(
+  known: readonly VirtualService[],
+  directors: readonly Director[],
+  site: Site,
+): void {
+  const { services } = site
+  const vips = listMoving(directors, site)
+  const names = Object.keys(services)
+  const bare = names.find(name => vips.includes(name))
+  if (bare !== undefined)
+    throw new Refusal(`services: ${bare} has no port`, [
+      fix(`Write "${formatEndpoint(bare, 80)}", for example`),
+    ])
+  const keys = known.map(({ key }) => key)
+  const local = names.find(name => !keys.includes(name) && vips.includes(parseSiteKey(name)?.host ?? ''))
+  const check = local?.endsWith(':53/udp') ? 'dns' : local?.endsWith('/udp') ? 'udp' : 'tcp'
+  const offered: string[] = keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80))
+  const hint = [fix(`If a program on the directors answers there, say how to check it: { check: ${check} }`)]
+  refuseUnknown('services', names, offered, local === undefined ? undefined : hint)
+}
+
+/** Refuses a floating address that keepalived moves itself, or whose instance is not clear. */
+function refuseUnclearFloating(directors: readonly Director[], site: Site): void {
+  const instances = directors.flatMap(({ model }) => model.instances)
+  const names = instances.map(({ name }) => name)
+  for (const { address, instance } of listFloating(site)) {
+    const owner = instances.find(each => vipsOf(each).includes(address))
+    if (owner !== undefined)
+      throw new Refusal(`vips: ${address} is not floating, but a VIP of ${owner.name}`, [
+        fix('Remove floating: true'),
+      ])
+    if (instance !== undefined) refuseUnknown(`vips: ${address}: instance`, [instance], names)
+    else if (directors.some(({ model }) => model.instances.length > 1))
+      throw new Refusal(`vips: the floating address ${address} may follow any of several instances`, [
+        fix(`Name one, for example instance: ${names[0]}`),
+      ])
+  }
+}
+
+/** For an unknown address of the site file. An instance without VIPs only exists to run a script that moves one. */
+function adviseFloating(address: string | undefined, directors: readonly Director[]): Hint | undefined {
+  const isScripted = directors.some(({ model }) => model.instances.some(each => each.vips.length === 0))
+  if (address === undefined || !isScripted) return undefined
+  return [
+    fix(`If a script moves this address, write in the site file: vips: { "${address}": { floating: true } }`),
+  ]
+}
+
+/** For the trackers that the command line names. */
+export function refuseUnknownTrackers(directors: readonly Director[], options: ClusterOptions): void {
+  refuseUnknownPreferences(directors, options.preference, '--preference')
+  refuseUnknownScripts(directors, options['leader-script'], '--leader-script')
+}
+
+function refuseUnknownPreferences(
+  directors: readonly Director[],
+  names: readonly string[],
+  setting: string,
+): void {
+  const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
+  // A silent director may have the tracker, and an agent before 0.9.0 does not describe its trackers.
+  if (directors.some(each => !each.description && !each.copy) || candidates.includes(undefined)) return
+  const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
+  const unknown = names.find(each => !trackers.some(({ name }) => name === each))
+  if (unknown === undefined) return
+  const weighted = [...new Set(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))]
+  const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
+  throw new Refusal(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
+    fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
+  ])
+}
+
+function refuseUnknownScripts(
+  directors: readonly Director[],
+  scripts: readonly string[],
+  setting: string,
+): void {
+  if (scripts.length === 0 || directors.some(each => !each.description && !each.copy)) return
+  const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
+  const tracked = [...new Set(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))]
+  const unknown = scripts.find(each => !tracked.includes(each))
+  if (unknown === undefined) return
+  const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`
+  throw new Refusal(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [
+    fix('Use the name of its vrrp_script in keepalived.conf'),
+  ])
+}
+
 /** Finds options for every call of a check that a service must set itself, such as the VIP of a real server. */
 export function findOverridden(services: readonly PlanService[], { options }: Site): string[] {
-  const subjects = services.filter(
-    ({ call }) => call?.check === 'check_lvs_realserver' || call?.check === 'check_vip_ping',
-  )
-  for (const { name, host, call } of subjects) {
-    const { check = '', options: own = {} } = call ?? {}
+  for (const { name, host, call } of services) {
+    if (call?.check !== 'check_lvs_realserver' && call?.check !== 'check_vip_ping') continue
+    const { check, options: own } = call
     const [option] =
       Object.entries(dropSwitchedOff(options[check])).find(
         ([key, value]) => Object.hasOwn(own, key) && `${own[key]}` !== `${value}`,

@@ -225,7 +225,6 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   return needy && `--${needy} requires --site FILE, or the names of the directors`
 }
 
-/** The options of `lvs-checks status`. */
 export const statusOptions = {
   ...directorsOptions,
   planned: clusterOptions.planned,

@@ -89,7 +89,7 @@ export interface PlanHost {
   readonly exists: boolean
 }
 
-export interface LocalServices {
+interface LocalServices {
   /** Each as `192.0.2.10:80` or `192.0.2.10:53/udp`. */
   readonly keys: readonly string[]
   /** The check that the agent runs. */

@@ -133,7 +133,6 @@ export function usesUdp({ check, options }: SiteService): boolean {
   return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
 }
 
-/** True for a call with --dns or --udp. */
 export function isQuestion({ check, mode }: Call): boolean {
   return check === 'check_vip_service' && (mode === 'dns' || mode === 'udp')
 }

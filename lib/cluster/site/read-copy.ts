@@ -8,7 +8,7 @@ import type { Sourced } from '../../parsers/keepalived/model.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { withoutSecrets } from '../../parsers/keepalived/without-secrets.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { readWhole } from '../../probe/host/config-model.ts'
+import { readModel, readWhole } from '../../probe/host/config-model.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
@@ -48,9 +48,8 @@ export async function findOutdated(
   const { model, configId = description.hostName.split('.', 1)[0] } = description
   if (findDifference(copy.model, model) === undefined) return undefined
   // Another id or version of keepalived may find something else in the same file.
-  const files = await probes.configFiles(copy.path, configId, deadline, model.global.version, 'unknown')
-  const read = files.ok ? await readWhole(files.value) : files
-  return findDifference(read.ok ? read.value.model : copy.model, model)
+  const read = await readModel(copy.path, configId, probes, deadline, model.global.version)
+  return findDifference(read.ok ? read.value : copy.model, model)
 }
 
 /**
@@ -66,7 +65,7 @@ function concludeId(director: SiteDirector, ids: readonly string[], ownId: strin
   return found ?? (name === undefined ? ownId : shorten(name))
 }
 
-type Setting = readonly [name: string, value: unknown]
+type ComparedValue = readonly [name: string, value: unknown]
 
 /** The first setting in which a copy differs from the description of its director, such as `virtual_router_id of VI_1`. */
 export function findDifference(copy: DescribedModel, described: DescribedModel): string | undefined {
@@ -76,11 +75,11 @@ export function findDifference(copy: DescribedModel, described: DescribedModel):
 }
 
 /** Comments, the order of blocks, and the places of lines do not count. */
-function listSettings({ instances, virtualServers }: DescribedModel): Setting[] {
+function listSettings({ instances, virtualServers }: DescribedModel): ComparedValue[] {
   return [...instances.flatMap(listOfInstance), ...virtualServers.flatMap(listOfServer)]
 }
 
-function listOfInstance(instance: DescribedInstance): Setting[] {
+function listOfInstance(instance: DescribedInstance): ComparedValue[] {
   const { name, vips, authentication } = instance
   const listValues = (all: readonly Sourced<string>[]) => all.map(({ value }) => value).toSorted()
   const settings = {
@@ -96,25 +95,19 @@ function listOfInstance(instance: DescribedInstance): Setting[] {
     track_interface: listValues(instance.trackInterfaces),
   }
   return [
-    ...vips.map(({ address, prefix }): Setting => [`VIP ${address}`, prefix]),
+    ...vips.map(({ address, prefix }): ComparedValue => [`VIP ${address}`, prefix]),
     [`vrrp_instance ${name}`, true],
-    ...Object.entries(settings).map(([keyword, value]): Setting => [`${keyword} of ${name}`, value]),
+    ...Object.entries(settings).map(([keyword, value]): ComparedValue => [`${keyword} of ${name}`, value]),
   ]
 }
 
-function listOfServer({
-  name,
-  protocol,
-  scheduler,
-  persistence,
-  sorryServer,
-  realServers,
-}: DescribedVirtualServer): Setting[] {
+function listOfServer(block: DescribedVirtualServer): ComparedValue[] {
+  const { name, protocol, scheduler, persistence, sorryServer, realServers } = block
   const subject = `virtual_server ${name}${protocol === 'TCP' ? '' : ` (${protocol})`}`
   return [
     [subject, [scheduler, persistence?.timeout, sorryServer?.address]],
     ...realServers.map(
-      ({ address, port, method, weight, checkers }): Setting => [
+      ({ address, port, method, weight, checkers }): ComparedValue => [
         `real server ${formatEndpoint(address, port)} of ${subject}`,
         [method, weight, checkers.map(each => [each.type, each.port, each.subject, each.virtualHost])],
       ],

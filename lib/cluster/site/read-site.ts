@@ -14,10 +14,15 @@ import { fix, type Hint, look, spellAction } from '../../core/action.ts'
 import { Refusal } from './refusal.ts'
 import { type Site, siteSchema } from './site.ts'
 import { adapt } from './site-adapt.ts'
-import { explainUnknown, explainValue, type Shape } from './site-shape.ts'
-import { findSkippable, removeSetting } from './site-skip.ts'
-import { findMistyped, keepSpelling, type Placed, replaceOddSpaces } from './site-text.ts'
-import { type Path, typedText } from './site-typing.ts'
+import {
+  explainUnknown,
+  explainValue,
+  findSkippable,
+  type Path,
+  removeSetting,
+  type Shape,
+} from './site-shape.ts'
+import { findMistyped, keepSpelling, type PlacedMistake, replaceOddSpaces, typedText } from './site-typing.ts'
 
 /** A file may have thousands of doubtful values. */
 const mostNotes = 5
@@ -46,16 +51,16 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   refuseExcess(yaml, file)
   const lines = new LineCounter()
   const document = parse(yaml, lines)
-  const mistyped: Placed[] = findMistyped(document)
-  const lineOf = ({ at }: Placed): number => lines.linePos(at).line
-  const locate = ({ at, problem, hint }: Placed): Refusal => {
+  const mistyped: PlacedMistake[] = findMistyped(document)
+  const lineOf = ({ at }: PlacedMistake): number => lines.linePos(at).line
+  const locate = ({ at, problem, hint }: PlacedMistake): Refusal => {
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
   }
   // A mistyped text is the likely cause of any other mistake in its line.
-  const refuse = (mistake: Placed): Refusal =>
+  const refuse = (mistake: PlacedMistake): Refusal =>
     locate(mistyped.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
-  const place = (path: Path, problem: string): Placed => ({
+  const place = (path: Path, problem: string): PlacedMistake => ({
     at: placeOf(document, path),
     problem: `${nameOf(path)}: ${problem}`,
   })
@@ -66,7 +71,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
     throw locate({ at, problem: `invalid YAML: ${error.message}`, hint })
   }
   const written: unknown = toValue(document, refuse)
-  const doubts: Placed[] = mistyped.slice(0, mostNotes)
+  const doubts: PlacedMistake[] = mistyped.slice(0, mostNotes)
   const doubt = (path: Path, problem: string): void => {
     if (doubts.length < mostNotes) doubts.push(place(path, problem))
   }
@@ -96,7 +101,7 @@ function readShape(): Shape {
   return shape
 }
 
-function toValue(document: Document, refuse: (mistake: Placed) => Refusal): unknown {
+function toValue(document: Document, refuse: (mistake: PlacedMistake) => Refusal): unknown {
   keepSpelling(document)
   const at: number | undefined = findRepeatedKey(document)
   const hint = [fix('Write this name once, with the lines of both below it')]
@@ -131,7 +136,7 @@ function validate(
   }
 }
 
-function explainIssue(issue: z.core.$ZodIssue, document: Document, value: unknown): Placed {
+function explainIssue(issue: z.core.$ZodIssue, document: Document, value: unknown): PlacedMistake {
   const { path } = issue
   if (issue.code === 'unrecognized_keys') {
     const [key = ''] = issue.keys
@@ -192,7 +197,6 @@ function refuseExcess(yaml: string, file: string): void {
   }
 }
 
-/** Where a map has a key for the second time. */
 function findRepeatedKey(document: Document): number | undefined {
   let place: number | undefined
   visit(document, {

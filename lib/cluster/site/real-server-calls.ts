@@ -8,7 +8,7 @@ import type { Call } from './call.ts'
 import { type Director, serversOf } from './directors.ts'
 
 /** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
-export interface RealServerCall {
+interface RealServerCall {
   /** `DR 192.0.2.10`, `NAT`: part of the name of the service. */
   readonly subject: string
   readonly vips: readonly string[]
@@ -42,6 +42,7 @@ export function callsOf(
   models: readonly DescribedModel[],
   markVips: readonly string[],
 ): RealServerCall[] {
+  const check = 'check_lvs_realserver'
   const named = { vips: markVips, ports: [], method: 'DR' } as const
   const expected = models.map(model => targetsOfModel({ ...model, instances: [] }, new Set(addresses), named))
   const targets = expected.flatMap(each => each.targets).filter(({ rip }) => rip !== undefined)
@@ -51,22 +52,16 @@ export function callsOf(
     const method = own[0]?.method ?? 'DR'
     const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
     const vips = unique(own.flatMap(({ vip }) => vip ?? []))
+    const plan = (options: Call['options']): RealServerCall => ({ subject, vips, call: { check, options } })
+    if (method !== 'NAT') return plan({ method, vip: vips, port })
     // With NAT, the VIPs are not on the real server.
-    if (method === 'NAT' && port.length === 0) return []
-    const gateways = method === 'NAT' ? gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models) : []
+    if (port.length === 0) return []
+    const gateways = gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models)
     // A VIP of clients need not be the gateway. The check rules out SNAT by a connection, but only knows its own port.
     const tcpPort = port.find(each => !each.includes('/'))
     const isUnprovable = (vip: string) => vipPorts.has(vip) && `${vipPorts.get(vip)}` !== tcpPort
-    const options: Call['options'] =
-      method === 'NAT'
-        ? {
-            method,
-            vip: firstOfEachFamily(vips),
-            port,
-            gateway: gateways.every(isUnprovable) ? [] : gateways,
-          }
-        : { method, vip: vips, port }
-    return [{ subject, vips, call: { check: 'check_lvs_realserver', options } }]
+    const gateway = gateways.every(isUnprovable) ? [] : gateways
+    return plan({ method, vip: firstOfEachFamily(vips), port, gateway })
   })
 }
 

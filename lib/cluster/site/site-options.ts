@@ -9,10 +9,8 @@ import type { Site } from './site.ts'
 const table = { ...commonOptions, ...clusterOptions }
 
 /** Each of the asking options that the site file has, with its value or its mistake. */
-function parseShared({
-  options,
-}: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
-  const written = dropSwitchedOff(options.check_lvs_cluster)
+function parseShared(site: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
+  const written = dropSwitchedOff(site.options.check_lvs_cluster)
   return askingOptions.flatMap(name => {
     const value = written[name]
     if (value === undefined) return []

@@ -1,6 +1,9 @@
 /** How people type the values of a site file. */
 
-import { resolve } from 'node:path'
+import { type Document, visit } from 'yaml'
+import { fix } from '../../core/action.ts'
+import { hasTypographicQuotes, oddSpaces, undecodable } from '../../core/saved-text.ts'
+import type { SiteMistake } from './site-shape.ts'
 
 /** An unquoted value that YAML reads as a number or as a truth value. Only its place shows whether it is a text. */
 export class Unquoted {
@@ -19,18 +22,12 @@ export function typedText(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined
 }
 
-export function readYesOrNo(text: string): boolean | undefined {
-  if (/^(?:true|yes|y|on|1)$/i.test(text)) return true
-  return /^(?:false|no|n|off|0)$/i.test(text) ? false : undefined
-}
-
 /** `30s`, `1.5 min`, `1h30m`. `M` is missing, because it may mean a month. */
 export const timeWithUnits =
   /^(?:\d{1,9}(?:\.\d{1,9})? ?(?:ms|s|secs?|seconds?|m|mins?|minutes?|h|hours?|d|days?) ?){1,4}$/
 
 const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
 
-/** The seconds of a time with units. */
 export function readSeconds(text: string): number | undefined {
   if (!timeWithUnits.test(text)) return undefined
   const parts = text.matchAll(/([\d.]+) ?(ms|[a-z])/g)
@@ -38,27 +35,57 @@ export function readSeconds(text: string): number | undefined {
   return Math.round(total) / 1_000
 }
 
-export type Path = readonly PropertyKey[]
+const quotedOrSpaces = new RegExp(`"[^"\\n]*"|'[^'\\n]*'|[ ${oddSpaces}]+`, 'g')
 
-/** The surroundings of the values of one site file. */
-export interface Reading {
-  readonly folder: string
-  /** The home folder of the user who reads the file. */
-  readonly home: string | undefined
-  /** Advises about a value that is used anyway. */
-  doubt(path: Path, problem: string): void
-  /** The error for a value that has no certain meaning. */
-  refuse(path: Path, problem: string): Error
+/** Replaces no-break spaces that indent or separate. Those within a text may be meant: a page can contain them. */
+export function replaceOddSpaces(yaml: string): string {
+  if (!new RegExp(`[${oddSpaces}]`).test(yaml)) return yaml
+  return yaml.replace(quotedOrSpaces, (found: string, at: number) => {
+    const [before, after] = [yaml[at - 1] ?? '\n', yaml[at + found.length] ?? '\n']
+    const separates: boolean = '\n:,-[{'.includes(before) || '\n#]}'.includes(after)
+    return separates && !/^["']/.test(found) ? ' '.repeat(found.length) : found
+  })
 }
 
-/** The full path of a file on the monitoring host. */
-export function resolveLocal(text: string, path: Path, { folder, home, doubt }: Reading): string {
-  const [, rest] = /^(?:~|\$HOME|\$\{HOME\})(\/.*|$)/.exec(text) ?? []
-  if (rest !== undefined || text.startsWith('~'))
-    doubt(path, 'write the full path: the home folder differs for the user of the monitoring system')
-  if (rest !== undefined) return home === undefined ? text : home + rest
-  // A director is named after the parts of `config` as they were typed.
-  const isKept: boolean =
-    text === '' || text.startsWith('/') || (path[0] === 'directors' && path[2] === 'config')
-  return isKept ? text : resolve(folder, text)
+export type PlacedMistake = SiteMistake & { readonly at: number }
+
+/** The values that are valid YAML, but probably not what their author meant. */
+export function findMistyped(document: Document): PlacedMistake[] {
+  const found: PlacedMistake[] = document.warnings
+    .filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
+    .map(({ pos: [at] }) => ({
+      at,
+      problem: 'YAML drops a word that begins with !',
+      hint: [fix('Write the value in quotes')],
+    }))
+  visit(document, {
+    Scalar(_, { source = '', type, range }) {
+      const mistake: SiteMistake | undefined = explainCharacters(source, type === 'PLAIN')
+      if (mistake !== undefined) found.push({ ...mistake, at: range?.[0] ?? 0 })
+    },
+  })
+  return found
+}
+
+function explainCharacters(text: string, isUnquoted: boolean): SiteMistake | undefined {
+  if (text.includes(undecodable))
+    return { problem: 'this text is not UTF-8', hint: [fix('Save the file as UTF-8')] }
+  if (isUnquoted && hasTypographicQuotes(text))
+    return {
+      problem: 'this text has typographic quotes',
+      hint: [fix('Replace them with ". If they belong to the text, write " around it')],
+    }
+  return undefined
+}
+
+/** YAML would turn the name `01` into 1, and the text `1.10` into 1.1. */
+export function keepSpelling(document: Document): void {
+  visit(document, {
+    Scalar(place, node) {
+      const { value, source } = node
+      if (source === undefined || value === null || typeof value === 'string' || typeof value === 'symbol')
+        return
+      node.value = place === 'key' ? source : new Unquoted(source, value)
+    },
+  })
 }

@@ -304,5 +304,4 @@ export type SiteQuestion = z.output<typeof question>
 export type SiteVip = z.output<typeof vip>
 export type SiteService = z.output<typeof service>
 
-/** A site of default values. */
 export const emptySite: Site = siteSchema.parse({})

@@ -22,7 +22,6 @@ export function findSshPort(site: Site): number | undefined {
   return Number(findOption('Port', site)) || site.ssh.port
 }
 
-/** The port of one host, if it has its own. */
 export function findOwnPort(host: string, site: Site): number | undefined {
   const { ports = {} } = site[site.transport]
   return Object.hasOwn(ports, host) ? ports[host] : undefined

@@ -2,16 +2,14 @@
 
 import { parseTypedHost } from '../../core/typed-host.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { DirectorsOptions } from './directors-options.ts'
-
-type Naming = Pick<DirectorsOptions, 'config' | 'site' | 'ssh'>
+import type { NamingOptions } from './directors-options.ts'
 
 export const siteEnding: RegExp = /\.ya?ml$/
 /** Bytes. */
 const sampleSize: number = 65_536
 
 /** Splits `lvs1,lvs2`, and adds the options that `shop.yaml` and `ssh://lvs1` imply. */
-export async function expandWords<Options extends Naming>(given: Options, probes: Probes): Promise<Options> {
+export async function expandWords<Given extends NamingOptions>(given: Given, probes: Probes): Promise<Given> {
   const config: string[] = []
   let { site, ssh } = given
   for (const typed of given.config) {

@@ -70,7 +70,8 @@ export function callOverTcp(
   given: SiteService = {},
   general: SiteOptions = {},
 ): Call {
-  const [{ block }, { vip, port }] = [service, endpoint]
+  const { block } = service
+  const { vip, port } = endpoint
   const { realServers } = block
   const checkers = realServers.flatMap(server => server.checkers)
   const has = (type: string) => checkers.some(checker => checker.type === type)

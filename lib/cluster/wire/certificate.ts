@@ -18,9 +18,8 @@ export type Chain = TypeOf<typeof chainSchema>
 
 /** The days of -C. With `state`, the user has chosen another one for the rule. */
 export const limitsSchema = z.object({ warning: amount, critical: amount, state: state.optional() })
-export type Limits = TypeOf<typeof limitsSchema>
 
-const certificateSchema = z.object({
+export const certificateSchema = z.object({
   /** As formatService() writes it. */
   service: name,
   /** A real server or a director. undefined: the VIP. */
@@ -33,12 +32,3 @@ const certificateSchema = z.object({
 })
 /** The certificate of a service in one place. */
 export type Certificate = TypeOf<typeof certificateSchema>
-
-/** A damaged text contains none. */
-export function readCertificates(text: string): readonly Certificate[] {
-  try {
-    return z.array(certificateSchema).parse(JSON.parse(text))
-  } catch {
-    return []
-  }
-}

@@ -16,7 +16,7 @@ export function findLine(output: string): string {
 }
 
 /** A later agent may add keys. Any other change needs a new number. */
-export interface Format {
+interface AnswerFormat {
   /** The key that contains the number. */
   readonly key: string
   readonly number: number
@@ -30,7 +30,7 @@ const refusal = z.object({ text: longText, actions: actions.optional() }).option
  * The content of an answer, which its own schema must still check. Returns undefined if the output is not an answer.
  * @param format the results of checks have none, and their own schema reads their `problem`
  */
-export function readEnvelope(output: string, format?: Format): Outcome<unknown> | undefined {
+export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unknown> | undefined {
   try {
     const sent = JSON.parse(findLine(output))
     if (format !== undefined) {

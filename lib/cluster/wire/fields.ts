@@ -85,3 +85,12 @@ export const managerSchema = z
   .partial()
   .optional()
   .catch(undefined)
+
+/** Reads a list that an earlier run has stored as JSON. A damaged text contains no item. */
+export function readStoredList<Item>(schema: z.ZodType<Item[]>, stored: string): Item[] {
+  try {
+    return schema.parse(JSON.parse(stored))
+  } catch {
+    return []
+  }
+}

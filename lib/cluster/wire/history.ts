@@ -28,7 +28,7 @@ export interface Heading {
   readonly verdict: string
 }
 
-export interface StoredLook {
+interface StoredLook {
   readonly name: string
   readonly bytes: number
 }

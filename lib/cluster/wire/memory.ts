@@ -125,11 +125,8 @@ function toState(value: unknown): State {
 }
 
 function toLevels(value: unknown): Levels {
-  return new Map(
-    toList(value)
-      .map(toList)
-      .map(([key, state]) => [toText(key), toState(state)]),
-  )
+  const pairs = toList(value).map(toList)
+  return new Map(pairs.map(([key, state]) => [toText(key), toState(state)]))
 }
 
 function toNotice(value: unknown): Notice {

@@ -61,10 +61,8 @@ function visit(value: unknown, replace: (text: string) => string): unknown {
   // Their sentences contain the same words.
   const isRepeated: boolean =
     rule === 'log-repeats' || /^keepalived reports an error/.test(Object(value).text)
-  return visitKeys(
-    isRepeated && values ? { ...value, values: { ...values, logged: undefined } } : value,
-    replace,
-  )
+  const kept = isRepeated && values ? { ...value, values: { ...values, logged: undefined } } : value
+  return visitKeys(kept, replace)
 }
 
 function visitKeys(value: object, replace: (text: string) => string): object {

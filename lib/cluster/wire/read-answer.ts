@@ -10,7 +10,7 @@ export const answerSchema = lookSchema.pick({ problem: true, began: true, ended:
   reports: z.array(sentReport).max(2_000),
   view: sentView.optional(),
 })
-export type AgentAnswer = TypeOf<typeof answerSchema>
+type AgentAnswer = TypeOf<typeof answerSchema>
 
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
 export function readAnswer(output: string): AgentAnswer | undefined {

@@ -12,17 +12,15 @@ export class TooLarge extends RangeError {}
 export function pack(text: string): string {
   // A higher quality prepares large tables, and saves a short text only a few bytes.
   const quality: number = text.length < 4_096 ? 2 : 5
-  return brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }).toString(
-    'base64',
-  )
+  const params = { [constants.BROTLI_PARAM_QUALITY]: quality }
+  return brotliCompressSync(text, { params }).toString('base64')
 }
 
 /** @throws if it is damaged, or too large to parse */
 export function unpack(packed: string): string {
   try {
-    const text = brotliDecompressSync(Buffer.from(packed, 'base64'), {
-      maxOutputLength: limits.bytes,
-    }).toString()
+    const bytes = Buffer.from(packed, 'base64')
+    const text = brotliDecompressSync(bytes, { maxOutputLength: limits.bytes }).toString()
     // Each object costs far more memory than its two characters.
     if (text.matchAll(/[[{]/g).drop(limits.objects).next().done) return text
   } catch (error) {

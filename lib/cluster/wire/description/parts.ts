@@ -31,7 +31,7 @@ const setting = z.object({
   ...realServer.shape,
   ...checker.shape,
 })
-type Setting = TypeOf<typeof setting>
+type BlockSetting = TypeOf<typeof setting>
 /** Most blocks have the same settings. So each is sent once, and the blocks have its number, in the order of the model. */
 const balancingSchema = z.tuple([list(setting, 200_000), list(z.int().min(0), 400_000)])
 
@@ -42,7 +42,7 @@ const ofAdditions: ReadonlySet<string> = new Set(
 /** @param model it has only declared keys */
 export function packParts(model: DescribedModel): Parts {
   const { global, instances, virtualServers } = model
-  const settings = virtualServers.flatMap((block): Setting[] => [
+  const settings = virtualServers.flatMap((block): BlockSetting[] => [
     { ...block.sorryServer, ...block },
     ...block.realServers.flatMap(server => [server, ...server.checkers]),
   ])
@@ -79,7 +79,7 @@ function addCandidates(model: DescribedModel, packed: string): DescribedModel {
 function addBalancing(model: DescribedModel, packed: string): DescribedModel {
   const [settings, numbers] = balancingSchema.parse(JSON.parse(unpack(packed)))
   const rest = numbers.values()
-  const takeNext = (): Setting => {
+  const takeNext = (): BlockSetting => {
     const found = settings[rest.next().value ?? -1]
     if (found === undefined) throw new RangeError('a block has no settings')
     return found

@@ -10,23 +10,21 @@ import { packedParts, unpackParts } from './parts.ts'
 const content = sentSchema.extend(packedParts.shape)
 
 /** The same text gives the same object, so that a caller sees at once that a model is unchanged. */
-export type Models = Map<string, DescribedModel>
+export type ModelCache = Map<string, DescribedModel>
 
 /** Reads what writeDescription() has written on another host. Returns undefined for anything else. */
 export function readDescription(
   output: string,
-  models: Models = new Map(),
+  models: ModelCache = new Map(),
 ): Outcome<Description> | undefined {
   const sent = readEnvelope(output, { key: 'format', number: descriptionFormat, noun: 'description' })
   if (sent === undefined) return explainCut(findLine(output))
   if (!sent.ok) return sent
   try {
     const { model, candidates, balancing, ...rest } = content.parse(sent.value)
+    const key = `${model} ${candidates} ${balancing}`
     const unpack = () => unpackParts({ model, candidates, balancing })
-    return success({
-      ...rest,
-      model: models.getOrInsertComputed(`${model} ${candidates} ${balancing}`, unpack),
-    })
+    return success({ ...rest, model: models.getOrInsertComputed(key, unpack) })
   } catch (error) {
     if (error instanceof TooLarge)
       return failure('missing', error.message, [fix('Split the cluster into smaller ones')])
