@@ -1,20 +1,25 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { measureCluster } from '../../lib/cluster/tell/measurements.ts'
+import { countCertificateDays, listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'
-const find = (facts: Look, key: string) =>
-  measureCluster(makeCluster(facts)).services.find(each => each.key === key)
+const findTables = (facts: Look, key: string) =>
+  listTables(makeCluster(facts)).filter(({ service }) => service === key)
+const find = (facts: Look, key: string) => {
+  const cluster = makeCluster(facts)
+  const service = cluster.services.find(each => each.key === key)
+  return service && { ...service, certificateDays: countCertificateDays(service, cluster) }
+}
 const change = (facts: Look, host: string, own: Partial<View>): Look => ({
   ...facts,
   views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
 })
 
 test('the table of the director with the VIP comes first', () => {
-  const list = (facts: Look) => find(facts, web)?.tables.map(each => [each.host, each.isActive])
+  const list = (facts: Look) => findTables(facts, web).map(each => [each.director, each.isActive])
   expect(list(healthy)).toEqual([
     ['d1', true],
     ['d2', false],
@@ -26,10 +31,10 @@ test('the table of the director with the VIP comes first', () => {
 })
 
 test('a real server that keepalived has removed is down, and has neither weight nor connections', () => {
-  const servers = find(recorded('real-server-gone'), web)?.tables[0]?.servers ?? []
+  const servers = findTables(recorded('real-server-gone'), web)[0]?.servers ?? []
   const [down, ...others] = servers.filter(({ isUp }) => !isUp)
   expect(others).toEqual([])
-  expect(down).toEqual({ ...down, configuredWeight: 1, weight: undefined, connections: undefined })
+  expect(down).toEqual({ ...down, configuredWeight: 1, weight: undefined, entries: undefined })
 })
 
 test('a service has its time and the days of its certificate', () => {
@@ -44,8 +49,10 @@ test('a service has its time and the days of its certificate', () => {
 
 test('a virtual server that only the kernel has comes last', () => {
   const facts = recorded('virtual-server-added-by-hand')
-  const added = measureCluster(makeCluster(facts)).services.slice(facts.layout.services.length)
-  expect(added.map(({ tables }) => tables.map(({ host }) => host))).toEqual([['d1']])
+  const known = new Set(facts.layout.services.map(({ key }) => key))
+  const tables = listTables(makeCluster(facts))
+  const added = tables.slice(tables.findIndex(({ service }) => !known.has(service)))
+  expect(added.map(({ director, service }) => [director, known.has(service)])).toEqual([['d1', false]])
 })
 
 describe('connections', () => {
@@ -60,9 +67,9 @@ describe('connections', () => {
     },
   ]
   const list = (facts: Look) =>
-    find(facts, web)
-      ?.tables[0]?.servers.slice(0, 2)
-      .map(each => [each.name, each.isUp, each.connections, each.activeConnections, each.totalConnections])
+    findTables(facts, web)[0]
+      ?.servers.slice(0, 2)
+      .map(each => [each.name, each.isUp, each.entries, each.connections, each.total])
 
   test('follow the order of the table', () => {
     const traffic = { connections: 90, packetsIn: 1, packetsOut: 0, bytesIn: 60, bytesOut: 0 }
@@ -109,7 +116,7 @@ describe('the last takeover', () => {
       },
       { host: 'd2', instances: [{ ...instance, role, past: { upsets: [], idle } }] },
     ]
-    return measureCluster(makeCluster({ ...healthy, began: healthy.ended - duration, views })).takeovers.map(
+    return listTakeovers(makeCluster({ ...healthy, began: healthy.ended - duration, views })).map(
       ({ time, kind }) => [time, kind],
     )
   }
@@ -165,8 +172,10 @@ test('a real server that answers as the sorry server is not up', () => {
     const table: View['table'] = [
       { key: web, scheduler: 'rr', hasSorryTwin, servers: [[twin.address, 80, 'DR', 1, 0]] },
     ]
-    const own = find(change({ ...healthy, layout: { ...healthy.layout, services } }, 'd1', { table }), web)
-      ?.tables[0]
+    const own = findTables(
+      change({ ...healthy, layout: { ...healthy.layout, services } }, 'd1', { table }),
+      web,
+    )[0]
     return { isSorryActive: own?.isSorryActive, up: own?.servers.filter(({ isUp }) => isUp).length }
   }
   expect(measure()).toEqual({ isSorryActive: false, up: 1 })

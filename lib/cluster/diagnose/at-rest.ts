@@ -9,6 +9,7 @@ import { type Cluster, hasConfiguration } from '../model/cluster.ts'
 import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
+import { listProxyTrees } from '../model/trees.ts'
 import { predictFailures } from '../predict/failures.ts'
 import { makeOutlook, type Outlook } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
@@ -35,8 +36,8 @@ export function foreseeAtRest(cluster: Cluster, faults: readonly Fault[]): Resti
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
   if (isDisturbed(cluster, faults)) return undefined
   if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
-  const older = directors.filter(each => !hasDescribedTrackers(each))
-  if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(older)] }
+  const older = directors.flatMap(each => (hasDescribedTrackers(each) ? [] : each.name))
+  if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(joinWords(older, 3))] }
 
   const hasRoles = directors.every(({ instances }) => instances.or(undefined) !== undefined)
   if ((hasRoles && !isSettled(cluster)) || isTakeoverDue(cluster)) return undefined
@@ -128,9 +129,7 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
   )
-  for (const { servers, services } of cluster.trees.flatMap(({ balancer, pools }) =>
-    balancer.proxy ? pools : [],
-  ))
+  for (const { servers, services } of listProxyTrees(cluster).flatMap(({ pools }) => pools))
     if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
       for (const key of services) draining.add(key)
   // A back end is drained on one director after the other.
@@ -153,11 +152,7 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
   )
 }
 
-function describeOlder(directors: readonly Director[]): Gap {
-  const names = joinWords(
-    directors.map(({ name }) => name),
-    3,
-  )
+function describeOlder(names: string): Gap {
   return {
     subject,
     reason: `the trackers of ${names} are unknown`,

@@ -4,10 +4,7 @@ import { hasTrait } from '../rules/rule-index.ts'
 import type { Fault, Harm, Target } from './fault.ts'
 
 /** Returns the search for the worst harm to each target. Its result is empty if clients do not feel a fault. */
-export function indexHarms({
-  services,
-  vips,
-}: Parts): (fault: Pick<Fault, 'hurting' | 'alike' | 'consequences'>) => Harm[] {
+export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harms'>) => Harm[] {
   const listVipsWithout = (some: readonly Service[]) =>
     new Set(vips.map(({ address }) => address)).difference(new Set(some.map(({ vip }) => vip)))
   const all: readonly Target[] = [...services, ...listVipsWithout(services)]

@@ -3,8 +3,10 @@
 import { locateDefect } from '../../balancers/defect.ts'
 import { isUsable } from '../../balancers/tree.ts'
 import type { Cluster } from '../model/cluster.ts'
+import { isUnanswered } from '../model/out-of-reach.ts'
 import type { Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
+import { listProxyTrees } from '../model/trees.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { CutOff, Fault, SignOfLife } from './fault.ts'
 import { listUsed } from './health-checks.ts'
@@ -49,7 +51,7 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
     ? values.witnesses === undefined && values.defect !== undefined && locateDefect(values.defect) === 'way'
     : check === 'check_ipvs_drift' &&
       values.reachedByOtherDirector === undefined &&
-      `${values.failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
+      isUnanswered(values.failure)
   return isSilence ? [...servers] : []
 }
 
@@ -78,7 +80,7 @@ function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined 
 
 /** The director on which a host passes a health check. */
 function findPassingCheck(name: string, cluster: Cluster): string | undefined {
-  const { directors, services, trees, problems, index } = cluster
+  const { directors, services, problems, index } = cluster
   if (problems.some(({ rule, servers }) => rule === 'failed-server-used' && servers?.has(name)))
     return undefined
   // keepalived may not have noticed a failure yet. But then some connections through the VIP would fail.
@@ -91,8 +93,8 @@ function findPassingCheck(name: string, cluster: Cluster): string | undefined {
         : [],
     ),
   )
-  const behindProxies = trees.flatMap(({ director, balancer, pools }) =>
-    balancer.proxy ? pools.flatMap(({ servers }) => servers.map(server => ({ director, server }))) : [],
+  const behindProxies = listProxyTrees(cluster).flatMap(({ director, pools }) =>
+    pools.flatMap(({ servers }) => servers.map(server => ({ director, server }))),
   )
   const hosts = new Set(behindProxies.flatMap(({ server }) => (server.name === name ? [server.host] : [])))
   const passing = new Set(

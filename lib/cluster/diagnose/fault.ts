@@ -4,7 +4,7 @@ import type { State } from '../../core/state.ts'
 import type { Service } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import type { Standing } from '../wire/answer.ts'
-import type { Reason } from './stay/reason.ts'
+import type { StayReason } from './stay/reason.ts'
 
 /** One fault, with everything that the checks report about it. */
 export interface Fault {
@@ -68,7 +68,7 @@ export interface Stay {
   readonly instance: string
   /** The script that should have started the service, or moved its address. */
   readonly notify?: NonNullable<Standing['notify']> & { readonly task: 'service' | 'address' }
-  readonly reason?: Reason
+  readonly reason?: StayReason
   /** Why a usual tracked script would not help: it would fail on each standby, or its request would not meet the fault. */
   readonly caveat?: 'started by notify' | 'fault before the socket'
 }

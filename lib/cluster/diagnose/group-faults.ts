@@ -1,4 +1,5 @@
 import { worstImpact } from '../../core/finding.ts'
+import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -83,13 +84,13 @@ function isWebsiteInDowntime({ values }: Statement): boolean {
 }
 
 /** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
-function groupByFault(unsorted: readonly Statement[]): Statement[][] {
+function groupByFault(unsorted: readonly Statement[]): NonEmpty<Statement>[] {
   const causes = unsorted.toSorted(byState)
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
   const standsFor = (each: Statement) =>
     (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??
     each
-  return [...Map.groupBy(causes, each => keyOf(standsFor(each))).values()]
+  return groupAlike(causes, each => keyOf(standsFor(each)))
 }
 
 function byState(one: Statement, other: Statement): number {

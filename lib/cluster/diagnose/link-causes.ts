@@ -1,15 +1,15 @@
 import { isNamed } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
+import { severity } from '../../core/state.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import { doClientsNotice, isOutage, type Statement } from '../model/problem.ts'
-import { isMistakeInFile } from '../rules/rule-index.ts'
+import { findRule, isMisreading, isMistakeInFile } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/address-index.ts'
 import { doOverlap, Graph, isShared, type Node } from './graph.ts'
-import { indexMisreadings } from './misreadings.ts'
 
 /** A problem on something that a symptom depends on. */
-export interface Link {
+export interface CauseLink {
   readonly cause: Statement
   /** `none`: its rule says that it cannot be the cause. */
   readonly certainty: 'certain' | 'possible' | 'none'
@@ -19,7 +19,7 @@ export interface Link {
 
 /** A statement needs a cause for each of its services or VIPs. It is explained if all of them have one. */
 export interface Need {
-  readonly links: readonly Link[]
+  readonly links: readonly CauseLink[]
   /** Each of these real servers needs a cause, unless one cause concerns them all. */
   readonly servers: ReadonlySet<string>
 }
@@ -81,7 +81,7 @@ export function linkCauses(cluster: Cluster): Map<Statement, Need[]> {
 }
 
 /** The server has answered, so only a way back that skips the director explains a wrong source address. */
-function skipsDirector({ cause: { breaks = [] } }: Link): boolean {
+function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
   return breaks.includes('gateway')
 }
 
@@ -163,7 +163,7 @@ function canEndService(mistake: Statement, { values }: Statement): boolean {
   return mistake.state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
 }
 
-function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement): Link {
+function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement): CauseLink {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
   if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
   // A notify script is not tracked.
@@ -179,7 +179,7 @@ function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement)
 }
 
 /** For the effects that a rule names itself. */
-function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Service>): Link | undefined {
+function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Service>): CauseLink | undefined {
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
   const isOfHost = ({ place, peer }: Statement) =>
@@ -195,7 +195,7 @@ function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Serv
   return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
 }
 
-function linkMisreading(cause: Statement, difference: Statement): Link | undefined {
+function linkMisreading(cause: Statement, difference: Statement): CauseLink | undefined {
   if (isNamed(difference, cause)) return undefined
   return { cause, certainty: cause.state === 'CRITICAL' ? 'certain' : 'possible' }
 }
@@ -212,4 +212,44 @@ function listNeeded(
   return needsAll
     ? new Set([...services].flatMap(each => index.serversOf(each)))
     : (symptom.servers ?? new Set())
+}
+
+/**
+ * Returns a search for the mistakes in one file that may make it differ from the other: keepalived loses what it cannot read.
+ * A lesser mistake does not count, because it would hide the difference.
+ */
+function indexMisreadings(
+  statements: readonly Statement[],
+): (difference: Statement, share: Subjects<Service>) => Statement[] {
+  const ofHost = Map.groupBy(
+    statements.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
+    ({ host }) => host,
+  )
+  const listOwn = (host: string, other: string, share: Subjects<Service>): Statement[] => {
+    const [here = [], there = []] = [host, other].map(name =>
+      ofHost.get(name)?.filter(each => concerns(each, share)),
+    )
+    return here.filter(({ rule }) => !there.some(each => each.rule === rule))
+  }
+  return ({ host, peer, state, values: { missingFrom } }, share) =>
+    peer === undefined
+      ? []
+      : [
+          ...(missingFrom === 'peer' ? [] : listOwn(host, peer, share)),
+          ...(missingFrom === 'own' ? [] : listOwn(peer, host, share)),
+        ].filter(each => severity(each.state) <= severity(state))
+}
+
+/** A mistake stays in its block, unless its rule says otherwise. */
+function concerns(mistake: Statement, share: Subjects<Service>): boolean {
+  if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
+  const isOfInstance = ({ instances, services }: Subjects<Service>) =>
+    instances !== undefined && services === undefined
+  const isInBlock = ({ instances, services }: Subjects<Service>) => (instances ?? services) !== undefined
+  return (
+    isInBlock(mistake) &&
+    isInBlock(share) &&
+    isOfInstance(mistake) === isOfInstance(share) &&
+    doOverlap(mistake, share, ['instances', 'vips', 'services', 'servers'])
+  )
 }

@@ -1,8 +1,7 @@
 import type { Cluster } from '../model/cluster.ts'
 import { places, type Statement } from '../model/problem.ts'
-import { type Link, linkCauses, type Need } from './link-causes.ts'
+import { type CauseLink, linkCauses, type Need } from './link-causes.ts'
 
-/** Where a statement comes from. */
 interface Origin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
   readonly causes: ReadonlySet<Statement>
@@ -54,12 +53,12 @@ export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
   return origins
 }
 
-const isCertain = ({ certainty }: Link): boolean => certainty === 'certain'
-const isPossible = ({ certainty }: Link): boolean => certainty !== 'none'
+const isCertain = ({ certainty }: CauseLink): boolean => certainty === 'certain'
+const isPossible = ({ certainty }: CauseLink): boolean => certainty !== 'none'
 
 /** The links that fill all needs; undefined if one stays open. */
-function fill(needs: readonly Need[], counts: (link: Link) => boolean): Link[] | undefined {
-  const used: Link[][] = []
+function fill(needs: readonly Need[], counts: (link: CauseLink) => boolean): CauseLink[] | undefined {
+  const used: CauseLink[][] = []
   for (const need of needs) {
     const links = need.links.filter(counts)
     // If no packet gets as far as the real servers, their faults are not the cause.

@@ -82,26 +82,17 @@ function makeParts(look: Look): Parts {
   const { directors, realServers } = listHosts(look, findVip)
   const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
   const leaderships = findLeaderships(look, directors)
-  const { services, trees } = makeServices(look, {
-    directors,
-    realServers,
-    findDirector,
-    findVip,
-    leaderships,
-  })
+  const finders = { directors, realServers, findDirector, findVip, leaderships }
+  const { services, trees } = makeServices(look, finders)
   return {
+    ...finders,
     name: layout.name,
     isOneHost: layout.isOneHost === true,
-    directors,
-    realServers,
     trees,
     vips: layout.vips.map(findVip),
     services,
     instances: layout.instances ?? [],
-    leaderships,
     index: new AddressIndex({ ...layout, services }),
-    findDirector,
-    findVip,
   }
 }
 

@@ -4,8 +4,7 @@ import type { Instance, Report, View } from '../wire/answer.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Look, Source } from '../wire/look.ts'
 import { listDrops } from './filtered-adverts.ts'
-import { Observation } from './observation.ts'
-import type { ObservedInstance, Parts, RealServer } from './parts.ts'
+import { type Director, Observation, type ObservedInstance, type Parts, type RealServer } from './parts.ts'
 
 export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'directors' | 'realServers'> {
   const { layout, planned = [] } = look
@@ -19,36 +18,32 @@ export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'd
       ...named,
       isPlanned: planned.includes(named.name),
       isUp: observeUp(view, reports),
-      agent: new Observation(agentAnswers, 'its agent was not asked'),
-      answersPing: new Observation(answersPing, 'no ping has a result'),
+      agent: new Observation(agentAnswers),
+      answersPing: new Observation(answersPing),
       filterGrant: reports.find(({ filterGrant }) => filterGrant !== undefined)?.filterGrant,
       sockets: view?.services ?? [],
       ...readRealServer(reports.flatMap(({ observed }) => observed ?? [])),
     }
   }
   const floating = (layout.floating ?? []).flatMap(({ address }) => findVip(address).holders)
-  return {
-    directors: layout.directors.map(each => ({
-      ...makeHost(each),
-      ...readConfiguration(each.name, look),
-      ...readDirector(
-        views.get(each.name),
-        reportsOf.get(each.name) ?? [],
-        floating.includes(each.name),
-        look,
-      ),
-    })),
-    realServers: layout.realServers.map(makeHost),
+  const makeDirector = (named: NamedHost): Director => {
+    const { name } = named
+    return {
+      ...makeHost(named),
+      ...readConfiguration(name, look),
+      ...readDirector(views.get(name), reportsOf.get(name) ?? [], floating.includes(name), look),
+    }
   }
+  return { directors: layout.directors.map(makeDirector), realServers: layout.realServers.map(makeHost) }
 }
 
-function joinFacts(reports: readonly Report[]): Observed {
+export function joinFacts(reports: readonly Report[]): Observed {
   return joinObserved(reports.flatMap(({ observed }) => observed ?? []))
 }
 
 /** A host is down if neither its host check nor its agent gets an answer. */
 export function observeUp(view: View | undefined, reports: readonly Report[]): Observation {
-  return new Observation(view ? true : joinFacts(reports).isUp, 'its agent has not answered')
+  return new Observation(view ? true : joinFacts(reports).isUp)
 }
 
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Look) {
@@ -72,34 +67,28 @@ function readDirector(
   holdsFloating: boolean,
   look: Look,
 ) {
-  const { instances, table, kernel, counters, history, clock = { ahead: 0, error: 0 } } = view ?? {}
+  const { instances, table, kernel, history, clock = { ahead: 0, error: 0 } } = view ?? {}
   const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
-  const unsent = 'its agent has not sent it'
   const runs: boolean | undefined =
     instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
   const isUnheard: boolean = view !== undefined && listDrops(view, look.views).length > 0
   return {
-    keepalived: new Observation(runs, 'it has not reported its roles'),
+    keepalived: new Observation(runs),
     manager: view?.manager,
     programs: view?.programs?.map(({ pools: _pools, websites: _websites, ...program }) => program) ?? [],
-    instances: new Observation(
-      instances?.map(each => markFollower(each, failing, look.leaderScripts ?? [])),
-      'it has not reported its roles',
-    ),
+    instances: new Observation(instances?.map(each => markFollower(each, failing, look.leaderScripts ?? []))),
     failing,
     stuck,
     lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,
     isActive:
       holdsFloating || instances?.length === 0 || instances?.some(({ held }) => held.length > 0) === true,
-    table: new Observation(table && new Map(table.map(row => [row.key, row])), unsent),
-    hasConnections: kernel?.services !== undefined || facts.countsConnections === true,
-    kernel: new Observation(kernel, unsent),
+    table: new Observation(table && new Map(table.map(row => [row.key, row]))),
+    kernel: new Observation(kernel),
     links: view?.links,
-    counters: new Observation(counters, unsent),
     lacksSyncDaemon: facts.lacksSyncDaemon === true,
     shares: reports.flatMap(({ shares = [] }) => shares),
     whyNoServices: view?.whyNoServices,
-    history: new Observation(history, unsent),
+    history: new Observation(history),
     // A difference that the measurement cannot prove is not corrected. A log is often exact only to a second.
     clock: { ...clock, ahead: Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0 },
   }
@@ -130,13 +119,13 @@ function readRealServer(
 ): Pick<RealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
   const holdsOnce = (fact: 'listens' | 'usesGatewayVip'): Observation => {
     const known: boolean[] = all.flatMap(each => each[fact] ?? [])
-    return new Observation(known.length === 0 ? undefined : known.includes(true), 'no agent has reported it')
+    return new Observation(known.length === 0 ? undefined : known.includes(true))
   }
   const vips = all.flatMap(each => each.vips ?? [])
   return {
     listens: holdsOnce('listens'),
     usesGatewayVip: holdsOnce('usesGatewayVip'),
-    binding: new Observation(findBinding(vips), 'no agent has reported them'),
+    binding: new Observation(findBinding(vips)),
     ...(vips.some(({ elsewhere }) => elsewhere > 0) && { hasVipsElsewhere: true }),
   }
 }

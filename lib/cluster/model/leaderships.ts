@@ -4,7 +4,7 @@ import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived
 import type { Tracked } from '../../simulation/situation.ts'
 import type { Instance } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
-import type { Candidate, Director, Leadership } from './parts.ts'
+import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 
 export function findLeaderships({ leaderScripts }: Look, directors: readonly Director[]): Leadership[] {
   return [...new Set(leaderScripts)].map(script => ({
@@ -26,7 +26,7 @@ export function listFollowers(
   return instances.filter(each => tracks(each) || grouped.has(each.name))
 }
 
-function readCandidate(director: Director, script: string): Candidate | undefined {
+function readCandidate(director: Director, script: string): LeaderCandidate | undefined {
   if (!director.isUp.or(true)) return undefined
   const isScript = ({ kind, name }: Tracked): boolean => kind === 'script' && name === script
   const failures = director.failing.filter(isScript)
@@ -41,7 +41,7 @@ function readCandidate(director: Director, script: string): Candidate | undefine
   if (instances?.length === 0) return undefined
   const { state = 'unknown', weight } = instances?.map(findTracker).find(Boolean) ?? {}
   const isHolder: boolean = instances?.some(({ role }) => role === 'MASTER') === true
-  const findRole = (): Candidate['role'] => {
+  const findRole = (): LeaderCandidate['role'] => {
     if (instances === undefined || instances.some(({ role }) => role === 'stopped') || state === 'not run')
       return 'unknown'
     if (state === 'fails' || failures.length > 0) return 'follower'

@@ -1,14 +1,21 @@
 /**
  * The monitoring host may have no way into the network of the real servers. Its silence is no fault while the directors
- * work there: it becomes a gap.
+ * work there: it becomes a gap. A host whose agent answers is not silent either.
  */
 
+import { report as reportOfDirector } from '../../checks/lvs-director/from-outside/rules.ts'
+import { remoteRules } from '../../checks/lvs-realserver/from-outside/rules.ts'
 import { fix } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
+import { type Finding, makeReporter, override } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
+import { groupAlike } from '../../core/group-alike.ts'
+import { say, thisHost } from '../../core/phrase.ts'
 import { worst } from '../../core/state.ts'
 import { networkOf } from '../../core/subnet.ts'
+import type { KnownValues } from '../../core/values.ts'
 import { usualPrefix } from '../../simulation/ipvs/gateways.ts'
+import { summarize } from '../agent/summarize.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
@@ -91,14 +98,11 @@ function listUnreached(silences: ReadonlyMap<string, SentProblem>, parts: Parts,
   // In a large cluster only suspects are asked. Without NAT, their silence says nothing about their network.
   const tried = new Set(look.reports.map(({ host }) => host))
   const sampled = new Set(parts.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
-  const networks = Map.groupBy(
-    parts.realServers.filter(
-      each => asked.has(each.name) && (each.isBehindNat || !sampled.has(findNetwork(each))),
-    ),
-    findNetwork,
+  const witnesses = parts.realServers.filter(
+    each => asked.has(each.name) && (each.isBehindNat || !sampled.has(findNetwork(each))),
   )
   const reached: ReadonlySet<string> = listReached(parts, look)
-  return [...networks.values()].flatMap(servers => {
+  return groupAlike(witnesses, findNetwork).flatMap(servers => {
     // With DR and TUN, a packet filter that only drops ping stays a WARNING.
     const isHeard = ({ name, agent, isBehindNat }: RealServer): boolean =>
       !silences.has(name) || (agent.or(false) && !isBehindNat)
@@ -111,8 +115,10 @@ function listUnreached(silences: ReadonlyMap<string, SentProblem>, parts: Parts,
   })
 }
 
-/** Failures of a health check without any answer. */
-const unanswered: readonly string[] = ['silent', 'no-ping', 'no-host']
+/** The failures of a health check, such as `silent,no-ping`, show no answer at all. */
+export function isUnanswered(failure: KnownValues['failure']): boolean {
+  return `${failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
+}
 
 /** The names of the real servers that answer the directors, even if only with an error. */
 function listReached({ directors, services, index }: Parts, { reports }: Look): Set<string> {
@@ -131,9 +137,7 @@ function listReached({ directors, services, index }: Parts, { reports }: Look): 
   const refusing = reports
     .flatMap(({ check, problems }) => (check === 'check_ipvs_drift' ? problems : []))
     .flatMap(({ about, values: { failure } = {} }) =>
-      failure === undefined || `${failure}`.split(',').every(each => unanswered.includes(each))
-        ? []
-        : (about?.realServers ?? []),
+      failure === undefined || isUnanswered(failure) ? [] : (about?.realServers ?? []),
     )
   return new Set([...used, ...refusing].map(address => index.nameOf(address)))
 }
@@ -144,12 +148,7 @@ function isInner({ address, holders }: Vip, parts: Parts): boolean {
   const holder = findDirector(holders[0])
   if (services.some(({ vip }) => vip === address)) return false
   // judgeGateways() reports a gateway that no director has.
-  if (
-    listGateways(parts)
-      .values()
-      .some(each => each.includes(address))
-  )
-    return true
+  if ([...listGateways(parts).values()].some(each => each.includes(address))) return true
   if (holder === undefined) return false
   const all = holder.model.instances.flatMap(instance => {
     const group = holder.model.syncGroups.find(({ members }) =>
@@ -188,4 +187,37 @@ function dropDirectRequests(report: Report, isExcused: (address: string) => bool
   }))
   const state = worst(['OK', ...problems.map(each => each.state)])
   return { ...report, problems, state, observed: { ...report.observed, requests } }
+}
+
+/** A host whose agent has answered is up, although it may drop ping, or be behind a jump host. */
+export function trustAgents(look: Look): Look {
+  const answering = new Set(look.views.map(({ host }) => host))
+  const reports = look.reports.flatMap(each => (answering.has(each.host) ? correctHostCheck(each) : each))
+  return { ...look, reports }
+}
+
+function correctHostCheck(report: Report): Report | [] {
+  const { check, problems } = report
+  // Only ssh knows the aliases of its configuration.
+  if (report.observed?.isUnresolved) return []
+  // Older looks contain the corrected result.
+  const isUncorrected = ({ rule, variant }: SentProblem): boolean =>
+    hasTrait(rule, 'silent host') && variant !== 'up'
+  if (!problems.some(isUncorrected)) return report
+  const states = new Map(report.states?.map(({ rule, state }) => [rule, state]))
+  const corrected = problems.flatMap(each =>
+    isUncorrected(each) ? summarize(override(reportUp(check, each), states)).problems : each,
+  )
+  return { ...report, state: worst(['OK', ...corrected.map(({ state }) => state)]), problems: corrected }
+}
+
+function reportUp(check: string, { rule, about }: SentProblem): Finding {
+  const text = say`${thisHost} does not answer ping, but its agent answers, so it is up`
+  const facts = {
+    about,
+    actions: [fix('Accept ping from the monitoring host, also on the way there')],
+  }
+  if (check === 'check_lvs_director') return reportOfDirector('no-ping-reply', text, facts)
+  const ofRealServer = { ...facts, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
+  return makeReporter(remoteRules)(rule === 'unreachable' ? rule : 'no-reply', text, ofRealServer)
 }

@@ -8,7 +8,7 @@ import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
 import type { AddressIndex } from '../site/address-index.ts'
-import type { Counters, History, Instance, LocalService, SentProblem, View } from '../wire/answer.ts'
+import type { History, Instance, LocalService, SentProblem, View } from '../wire/answer.ts'
 import type { Description } from '../wire/description/description.ts'
 import type {
   ConfiguredInstance,
@@ -18,7 +18,20 @@ import type {
   VirtualService,
 } from '../wire/layout.ts'
 import type { DirectAnswer, Origin, Source } from '../wire/look.ts'
-import type { Observation } from './observation.ts'
+
+/** Something that a run may have seen. Nobody gets the value without saying what holds if it is unknown. */
+export class Observation<Value = boolean> {
+  readonly #value: Value | undefined
+
+  /** @param value undefined if it is unknown */
+  constructor(value: Value | undefined) {
+    this.#value = value
+  }
+
+  or<const Other>(ifUnknown: Other): Value | Other {
+    return this.#value ?? ifUnknown
+  }
+}
 
 export interface Parts {
   readonly name: string
@@ -40,7 +53,7 @@ export interface Parts {
   readonly findVip: (address: string | undefined) => Vip
 }
 
-export interface Host extends NamedHost {
+export interface RealServer extends NamedHost {
   readonly isPlanned: boolean
   readonly isUp: Observation
   /** Its agent has sent results. Unknown if nobody has asked it. */
@@ -50,9 +63,6 @@ export interface Host extends NamedHost {
   readonly filterGrant: string | undefined
   /** The services that it serves on a VIP of its own keepalived. */
   readonly sockets: readonly LocalService[]
-}
-
-export interface RealServer extends Host {
   /** A program listens for one of its services. */
   readonly listens: Observation
   /** With NAT: it routes its answers to a VIP, so they follow a failover. */
@@ -89,10 +99,7 @@ export interface Director
   readonly isActive: boolean
   /** By the keys of its virtual servers. */
   readonly table: Observation<ReadonlyMap<string, TableRow>>
-  /** Its table shows connections. `ipvsadm -S` has 0 for each real server. */
-  readonly hasConnections: boolean
   readonly kernel: Observation<Kernel>
-  readonly counters: Observation<readonly Counters[]>
   /** Its sync daemon should run, but does not. */
   readonly lacksSyncDaemon: boolean
   /** Advice about the shares of connections. */
@@ -159,10 +166,10 @@ export interface Service extends VirtualService, Tree {
 export interface Leadership {
   readonly script: string
   /** The directors that track it, and whose host is not down. */
-  readonly members: readonly Candidate[]
+  readonly members: readonly LeaderCandidate[]
 }
 
-export interface Candidate {
+export interface LeaderCandidate {
   readonly host: string
   /** The names of its instances that follow the script. */
   readonly instances: readonly string[]

@@ -1,35 +1,29 @@
 /** All passes from a look to the problems of its cluster, in their order. Each comment gives the reason for a place. */
 
-import { fix } from '../../core/action.ts'
 import type { State } from '../../core/state.ts'
-import { describeFailure } from '../agent/summarize.ts'
-import { emptyLayout } from '../site/layout.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Look, Source } from '../wire/look.ts'
+import type { Look } from '../wire/look.ts'
 import { upgradeLook } from '../wire/older-facts.ts'
 import { listDrops } from './filtered-adverts.ts'
-import { excuseUnreached } from './out-of-reach.ts'
-import { followOwnServers } from './own-servers.ts'
+import { followOwnServers, joinTwinMarks, refuseTwins } from './layout.ts'
+import { excuseUnreached, trustAgents } from './out-of-reach.ts'
 import type { Parts } from './parts.ts'
 import type { Statement } from './problem.ts'
 import { judgeAnnouncements } from './problems/announcements.ts'
+import { addStoppers, blameOwnService, blameRefusedProxy } from './problems/blame.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
 import { judgeGateways } from './problems/gateways.ts'
-import { trustAgents } from './problems/host-checks.ts'
 import { reportLapses } from './problems/lapses.ts'
 import { isOfFollower, judgeLeaderships } from './problems/leaders.ts'
 import { addLocalServices } from './problems/local-services.ts'
 import { judgeMovedAddresses } from './problems/moved-addresses.ts'
-import { blameRefusedProxy } from './problems/refused-proxy.ts'
 import { listStatements, toReport } from './problems/statements.ts'
-import { addStoppers, blameOwnService } from './problems/stoppers.ts'
 import { isLeftToScript } from './problems/table-scripts.ts'
 import { judgeTrees } from './problems/trees.ts'
 import { compareTunnels } from './problems/tunnels.ts'
 import { addOwnership } from './problems/vip-ownership.ts'
 import { addWitnesses } from './problems/witnesses.ts'
-import { joinTwinMarks } from './twin-marks.ts'
 
 /** One check sees one host. These passes correct what it could not know. */
 export function correctLook(taken: Look, makeParts: (look: Look) => Parts): Look {
@@ -107,21 +101,4 @@ function reportLostAdverts({ views }: Look): Report[] {
   return views.flatMap(view =>
     listDrops(view, views).map(problem => toReport(view.host, 'check_lvs_director', problem)),
   )
-}
-
-/** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
-function refuseTwins(look: Look): Look {
-  const { layout, began, ended, sources = [] } = look
-  const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
-  const keyOf = ({ description: each }: Source) =>
-    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
-  const [one, other] =
-    Map.groupBy(described, keyOf)
-      .values()
-      .find(({ length }) => length > 1) ?? []
-  if (one === undefined || other === undefined) return look
-  const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
-    fix('Name each director once, by its own address'),
-  ])
-  return { problem, layout: emptyLayout(layout.name), began, ended, reports: [], views: [] }
 }

@@ -3,8 +3,7 @@ import { hasTrait } from '../rules/rule-index.ts'
 import { AddressIndex } from '../site/address-index.ts'
 import type { DirectAnswer, Look } from '../wire/look.ts'
 import { isFollowerOf } from './leaderships.ts'
-import { Observation } from './observation.ts'
-import type { Branch, OwnTree, Parts, Service } from './parts.ts'
+import { type Branch, Observation, type OwnTree, type Parts, type Service } from './parts.ts'
 import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
 type Finders = Pick<Parts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
@@ -38,7 +37,7 @@ export function makeServices(look: Look, finders: Finders): Pick<Parts, 'service
       pools,
       findDirect: findDirect(configured.key),
       test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
-      answers: new Observation(judgeRequests(asked), 'no request through its VIP has a result'),
+      answers: new Observation(judgeRequests(asked)),
       answersOn: host => findAnswerOn(host, service, finders),
       direct: answers.get(configured.key)?.filter(each => !isRefusal(each)) ?? [],
       responseSeconds: results.flatMap(({ seconds }) => seconds ?? [])[0],
@@ -81,5 +80,5 @@ function findAnswerOn(host: string, service: Service, { findDirector, findVip }:
     const isOwn = usual === undefined ? seen?.socket === 'open' : usual.problem?.rule !== own.problem.rule
     return isOwn || (isOfService && !service.answers.or(true)) ? false : undefined
   }
-  return new Observation(judge(), 'no request shows what clients would get there')
+  return new Observation(judge())
 }

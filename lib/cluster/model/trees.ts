@@ -11,12 +11,14 @@ import {
   type Tree,
 } from '../../balancers/tree.ts'
 import { parseAddress } from '../../core/address.ts'
+import type { Observed } from '../../core/observed.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { AddressIndex } from '../site/address-index.ts'
 import type { Report, View } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
+import { joinFacts } from './hosts.ts'
 import type { Branch, Director, OwnTree, Parts, Service, Vip } from './parts.ts'
 
 interface Sources extends Pick<Parts, 'directors' | 'realServers'> {
@@ -39,7 +41,7 @@ export function listTrees(look: Look, sources: Sources): OwnTree[] {
       const own = { director: director.name, balancer: findBalancer(name), socket }
       return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed }
     })
-    return [...readIpvs(director, look.layout.services, reports, sources), ...proxies]
+    return [...readIpvs(view, look.layout.services, reports, director, sources), ...proxies]
   })
 }
 
@@ -53,13 +55,8 @@ function indexHosts(
   // All directors may have a floating address, or the address of a bridge for containers.
   const claims = directors.flatMap(({ name, addresses, description }) => {
     const seen = views.find(({ host }) => host === name)?.addresses ?? []
-    const own = new Set([
-      name,
-      description?.hostName,
-      ...addresses,
-      ...(description?.addresses ?? []),
-      ...seen,
-    ])
+    const { hostName, addresses: described = [] } = description ?? {}
+    const own = new Set([name, hostName, ...addresses, ...described, ...seen])
     return [...own].map(each => ({ address: each, name }))
   })
   const owners = Map.groupBy(claims, ({ address }) => address)
@@ -73,18 +70,20 @@ function indexHosts(
 }
 
 function readIpvs(
-  director: Director,
+  view: View | undefined,
   services: readonly VirtualService[],
   reports: readonly Report[],
+  director: Director,
   { index, findDirect }: Sources,
 ): OwnTree[] {
   const table = director.table.or(undefined)
   if (table === undefined) return []
-  const loads = director.kernel.or(undefined)?.services
+  const loads = view?.kernel?.services
   // The agent omits the virtual servers without an established connection.
   const open = loads && new Map(loads.map(each => [each.key, each.open]))
-  const counters = new Map(director.counters.or([]).map(each => [each.key, each]))
-  const withOtherRole = new Set(reports.flatMap(({ observed }) => observed?.withOtherRole ?? []))
+  const counters = new Map(view?.counters?.map(each => [each.key, each]))
+  const facts: Observed = joinFacts(reports)
+  const withOtherRole = new Set(facts.withOtherRole)
   const configured = new Map(services.map(each => [each.key, each]))
   const keys = new Set([
     ...services.flatMap(({ key, scheduler }) => (scheduler === undefined ? [] : key)),
@@ -96,7 +95,7 @@ function readIpvs(
       scheduler: configured.get(key)?.scheduler,
       configured: configured.get(key)?.servers ?? [],
       row: table.get(key) ?? 'missing',
-      hasEntries: director.hasConnections,
+      hasEntries: loads !== undefined || facts.countsConnections === true,
       open: open && (open.get(key) ?? []),
       totals: counters.get(key)?.connections,
       traffic: counters.get(key)?.traffic,
@@ -122,11 +121,8 @@ export function readConfigured(
   index: AddressIndex,
 ): Tree {
   if (scheduler === undefined && servers.length === 0) return addWebsites([])
-  const finders = {
-    hasOtherRole: () => false,
-    findDirect,
-    nameOf: (address: string) => index.nameOf(address),
-  }
+  const nameOf = (address: string): string => index.nameOf(address)
+  const finders = { hasOtherRole: () => false, findDirect, nameOf }
   return addWebsites([readVirtualServer({ key, scheduler, configured: servers, row: undefined, ...finders })])
 }
 
@@ -153,7 +149,9 @@ export function indexBranches(
   }
 }
 
-function groupByService<Part extends Pick<Pool, 'services'>>(parts: readonly Part[]): Map<string, Part[]> {
+export function groupByService<Part extends Pick<Pool, 'services'>>(
+  parts: readonly Part[],
+): Map<string, Part[]> {
   const groups = new Map<string, Part[]>()
   for (const part of parts)
     for (const key of part.services) groups.getOrInsertComputed(key, () => []).push(part)
@@ -200,4 +198,8 @@ export function nameKind(trees: readonly Pick<OwnTree, 'balancer' | 'pools'>[]):
     trees.flatMap(({ balancer, pools }) => (pools.length > 0 ? balancer.noun : [])),
   )
   return other === undefined ? noun : 'server'
+}
+
+export function listProxyTrees({ trees }: Pick<Parts, 'trees'>): OwnTree[] {
+  return trees.filter(({ balancer }) => balancer.proxy)
 }

@@ -3,8 +3,7 @@ import { listSightings, type Sighting } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 import { observeUp } from './hosts.ts'
-import { Observation } from './observation.ts'
-import type { Parts, Vip } from './parts.ts'
+import { Observation, type Parts, type Vip } from './parts.ts'
 
 type Claim = Pick<Sighting, 'host' | 'instance' | 'isHeld'>
 
@@ -35,14 +34,8 @@ export function indexVips(look: Look): Parts['findVip'] {
       holders: [...new Set([...own.flatMap(({ host, isHeld }) => (isHeld ? host : [])), ...active])],
       instances,
       isCertain,
-      hasMaster: new Observation(
-        hasMaster || (isCertain ? false : undefined),
-        'not each director has reported its roles',
-      ),
-      answersPing: new Observation(
-        states.length === 0 ? undefined : states.includes('OK'),
-        'no ping has a result',
-      ),
+      hasMaster: new Observation(hasMaster || (isCertain ? false : undefined)),
+      answersPing: new Observation(states.length === 0 ? undefined : states.includes('OK')),
     }
   }
   const known = new Map<string, Vip>()

@@ -8,17 +8,16 @@ import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
-import { judgeCutConnections } from './cut-connections.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
 import { judgeLeaders } from './leaders.ts'
 import {
+  findLeaders,
   findSimulated,
   formatLongestGap,
   hasMoved,
   listNames,
   listVariants,
-  type Move,
   makeIdleEvent,
   nameHolders,
   playAll,
@@ -33,7 +32,8 @@ import {
   stateOf,
 } from './prediction.ts'
 import { judgePresent } from './present.ts'
-import { findLeaders } from './services/leading.ts'
+import { judgeCutConnections } from './services/losses.ts'
+import type { Aftermath } from './way/follow.ts'
 import { listScripts } from './way/handicaps.ts'
 import { judgeWays } from './way/judge.ts'
 
@@ -136,10 +136,7 @@ function joinCourses(earlier: ServiceCourse, later: ServiceCourse): ServiceCours
 }
 
 /** An event that moves no VIP is only safe if clients pass each hop as it is. */
-export function judgeIdle(cluster: Cluster): {
-  readonly vips: readonly Move[]
-  readonly concerns: Problem[]
-} {
+export function judgeIdle(cluster: Cluster): Pick<Aftermath, 'vips'> & Pick<Prediction, 'concerns'> {
   const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
   const aftermath = { events: [], after, vips, services: [], isPlanned: false }

@@ -13,13 +13,13 @@ import type { ReasonId } from '../rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
 import { cannotPredict } from './words.ts'
 
-export type Reason = Pick<Problem, 'actions' | 'location'> & { readonly because: string }
+export type Explanation = Pick<Problem, 'actions' | 'location'> & { readonly because: string }
 
-function because(text: string, ...actions: readonly Action[]): Reason {
+function because(text: string, ...actions: readonly Action[]): Explanation {
   return { because: text, actions: actions.map(elsewhere) }
 }
 
-export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Reason {
+export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Explanation {
   const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
   switch (kind) {
     case 'silent': {

@@ -9,7 +9,7 @@ import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
-import { explainDoubt, type Reason } from './doubts.ts'
+import { type Explanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
@@ -21,7 +21,7 @@ const gaps = { slow: 30, harmful: 120 }
 const usualOverlap = 1.5
 
 /** A concern that VIPs with the same fate can share. */
-interface Fate extends Partial<Reason>, Pick<Problem, 'rule' | 'state' | 'isByDesign' | 'values'> {
+interface Fate extends Partial<Explanation>, Pick<Problem, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
 
@@ -106,7 +106,7 @@ function judgeEndOfSplit(
 }
 
 /** A single director is a decision, not a fault. */
-function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'isByDesign' | 'values'> {
+function explain(move: Move, cluster: Cluster): Partial<Explanation> & Pick<Fate, 'isByDesign' | 'values'> {
   const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
     return {
@@ -138,7 +138,7 @@ function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle |
     .toSorted((one, other) => lastResorts.indexOf(one.kind) - lastResorts.indexOf(other.kind))[0]
 }
 
-function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Reason {
+function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Explanation {
   const trackers = move.failed.slice(-1).map(({ tracker }) => tracker)
   const [because, action] = explainStay(obstacle, { ...move, trackers })
   const place = action.kind === 'fix' ? obstacle.place : undefined
@@ -208,7 +208,7 @@ function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
   }
 }
 
-function explainTimers({ failed }: Move): Reason & Pick<Fate, 'isByDesign'> {
+function explainTimers({ failed }: Move): Explanation & Pick<Fate, 'isByDesign'> {
   const tracker = failed.at(-1)?.tracker.name
   const [event, setting] =
     tracker === undefined

@@ -1,8 +1,9 @@
 /** The VIPs in a series of events. */
 
 import { joinWords } from '../../core/text.ts'
+import type { Leaders } from '../../simulation/ipvs/holders.ts'
 import type { Director, Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
-import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
+import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import { play } from '../../simulation/vrrp/play.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Vip } from '../model/parts.ts'
@@ -18,7 +19,7 @@ export interface Move extends VipCourse {
 export function playAll(
   cluster: Cluster,
   events: readonly Event[],
-): Pick<Course, 'after'> & { readonly vips: readonly Move[] } {
+): { readonly after: Situation; readonly vips: readonly Move[] } {
   let after: Situation = cluster.situation
   let moves: readonly Move[] = []
   for (const event of events) {
@@ -96,7 +97,7 @@ function addFloating(move: Move, cluster: Cluster): Move {
 const knownFollowers = new WeakMap<Cluster['vips'], ReadonlyMap<string | undefined, readonly Vip[]>>()
 
 /** The floating addresses, by the name of the instance that they follow. */
-export function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undefined, readonly Vip[]> {
+function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undefined, readonly Vip[]> {
   const instances = situation.directors[0]?.model.instances ?? []
   return knownFollowers.getOrInsertComputed(vips, () =>
     Map.groupBy(vips, ({ floating }) => floating && findInstance(floating, instances)?.name),
@@ -154,4 +155,22 @@ export function formatLongestGap(courses: readonly VipCourse[]): string | undefi
 /** The VIPs, or the role if the instance has none. */
 export function listNames({ vips, instance }: VipCourse): readonly string[] {
   return vips.length > 0 ? vips : [`the role MASTER of ${instance}`]
+}
+
+/** Each failure asks for them. */
+const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
+
+/** Only the site file knows the VIPs of firewall marks, and which instance a floating address follows. */
+export function findLeaders(cluster: Cluster): Leaders {
+  return knownLeaders.getOrInsertComputed(cluster.services, () => {
+    const floating = new Map(
+      [...findFollowers(cluster)].flatMap(([name, vips]) => vips.map(({ address }) => [address, name])),
+    )
+    const leaders = new Map<string, string>()
+    for (const { key, vip } of cluster.services) {
+      const leader = vip && (floating.get(vip) ?? (key.startsWith('FWM') ? vip : undefined))
+      if (leader) leaders.set(key, leader)
+    }
+    return leaders
+  })
 }

@@ -24,25 +24,23 @@ import { judgeUnknownPools } from './services/takeover.ts'
 import { fitToHost } from './words.ts'
 
 export function predictStop(cluster: Cluster, host: string): Prediction {
-  const [stopped, up] = stopAndStart(cluster, { kind: 'stop', host })
-  const { undo: _, ...down } = stopped
+  const [down, up, undo] = stopAndStart(cluster, { kind: 'stop', host })
   const back = `when it starts again, ${up.vips.some(hasMoved) ? up.outcome : 'no VIP moves'}`
   return {
     ...down,
-    steps: listSteps(cluster, stopped, fix('Do your work, then start keepalived', daemon.start)),
+    steps: [...listSteps(cluster, down, fix('Do your work, then start keepalived', daemon.start)), ...undo],
     notes: [...down.notes, ...(isAllowed(down) ? [back] : [])],
   }
 }
 
 /** @param restored what its agent has found out about its next boot */
 export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
-  const [stopped, up] = stopAndStart(cluster, { kind: 'reboot', host })
-  const { undo: _, ...down } = stopped
+  const [down, up, undo] = stopAndStart(cluster, { kind: 'reboot', host })
   const returned = addReturn(down, restored)
   const concerns = [...up.concerns, ...judgeSchedulers(cluster, host)]
   const whole = restored.startsKeepalived ? addStart(returned, down, { ...up, concerns }) : returned
   const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
-  return { ...whole, steps: listSteps(cluster, stopped, last, whole) }
+  return { ...whole, steps: [...listSteps(cluster, down, last, whole), ...undo] }
 }
 
 function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
@@ -69,11 +67,14 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
   }
 }
 
-/** Its steps drain the servers that run on the director, and `undo` brings them back. */
-type Stopped = Prediction & { readonly undo: readonly Step[] }
-
-/** keepalived starts again with the files on its disk. */
-function stopAndStart(cluster: Cluster, question: Question): [down: Stopped, up: Prediction] {
+/**
+ * keepalived starts again with the files on its disk. The steps of `down` drain the servers on the director, and `undo` brings
+ * them back.
+ */
+function stopAndStart(
+  cluster: Cluster,
+  question: Question,
+): [down: Prediction, up: Prediction, undo: Step[]] {
   const { host } = question
   const { after, ...own } = assess(cluster, question, [{ kind: 'stops', director: host }])
   const stopped = { ...cluster, situation: after }
@@ -89,10 +90,10 @@ function stopAndStart(cluster: Cluster, question: Question): [down: Stopped, up:
   const lost: Prediction[] = server === undefined ? [] : [predictServerStop(stopped, server)]
   const progress = server && findProgress(stopped, server)
   const steps = progress && listDrainSteps(progress, !cluster.isFilesOnly)
-  const undo: Step[] = progress === undefined ? [] : listReturnSteps(progress)
   return [
-    { ...addServers({ ...own, notes, concerns }, lost, cluster), steps, undo },
+    { ...addServers({ ...own, notes, concerns }, lost, cluster), steps },
     assessStart(stopped, question, cluster.findDirector(host)?.next),
+    progress === undefined ? [] : listReturnSteps(progress),
   ]
 }
 
@@ -123,7 +124,7 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
 }
 
 /** @param whole with the return of the director. No step may begin the work unless its verdict allows that */
-function listSteps(cluster: Cluster, down: Stopped, last: Action, whole: Prediction = down): Step[] {
+function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): Step[] {
   const { host } = down.question
   const { keepalived } = findSimulated(cluster.situation, host) ?? {}
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
@@ -141,6 +142,5 @@ function listSteps(cluster: Cluster, down: Stopped, last: Action, whole: Predict
     { status: isStopped ? 'done' : isReady ? 'next' : 'later', action: fitToHost(cluster, host, stop) },
     ...drain,
     { status: isStopped && isReady && isDrained ? 'next' : 'later', action: fitToHost(cluster, host, last) },
-    ...down.undo,
   ]
 }

@@ -84,9 +84,18 @@ export function describeQuestion(question: Question): string {
   return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
 }
 
-/** undefined if one of the numbers is unknown. */
+/** Each subject once. */
+export function listUnseen(predictions: readonly Prediction[]): Gap[] {
+  return [...new Map(predictions.flatMap(({ unseen }) => unseen).map(gap => [gap.subject, gap])).values()]
+}
+
 export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): number | undefined {
-  return parts.some(({ broken }) => broken === undefined) ? undefined : addUp(parts, ({ broken }) => broken)
+  return addUpKnown(parts.map(({ broken }) => broken))
+}
+
+/** undefined if one of the numbers is unknown. */
+export function addUpKnown(numbers: readonly (number | undefined)[]): number | undefined {
+  return numbers.includes(undefined) ? undefined : addUp(numbers, each => each)
 }
 
 export function addUp<Item>(items: readonly Item[], countOf: (item: Item) => number | undefined): number {

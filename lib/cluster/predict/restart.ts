@@ -18,6 +18,7 @@ import {
   sortConcerns,
 } from './prediction.ts'
 import { reportFatal } from './reload/judge-file.ts'
+import { preventsStart } from './reload/pending.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 import { aboutServices, fitToHost, formatSeconds, nameServices } from './words.ts'
 
@@ -31,8 +32,7 @@ export function predictRestart(cluster: Cluster, host: string): Prediction {
   const { description, next } = cluster.findDirector(host) ?? {}
   const down = assess(cluster, question, [{ kind: 'stops', director: host }])
   const { mistakes = [] } = description?.edited ?? description ?? {}
-  // The interface of use_vmac only exists while keepalived runs, so only a start notices that mistake.
-  const fatal = mistakes.find(({ isFatal, rule }) => isFatal || rule === 'interface-made-later')
+  const fatal = mistakes.find(preventsStart)
   const { after: _, ...both } = fatal
     ? {
         ...down,

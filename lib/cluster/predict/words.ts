@@ -75,3 +75,7 @@ export function cannotPredict(because: string, actions: readonly Action[], more:
   const unknown = { rule: 'cannot-predict', state: 'UNKNOWN', text: 'the result is unknown' } as const
   return { ...unknown, because, actions: actions.map(elsewhere), about: {}, ...more }
 }
+
+export function lowerFirst(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1)
+}

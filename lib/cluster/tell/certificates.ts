@@ -3,6 +3,7 @@ import { describeAge, describeDays } from '../../core/days.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { mentionGaps } from '../../core/gap.ts'
+import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import { type State, severity } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
 import { forReaders } from '../../core/values.ts'
@@ -35,19 +36,17 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
 /** The verdict for `--certificates only`. Its first line is the whole notification. */
 export function judgeCertificates(cluster: Cluster): Finding {
   const rated: RatedCertificate[] = rateCertificates(cluster)
-  const byService = Map.groupBy(rated, ({ service }) => service)
-  const [worst, ...others] = [...byService.values()].flatMap(own => reportExpiring(own, cluster) ?? [])
+  const expiring = groupAlike(rated, ({ service }) => service).filter(([{ state }]) => state !== 'OK')
+  const [worst, ...others] = expiring
   if (worst !== undefined) {
     const more: string = others.length === 0 ? '' : ` (and ${others.length} more)`
-    const write = ({ finding, action }: Expiring, end = ''): Finding => ({
-      ...finding,
-      text: makeRobust(`${finding.text}${end}. ${spellAction(action)}`),
-    })
-    return { ...write(worst, more), children: others.slice(0, mostListed).map(each => write(each)) }
+    const children = others.slice(0, mostListed).map(each => reportExpiring(each, cluster))
+    return { ...reportExpiring(worst, cluster, more), children }
   }
+  const seen = new Set(rated.map(({ service }) => service))
   const unseen: Certificate[] = cluster.certificates.filter(({ chain }) => chain === undefined)
   const [first] = rated.toSorted((one, other) => one.days - other.days)
-  const unknown = unseen.find(({ service }) => !byService.has(service))
+  const unknown = unseen.find(({ service }) => !seen.has(service))
   if (first === undefined || unknown !== undefined) {
     const subject: string = unknown ? `the certificate of ${namePlace(unknown, cluster)}` : 'any certificate'
     const status: string = writeCommandLine('status', cluster.naming)
@@ -65,15 +64,9 @@ export function judgeCertificates(cluster: Cluster): Finding {
     : state('OK', makeRobust(text + mentionGaps([...new Set(hidden)])))
 }
 
-interface Expiring {
-  readonly finding: Finding & { readonly text: string }
-  readonly action: Action
-}
-
 /** @param own the certificates of one service, the worst first */
-function reportExpiring(own: readonly RatedCertificate[], cluster: Cluster): Expiring | undefined {
+function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
   const [worst] = own
-  if (worst === undefined || worst.state === 'OK') return undefined
   const alike: RatedCertificate[] = own.filter(({ chain }) => chain.end === worst.chain.end)
   const hosts: string[] = alike.flatMap(({ host }) => host ?? [])
   const renewed: RatedCertificate[] = own.filter(each => each.state === 'OK')
@@ -86,15 +79,14 @@ function reportExpiring(own: readonly RatedCertificate[], cluster: Cluster): Exp
   )
   const latest: RatedCertificate = alike.reduce((one, other) => (other.time > one.time ? other : one))
   const name: string = nameCertificate(worst, cluster, alike.length < own.length ? hosts : [])
-  const text: string = `The ${name} ${describeEnd(latest, cluster)}`
-  const finding: Finding = {
-    ...state(worst.state, text),
+  const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${spellAction(action)}`
+  return {
+    ...state(worst.state, makeRobust(text)),
     rule: 'certificate-expires',
     about: { services: [worst.service] },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',
     values: forReaders({ daysLeft: Math.floor(worst.days) }),
   }
-  return { finding: { ...finding, text }, action }
 }
 
 /** `certificate of www.example.com at 192.0.2.10:443`, `root certificate of www.example.com on web2` */

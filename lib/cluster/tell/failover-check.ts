@@ -4,14 +4,12 @@ import type { Level } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import { forReaders } from '../../core/values.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Outlook, Weakness } from '../predict/outlook/outlook.ts'
-import { playFailures } from '../predict/outlook/play.ts'
+import { type Outlook, playFailures, type Weakness } from '../predict/outlook/outlook.ts'
 import { report } from '../rules/failover.ts'
 import { writeCommandLine } from '../site/command-line.ts'
 import { noteAge } from '../site/sharing.ts'
 import { adviseWeakness, describeWeakness } from './words/outlook.ts'
 
-/** The verdict of check_lvs_failover. */
 export function judgeFailover(cluster: Cluster): Finding {
   const { name, failure, planned, naming } = cluster
   if (failure !== undefined) return report('cluster-unreadable', failure.text, { actions: failure.actions })

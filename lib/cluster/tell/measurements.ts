@@ -1,16 +1,10 @@
 /** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
 
-import { isUsable, type Server, splitAddress, summarizeServer } from '../../balancers/tree.ts'
-import type { Traffic } from '../../parsers/ipvs/statistics.ts'
+import { isUsable, type Pool, type Server, summarizeServer } from '../../balancers/tree.ts'
+import { groupAlike } from '../../core/group-alike.ts'
+import { dayMs } from '../model/certificates.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Branch } from '../model/parts.ts'
-
-export interface Measurements {
-  /** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
-  readonly takeovers: readonly Takeover[]
-  /** In the order of the layout. Virtual servers that only a kernel has come last. */
-  readonly services: readonly MeasuredService[]
-}
+import type { Branch, Service } from '../model/parts.ts'
 
 /** How an instance got its present MASTER. */
 export interface Takeover {
@@ -28,59 +22,34 @@ export interface Takeover {
   readonly isEstimate?: true
 }
 
-export interface MeasuredService {
+/** The servers of all pools of one service on one director, each once. */
+export interface Table extends Pick<Branch, 'director' | 'isActive'>, Pick<Pool, 'traffic'> {
   /** As formatService() writes it. */
-  readonly key: string
-  /** The time of a request through the VIP; of several, the median. */
-  readonly responseSeconds?: number
-  /** Whole days until the first certificate of its chains expires; negative if it has expired. */
-  readonly certificateDays?: number
-  /** One for each director whose IPVS table or proxy is known. Those that get the clients come first. */
-  readonly tables: readonly MeasuredTable[]
-}
-
-/** A virtual server in the kernel of one director. */
-export interface MeasuredTable {
-  readonly host: string
-  /** This director has the VIP, so it gets the clients. */
-  readonly isActive: boolean
-  /** Only root can read these counters. */
-  readonly traffic?: Traffic
+  readonly service: string
   /** Absent without a sorry server. */
   readonly isSorryActive?: boolean
-  readonly servers: readonly MeasuredServer[]
+  readonly servers: readonly TableServer[]
 }
 
-export interface MeasuredServer {
-  readonly name: string
-  readonly address: string
-  readonly port: number
+/** Behind a proxy, its `entries` are its connections. */
+export interface TableServer extends Server {
   readonly isSorry: boolean
   /** It is in the table with a weight above 0, so it gets new connections. */
   readonly isUp: boolean
-  /** Absent if it is not in the table. */
-  readonly weight?: number
-  /** Absent for a sorry server, and for a real server that is not configured. */
-  readonly configuredWeight?: number
-  /** Its entries in the table of connections. */
-  readonly connections?: number
-  /** The established ones among them. */
-  readonly activeConnections?: number
-  /** All connections since it was added to the table. */
-  readonly totalConnections?: number
 }
 
-const dayMs = 86_400_000
 /** Milliseconds between the ends of a failover on two directors. */
-const failoverMs = 15_000
+export const failoverMs = 15_000
 /** A database may need so long to choose its next leader. */
 const vacancyMs = 120_000
 
-export function measureCluster(cluster: Cluster): Measurements {
-  return { takeovers: listTakeovers(cluster), services: measureServices(cluster) }
+/** Whole days until the first certificate of its chains expires; negative if it has expired. */
+export function countCertificateDays({ certificateEnd }: Service, { ended }: Cluster): number | undefined {
+  return certificateEnd && Math.floor((certificateEnd - ended) / dayMs)
 }
 
-function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {
+/** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
+export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {
   const all = directors.flatMap(director =>
     director.instances.or([]).map(instance => ({ director, ...instance })),
   )
@@ -115,62 +84,46 @@ function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeove
   return takeovers.toSorted((one, other) => other.time - one.time)
 }
 
-function measureServices({ services, trees, ended, findDirector }: Cluster): MeasuredService[] {
+/** In the order of the layout, and the director with the clients first. Virtual servers that only a kernel has come last. */
+export function listTables({ services, trees, findDirector }: Cluster): Table[] {
   const known = new Set(services.map(({ key }) => key))
-  const strays = trees.flatMap(({ director, balancer, pools }) =>
-    pools.flatMap(pool => {
+  const configured = services.map(({ key, branches }) =>
+    branches.flatMap(branch => (branch.pools.length > 0 ? makeTable(key, branch) : [])),
+  )
+  const strays = trees.flatMap(tree =>
+    tree.pools.flatMap(pool => {
       const [key = ''] = pool.services
-      const isActive: boolean = findDirector(director)?.isActive === true
-      return known.has(key) || balancer.proxy
-        ? []
-        : { key, table: measureTable({ director, balancer, isActive, pools: [pool] }) }
+      const isActive: boolean = findDirector(tree.director)?.isActive === true
+      return known.has(key) || tree.balancer.proxy ? [] : makeTable(key, { ...tree, isActive, pools: [pool] })
     }),
   )
-  const activeFirst = (tables: readonly MeasuredTable[]): MeasuredTable[] =>
-    tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive))
-  return [
-    ...services.map(({ key, responseSeconds, certificateEnd, branches }) => ({
-      key,
-      responseSeconds,
-      certificateDays: certificateEnd && Math.floor((certificateEnd - ended) / dayMs),
-      tables: activeFirst(branches.filter(({ pools }) => pools.length > 0).map(measureTable)),
-    })),
-    ...[...Map.groupBy(strays, ({ key }) => key)].map(([key, same]) => ({
-      key,
-      tables: activeFirst(same.map(({ table }) => table)),
-    })),
-  ]
+  return [...configured, ...groupAlike(strays, ({ service }) => service)].flatMap(same =>
+    same.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
+  )
 }
 
-function measureTable({ director, balancer, isActive, pools }: Omit<Branch, 'websites'>): MeasuredTable {
+function makeTable(service: string, { director, balancer, isActive, pools }: Branch): Table {
   const all: Server[] = pools.flatMap(({ servers }) => servers)
-  // A backup of a proxy can serve as well as the others, but a sorry server only apologises.
-  const isSorry = ({ isBackup }: Server): boolean => isBackup === true && balancer.proxy === undefined
-  const measured = new Map<string, MeasuredServer>()
-  for (const server of all) {
-    const { name, weight, configuredWeight, entries, connections, total } = server
-    if (balancer.proxy && summarizeServer(server) === 'unknown') continue
-    const { host: address = server.address, port = 0 } = splitAddress(server.address)
-    const isUp: boolean = balancer.proxy ? isUsable(server) : server.inUse === 'yes'
-    const numbers = {
-      weight,
-      connections: balancer.proxy ? connections : entries,
-      activeConnections: connections,
-      totalConnections: total,
-    }
-    const id: string = balancer.proxy ? name : server.address
-    const twin: MeasuredServer | undefined = measured.get(id)
-    // A sorry server may share its entry with a real server.
-    if (twin === undefined || balancer.proxy)
-      measured.set(id, { name, address, port, isSorry: isSorry(server), isUp, configuredWeight, ...numbers })
-    else if (weight !== undefined) measured.set(id, { ...twin, ...numbers })
-  }
-  const sorry: Server | undefined = all.find(isSorry)
-  return {
-    host: director,
-    isActive,
-    isSorryActive: sorry && sorry.inUse === 'yes',
-    traffic: pools[0]?.traffic,
-    servers: [...measured.values()],
-  }
+  const servers: TableServer[] = balancer.proxy ? listBackEnds(all) : listRealServers(all)
+  const sorry: Server | undefined = balancer.proxy ? undefined : all.find(({ isBackup }) => isBackup)
+  const isSorryActive: boolean | undefined = sorry && sorry.inUse === 'yes'
+  return { service, director, isActive, isSorryActive, traffic: pools[0]?.traffic, servers }
+}
+
+/** A backup of a proxy can serve as well as the others, but a sorry server only apologises. */
+function listBackEnds(all: readonly Server[]): TableServer[] {
+  const known = all
+    .filter(each => summarizeServer(each) !== 'unknown')
+    .map(each => ({ ...each, entries: each.connections, isSorry: false, isUp: isUsable(each) }))
+  return [...new Map(known.map(each => [each.name, each])).values()]
+}
+
+/** A sorry server may share its entry with a real server. */
+function listRealServers(all: readonly Server[]): TableServer[] {
+  return groupAlike(all, ({ address }) => address).map(same => {
+    const [first] = same
+    const { weight, entries, connections, total } = same.findLast(each => each.weight !== undefined) ?? first
+    const numbers = { weight, entries, connections, total }
+    return { ...first, ...numbers, isSorry: first.isBackup === true, isUp: first.inUse === 'yes' }
+  })
 }

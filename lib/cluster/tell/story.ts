@@ -15,6 +15,7 @@ import { isGuess, isUnexplained } from '../diagnose/group-faults.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
+import { lowerFirst } from '../predict/words.ts'
 import type { ConcernValues } from '../rules/concerns.ts'
 import { describeHarms, describeServed } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
@@ -63,7 +64,6 @@ export interface Account {
   readonly steps: readonly NextStep[]
 }
 
-/** The account of a fault. */
 export interface ToldFault extends Fault, Omit<Account, 'cause'> {
   /** The first line: who is affected, then the cause. */
   readonly sentence: string
@@ -142,7 +142,7 @@ export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFa
     ...(disagreement ? [describeDisagreement(disagreement)] : []),
   ]
   const start: string[] = (who === undefined ? [served] : [who.text, who.brief]).flatMap(each =>
-    each === undefined ? [] : each.charAt(0).toLowerCase() + each.slice(1),
+    each === undefined ? [] : lowerFirst(each),
   )
   const room: number = Math.min(
     usualRoom,

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import type { Loaders, Progress } from '../../cluster/agent/run-check.ts'
 import { describeFailure } from '../../cluster/agent/summarize.ts'
 import { gatherCluster } from '../../cluster/gather.ts'
-import { emptyLayout } from '../../cluster/site/layout.ts'
+import { makeFailedLook } from '../../cluster/model/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options.ts'
 import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
@@ -13,14 +13,12 @@ import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { validateCommon } from '../../runtime/cli/common.ts'
 import { startDeadline } from '../../runtime/clock.ts'
-import { describeStranger, lacksHost } from './from.ts'
+import { describeStranger } from './from.ts'
+import type { Monitor } from './history/find.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
 
-export interface Asking {
+export interface Asking extends Monitor {
   readonly checks: Loaders
-  readonly probes: Probes
-  /** The folder with the site files of a monitoring host. */
-  readonly siteFolder: string
   readonly progress?: Progress | undefined
   readonly isForPage?: boolean | undefined
   /** The run repeats, so each look goes into the history. Without an interval, a timer starts it. */
@@ -74,8 +72,8 @@ async function askSites(
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
-  const stranger = options.planned.find(host => all.every(facts => lacksHost(facts, host)))
-  if (stranger !== undefined) return describeStranger(stranger)
+  const stranger = describeStranger(options, all)
+  if (stranger !== undefined) return stranger
   const [look, ...others] = nameClusters(all, paths)
   return look === undefined ? 'no site file is given' : { look, others }
 }
@@ -113,7 +111,7 @@ function mentionSiteFiles(paths: readonly string[]): string {
 
 function describeUnreadable({ text, kind, hint }: Failure): Look {
   const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
-  return describeUnchecked('lvs', describeFailure(text, actions), Date.now(), Date.now())
+  return makeFailedLook('lvs', describeFailure(text, actions), Date.now())
 }
 
 async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Look> {
@@ -152,17 +150,8 @@ async function gatherInTime(
     const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
       fix('Use a larger -t'),
     ])
-    return facts ?? describeUnchecked(options.cluster ?? 'lvs', problem, began, deadline.today())
+    return facts ?? makeFailedLook(options.cluster ?? 'lvs', problem, began, deadline.today())
   } finally {
     deadline.stop()
   }
-}
-
-function describeUnchecked(
-  name: string,
-  problem: NonNullable<Look['problem']>,
-  began: number,
-  ended: number,
-): Look {
-  return { problem, layout: emptyLayout(name), began, ended, reports: [], views: [] }
 }

@@ -26,13 +26,11 @@ import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { makeAnswer, type StatusResult } from './output/status.ts'
 import { renderAnswer } from './output/text.ts'
-import { makeBoard } from './page/board.ts'
+import { addRuns, makeBoard, type Runs } from './page/board.ts'
 import { renderPage } from './page/page.ts'
-import { addRuns, type Runs } from './page/runs.ts'
 import { withProgress } from './progress.ts'
 
-/** What the command needs from the program around it. */
-export interface Program extends Asking {
+export interface CommandContext extends Asking {
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
 }
@@ -43,7 +41,7 @@ const clearScreen = '\x1b[H\x1b[2J'
 export async function runStatus(
   words: readonly string[],
   signal: AbortSignal,
-  program: Program,
+  program: CommandContext,
 ): Promise<Result> {
   if (asksFor(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
   const parsed = parseOptions(statusOptions, joinMoment(words), 'config')
@@ -146,7 +144,11 @@ async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook;
   return { looks: read.value, failure: replaceFile(path, text, 'private') }
 }
 
-function render(answer: StatusResult, { output, verbose }: StatusOptions, { colour }: Program): string {
+function render(
+  answer: StatusResult,
+  { output, verbose }: StatusOptions,
+  { colour }: CommandContext,
+): string {
   const { worst, others } = answer
   if (output === 'json') return renderStatusJson(worst, others)
   if (output === 'prometheus') return renderStatusMetrics(worst, others)

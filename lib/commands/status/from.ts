@@ -54,16 +54,14 @@ async function readLooks(path: string, options: ClusterOptions, probes: Probes):
 function chooseLooks(saved: SavedLook, options: ClusterOptions): SavedLook {
   const all = [saved.look, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
-  const stranger = options.planned.find(host => chosen.every(look => lacksHost(look, host)))
+  const stranger = describeStranger(options, chosen)
   const [look, ...others] = chosen.map(each => addOptions(each, options))
   if (look === undefined) {
-    const advice = advise(
-      options.cluster ?? '',
-      all.map(({ layout }) => layout.name),
-    )
+    const names: string[] = all.map(({ layout }) => layout.name)
+    const advice = advise(options.cluster ?? '', names)
     throw new Refusal(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
-  if (stranger !== undefined) throw new Refusal(describeStranger(stranger))
+  if (stranger !== undefined) throw new Refusal(stranger)
   return { ...saved, look, others: saved.others && others }
 }
 
@@ -90,13 +88,12 @@ function addOptions(look: Look, { planned, preference, 'leader-script': scripts 
   return { ...look, ...found, leaderScripts, preferences: [...(look.preferences ?? []), ...preference] }
 }
 
-export function lacksHost(look: Look, host: string): boolean {
-  return (
+/** A sentence about the first host of --planned that none of these looks has. */
+export function describeStranger({ planned }: ClusterOptions, looks: readonly Look[]): string | undefined {
+  const lacks = (look: Look, host: string): boolean =>
     look.problem === undefined &&
     findPlannedHosts({ planned: [host], downtimes: [] }, look).problem !== undefined
-  )
-}
-
-export function describeStranger(host: string): string {
-  return `--planned: unknown host ${quote(host)}, lvs-checks status -v shows their names`
+  const stranger = planned.find(host => looks.every(look => lacks(look, host)))
+  if (stranger === undefined) return undefined
+  return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
 }

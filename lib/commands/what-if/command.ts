@@ -16,7 +16,7 @@ import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
-import type { Program } from '../status/command.ts'
+import type { CommandContext } from '../status/command.ts'
 import { loadLooks, mentionMoment } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
@@ -30,7 +30,7 @@ import { findVerdict } from './output/verdict.ts'
 export async function runWhatIf(
   words: readonly string[],
   signal: AbortSignal,
-  program: Program,
+  program: CommandContext,
 ): Promise<Result> {
   if (asksFor(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
   const parsed = parseOptions(whatIfOptions, joinMoment(words), 'config')
@@ -71,7 +71,7 @@ async function ask(
   given: ClusterOptions,
   saved: SavedLook | undefined,
   signal: AbortSignal,
-  program: Program,
+  program: CommandContext,
 ): Promise<Predicted> {
   if (saved?.others?.length)
     refuseSeveral(
@@ -104,7 +104,10 @@ async function ask(
 }
 
 /** The site file of a monitoring host. A host name could mean something else in each of several clusters. */
-async function findSite({ cluster }: ClusterOptions, { siteFolder, probes }: Program): Promise<string> {
+async function findSite(
+  { cluster }: ClusterOptions,
+  { siteFolder, probes }: CommandContext,
+): Promise<string> {
   const found = await listSiteFiles(siteFolder, probes)
   if (!found.ok) throw new Refusal(found.text, found.hint)
   if (found.value.length === 0)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { measureCluster } from '../../../lib/cluster/tell/measurements.ts'
+import { listTakeovers } from '../../../lib/cluster/tell/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { VirtualService } from '../../../lib/cluster/wire/layout.ts'
@@ -65,7 +65,7 @@ test('a failover that only the former MASTER reports has no exact time', () => {
     ...view,
     instances: view.instances?.map(each => ({ ...each, past: view.host === 'd2' ? past : undefined })),
   }))
-  expect(measureCluster(makeCluster({ ...healthy, views })).takeovers).not.toEqual([])
+  expect(listTakeovers(makeCluster({ ...healthy, views }))).not.toEqual([])
   expect(renderMetrics({ ...healthy, views })).not.toMatch(/failover_timestamp|master_since/)
 })
 
@@ -140,7 +140,7 @@ describe('2,000 real servers, of which one is down', () => {
       layout: { ...healthy.layout, services },
       views: healthy.views.flatMap(view => (view.table ? { ...view, table } : [])),
     })
-    return listIpvsSamples(makeCluster(facts), measureCluster(makeCluster(facts)))
+    return listIpvsSamples(makeCluster(facts))
   }
 
   test.each([

@@ -1,9 +1,8 @@
 import { type Browser, launch } from 'puppeteer-core'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
-import { type Board, makeBoard } from '../../../lib/commands/status/page/board.ts'
+import { addRuns, type Board, makeBoard, type Runs } from '../../../lib/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/commands/status/page/page.ts'
-import { addRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
 import { findProgram } from '../../../lib/probe/programs/command.ts'
 
 export function boardOf(facts: Look): Board {

@@ -4,16 +4,62 @@ import { findDefeat, toObstacle } from '../../../simulation/vrrp/election.ts'
 import { findPriority } from '../../../simulation/vrrp/priority.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
+import type { Statement } from '../../model/problem.ts'
 import type { Trackers, Unnoticed } from '../../predict/stay.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
-import type { Holder } from './holder.ts'
+import { findInstance } from '../../wire/floating.ts'
 
 /** `isForeseen`: the trackers are not known to fail, and the priorities are those that a failure would cause. */
-export type Reason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
+export type StayReason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
+
+type Known = Instance & { readonly standing: Standing }
+
+/** The director that has a VIP. */
+export interface Holder {
+  readonly name: string
+  readonly instance: Known
+  /** The instance, then the others of its sync group. */
+  readonly members: readonly Known[]
+  readonly instances: readonly Instance[]
+  /** Those in its keepalived.conf. */
+  readonly mistakes: readonly Statement[]
+}
+
+function isKnown(instance: Instance | undefined): instance is Known {
+  return instance?.standing !== undefined
+}
+
+/** The instance of this director that has a VIP, or that a floating address follows. */
+export function findOwner(
+  vip: string,
+  director: string | undefined,
+  { findDirector, findVip }: Cluster,
+): Instance | undefined {
+  const instances = findDirector(director)?.instances.or([]) ?? []
+  const { floating } = findVip(vip)
+  return floating === undefined
+    ? instances.find(({ held }) => held.includes(vip))
+    : findInstance(floating, instances)
+}
+
+export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
+  const { findVip, findDirector, problems } = cluster
+  const [name, ...others] = findVip(vip).holders
+  const instances = findDirector(name)?.instances.or([]) ?? []
+  const instance = findOwner(vip, name, cluster)
+  if (name === undefined || others.length > 0 || !isKnown(instance)) return undefined
+  if (instance.role !== 'MASTER' || instance.isJustTaken) return undefined
+  const { group } = instance.standing
+  const together = instances
+    .filter(isKnown)
+    .filter(each => each !== instance && group !== undefined && each.standing.group === group)
+  const mistakes = problems.filter(({ host, check }) => host === name && check === 'check_keepalived_config')
+  return { name, instance, members: [instance, ...together], instances, mistakes }
+}
 
 /** Follows a failure from the trackers of the holder to the election. */
-export function findReason(holder: Holder, cluster: Cluster): Reason | undefined {
+export function findReason(holder: Holder, cluster: Cluster): StayReason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
   const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
     addMistake(each, holder),
@@ -65,7 +111,7 @@ function findRival({ name, held: [vip] }: Instance, { instances }: Director): In
 }
 
 /** What keeps a standby from taking over while these trackers fail on the holder. */
-function explainStandby(holder: Holder, standby: Director, trackers: Trackers): Reason | undefined {
+function explainStandby(holder: Holder, standby: Director, trackers: Trackers): StayReason | undefined {
   const about = { director: standby.name, trackers }
   const rival = findRival(holder.instance, standby)
   if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
@@ -79,7 +125,11 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
 }
 
 /** What would keep a healthy standby from taking over if all trackers failed. If one can move the VIP, a small weight is only a preference. */
-function foresee(holder: Holder, standby: Director, watching: readonly TrackerState[]): Reason | undefined {
+function foresee(
+  holder: Holder,
+  standby: Director,
+  watching: readonly TrackerState[],
+): StayReason | undefined {
   const trackers = some(watching)
   // The content of a file can cause the FAULT state.
   const mayFault = (each: TrackerState) => isWatching(each) && (each.weight === 0 || each.kind === 'file')
@@ -95,7 +145,7 @@ function elect(
   trackers: Trackers,
   [ofHolder, ofStandby]: readonly [(each: Standing) => number, (each: Standing) => number],
   failsThere: (tracker: TrackerState) => boolean = () => false,
-): Reason | undefined {
+): StayReason | undefined {
   const contests = members.flatMap(member => {
     const { name: instance, standing: own } = member
     const rival = findRival(member, standby)?.standing
@@ -132,7 +182,7 @@ function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
   return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
 }
 
-function explainUntracked({ instance, mistakes }: Holder): Reason {
+function explainUntracked({ instance, mistakes }: Holder): StayReason {
   if (
     mistakes.some(({ rule, about }) => rule === 'track-unknown' && about?.instances?.includes(instance.name))
   )
@@ -142,13 +192,13 @@ function explainUntracked({ instance, mistakes }: Holder): Reason {
 }
 
 /** One standby that takes over is enough. Otherwise the reason of one that runs says most. */
-function askAll(reasons: readonly (Reason | undefined)[]): Reason | undefined {
+function askAll(reasons: readonly (StayReason | undefined)[]): StayReason | undefined {
   if (reasons.includes(undefined)) return undefined
   return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
 }
 
 /** Another instance has left the holder because of a failure there. */
-function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): Reason | undefined {
+function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): StayReason | undefined {
   for (const other of instances) {
     const hasFailed =
       other.role === 'FAULT' || other.standing?.trackers.some(({ state }) => state === 'fails')

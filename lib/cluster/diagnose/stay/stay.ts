@@ -3,8 +3,7 @@ import type { Service } from '../../model/parts.ts'
 import type { Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Fault, Stay } from '../fault.ts'
-import { findHolder, findOwner, type Holder } from './holder.ts'
-import { findReason } from './reason.ts'
+import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
 
 /** Seconds after a change of role in which a service that does not run has probably never started. */
 const afterChange = 3_600

@@ -26,10 +26,10 @@ const takeover = 20
 const slack = 5
 
 /** These troubles in the log are the same fault. */
-const troublesOf: Readonly<Record<string, readonly string[]>> = {
-  'slow script': ['log-errors:script-slow'],
-  crash: ['log-errors:unclean-end'],
-}
+const troublesOf = new Map([
+  ['slow script', 'log-errors:script-slow'],
+  ['crash', 'log-errors:unclean-end'],
+])
 
 /**
  * Each director reports that its roles come and go, but the cause is in only one of their logs. This makes one statement of
@@ -79,10 +79,7 @@ export function joinFlapping(statements: readonly Statement[], parts: Parts): re
     values: { ...busiest.values, cause: main.kind },
     // The other logs have been read already.
     actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
-    explains: [
-      ...(busiest.explains ?? []),
-      ...(Object.hasOwn(troublesOf, main.kind) ? (troublesOf[main.kind] ?? []) : []),
-    ],
+    explains: (busiest.explains ?? []).concat(troublesOf.get(main.kind) ?? []),
   }
   return statements.flatMap(each => (each === busiest ? statement : joined.includes(each) ? [] : each))
 }
@@ -96,13 +93,10 @@ function findPartners(host: string, name: string, { directors, findDirector }: P
     .find(each => each.name === name)
   const isSame = (each: Instance) => (own === undefined ? each.name === name : arePartners(own, each))
   return new Map(
-    directors.flatMap(({ name, instances }) =>
-      instances
-        .or([])
-        .filter(isSame)
-        .slice(0, 1)
-        .map(each => [name, each]),
-    ),
+    directors.flatMap(({ name, instances }) => {
+      const same: Instance | undefined = instances.or([]).find(isSame)
+      return same === undefined ? [] : [[name, same]]
+    }),
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
@@ -31,31 +32,27 @@ export function judgeGateways(parts: Parts): Report[] {
     if (holder === undefined || second !== undefined || service.answers.or(false)) return []
     return gateways.every(isAway) ? { service, holder, gateway: findVip(gateways[0]) } : []
   })
-  return [...Map.groupBy(apart, ({ holder, gateway }) => `${holder} ${gateway.address}`).values()].flatMap(
-    same => {
-      const [first] = same
-      if (first === undefined) return []
-      const { holder, gateway } = first
-      const vips: string[] = [...new Set(same.flatMap(({ service }) => service.vip ?? []))]
-      const others: string = joinWords(gateway.holders)
-      const place: string = others === '' ? 'not' : `${others} has`
-      const text = say`${thisHost} has ${joinWords(vips, 2)}, but ${place} ${gateway.address}, the gateway of the real servers`
-      const readLog = fitToDirectors(
-        directors.flatMap(({ name, manager }) => (name === holder ? { host: name, manager } : [])),
-        name => look(`Find out on ${name} why it lacks the gateway`, daemon.log('-n 50')),
-      )
-      const join = elsewhere(
-        fix('Put the instances of the VIP and of the gateway into one vrrp_sync_group, on all directors'),
-      )
-      const isSeen: boolean = same.some(({ service }) => !service.answers.or(true))
-      const finding = report('gateway-apart', text, {
-        case: isSeen ? undefined : 'if no request was sent',
-        clients: isSeen ? 'all fail' : 'unknown',
-        about: { vips, services: same.map(({ service }) => service.key) },
-        values: { gateway: gateway.address, holders: others },
-        actions: others === '' ? readLog : [join, ...readLog],
-      })
-      return toOwnReport(holder, finding)
-    },
-  )
+  return groupAlike(apart, ({ holder, gateway }) => `${holder} ${gateway.address}`).map(same => {
+    const [{ holder, gateway }] = same
+    const vips: string[] = [...new Set(same.flatMap(({ service }) => service.vip ?? []))]
+    const others: string = joinWords(gateway.holders)
+    const place: string = others === '' ? 'not' : `${others} has`
+    const text = say`${thisHost} has ${joinWords(vips, 2)}, but ${place} ${gateway.address}, the gateway of the real servers`
+    const readLog = fitToDirectors(
+      directors.flatMap(({ name, manager }) => (name === holder ? { host: name, manager } : [])),
+      name => look(`Find out on ${name} why it lacks the gateway`, daemon.log('-n 50')),
+    )
+    const join = elsewhere(
+      fix('Put the instances of the VIP and of the gateway into one vrrp_sync_group, on all directors'),
+    )
+    const isSeen: boolean = same.some(({ service }) => !service.answers.or(true))
+    const finding = report('gateway-apart', text, {
+      case: isSeen ? undefined : 'if no request was sent',
+      clients: isSeen ? 'all fail' : 'unknown',
+      about: { vips, services: same.map(({ service }) => service.key) },
+      values: { gateway: gateway.address, holders: others },
+      actions: others === '' ? readLog : [join, ...readLog],
+    })
+    return toOwnReport(holder, finding)
+  })
 }

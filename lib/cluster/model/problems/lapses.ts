@@ -45,13 +45,9 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
       return reportCopies(lapse)
     case 'ignored file': {
       const { host, named, read } = lapse
-      return report(
-        'site-outdated',
-        `the site file names ${named} for ${host}, but its agent reads ${read}`,
-        {
-          actions: [fix(`Run lvs-checks objects nrpe again, and install the new file on ${host}`)],
-        },
-      )
+      const text: string = `the site file names ${named} for ${host}, but its agent reads ${read}`
+      const renew = fix(`Run lvs-checks objects nrpe again, and install the new file on ${host}`)
+      return report('site-outdated', text, { actions: [renew] })
     }
     case 'lost entries': {
       const text: string = `no director has ${joinWords(lapse.entries, 3)} in its keepalived.conf, although the site file does`
@@ -91,14 +87,11 @@ function reportUndescribed(
   if (isExplained) return undefined
   const more: string = usesSsh ? '' : ', and its file from lvs-checks objects nrpe'
   const upgrade: Action = fix(`Install the current package nagios-plugins-lvs there${more}`)
-  return report(
-    'description-missing',
-    say`${thisHost} does not describe its configuration: ${silence.text}`,
-    {
-      values: { reason: silence.text },
-      actions: silence.hint ?? (isOld && !isOnlyConfiguration ? [upgrade] : []),
-    },
-  )
+  const text = say`${thisHost} does not describe its configuration: ${silence.text}`
+  return report('description-missing', text, {
+    values: { reason: silence.text },
+    actions: silence.hint ?? (isOld && !isOnlyConfiguration ? [upgrade] : []),
+  })
 }
 
 function reportCopies({ hosts, file, setting, isInSiteFile }: Of<'outdated copies'>): Finding {

@@ -5,7 +5,7 @@ import { type Phrase, placeholder, say, spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import type { Report, SentProblem } from '../../wire/answer.ts'
-import type { Candidate, Leadership, Parts } from '../parts.ts'
+import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'
 import { toReport } from './statements.ts'
 
 /** The failure of a leader script is the usual state of a follower, unless the script has timed out. */
@@ -27,7 +27,7 @@ export function judgeLeaderships({ leaderships, isOneHost }: Parts): Report[] {
 }
 
 function judgeLeadership({ script, members }: Leadership): Report | [] {
-  const list = (test: (member: Candidate) => boolean): string[] =>
+  const list = (test: (member: LeaderCandidate) => boolean): string[] =>
     members.filter(test).map(({ host }) => host)
   const leaders: string[] = list(({ role }) => role === 'leader')
   const failing: string[] = list(({ role }) => role === 'follower')

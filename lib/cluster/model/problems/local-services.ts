@@ -102,11 +102,8 @@ function reportStandbys(
       values.role === 'proxy' ? breaks.length > 0 : values.role
     if (statements.some(each => each.host === host && explains(each) && each.services?.has(service)))
       return []
-    const {
-      name: program,
-      unit,
-      error,
-    } = findDirector(host)?.programs.find(each => each.services.includes(key)) ?? {}
+    const { programs = [] } = findDirector(host) ?? {}
+    const { name: program, unit, error } = programs.find(each => each.services.includes(key)) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
     const isCertificate: boolean =

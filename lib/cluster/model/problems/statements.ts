@@ -1,11 +1,11 @@
 import type { About } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
-import { findLinks } from '../../rules/rule-index.ts'
+import { findLinks, findRule } from '../../rules/rule-index.ts'
 import type { ProblemData, Report, SentProblem } from '../../wire/answer.ts'
 import type { Look } from '../../wire/look.ts'
+import { splitOlderHint } from '../../wire/older-hint.ts'
 import type { Parts } from '../parts.ts'
 import type { Place, Statement } from '../problem.ts'
-import { adaptOlder } from './older-agents.ts'
 
 /** A broken agent must not keep the judge busy. */
 const mostOfHost = 200
@@ -77,4 +77,31 @@ export function toReport(host: string, check: string, problem: SentProblem): Rep
 function readData(problem: SentProblem, check: string, cluster: Parts): ProblemData {
   const { about, clients = 'unknown', values = {}, actions = [] } = problem
   return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
+}
+
+/** Agents before 0.4.0 send sentences, and the addresses in them. Only completeVips() reads such sentences. */
+function adaptOlder(
+  { rule, state, text, hint, mentions }: SentProblem,
+  check: string,
+  cluster: Parts,
+): ProblemData {
+  const about = cluster.index.readMentions(mentions)
+  return {
+    about: { ...about, vips: completeVips(about.vips ?? [], text, cluster) },
+    clients: state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet'),
+    // Nothing else shows whether two hosts report the same.
+    values: { symptom: text },
+    actions: splitOlderHint(hint),
+  }
+}
+
+/** "and 2 more" are the other VIPs with the same wrong holders. Any other list stays incomplete, so that it hides no fault. */
+function completeVips(named: readonly string[], text: string, { vips, findVip }: Parts): readonly string[] {
+  const holdersOf = (vip: string) => {
+    const { instances, holders } = findVip(vip)
+    return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined
+  }
+  const [wrong, ...others] = new Set(named.map(holdersOf))
+  if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
+  return vips.map(({ address }) => address).filter(vip => holdersOf(vip) === wrong)
 }

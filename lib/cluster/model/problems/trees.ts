@@ -16,19 +16,19 @@ import type { Report } from '../../wire/answer.ts'
 import type { PageRequest } from '../../wire/layout.ts'
 import type { Look } from '../../wire/look.ts'
 import type { OwnTree, Parts } from '../parts.ts'
+import { groupByService, listProxyTrees } from '../trees.ts'
 
 const check = 'check_lvs_realserver'
 
 /** An agent has judged its pools alone. That only counts if its answer had no room for the tree. */
 export function judgeTrees(look: Look, parts: Parts): Report[] {
-  const { trees } = parts
-  const withTree = new Set(trees.flatMap(({ director, balancer }) => (balancer.proxy ? director : [])))
+  const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
   const others = look.reports.map(report =>
     withTree.has(report.host)
       ? { ...report, problems: report.problems.filter(({ rule }) => !hasTrait(rule, 'of back end')) }
       : report,
   )
-  const own = trees.flatMap((tree): Report | [] => {
+  const own = parts.trees.flatMap((tree): Report | [] => {
     const findings: Finding[] = judgeTree(tree, look, parts)
     const given = look.reports.flatMap(each =>
       each.host === tree.director && each.check === check ? (each.states ?? []) : [],
@@ -71,17 +71,9 @@ function findCircumstances(
     }),
   )
   const asked = new Set(
-    Map.groupBy(
-      tree.websites.flatMap(website => website.services.map(key => ({ key, website }))),
-      ({ key }) => key,
-    )
-      .entries()
-      .flatMap(([key, own]) =>
-        listAskedPools(
-          own.map(({ website }) => website),
-          index.findServices(key)[0]?.request,
-        ),
-      ),
+    [...groupByService(tree.websites)].flatMap(([key, websites]) =>
+      listAskedPools(websites, index.findServices(key)[0]?.request),
+    ),
   )
   return {
     held: new Set(listHeld(tree.director)),

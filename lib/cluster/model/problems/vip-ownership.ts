@@ -1,5 +1,6 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
 import type { Parts, Vip } from '../parts.ts'
@@ -64,9 +65,10 @@ function isAboutHolder(
 }
 
 function reportDoubled(vips: readonly Vip[]): Statement[] {
-  return [...Map.groupBy(vips, ({ holders }) => joinWords(holders))].map(([names, same]) => {
-    const [hosts = [], own] = [same[0]?.holders, same.map(({ address }) => address)]
-    const text = `${names} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
+  return groupAlike(vips, ({ holders }) => joinWords(holders)).map(same => {
+    const [{ holders: hosts }] = same
+    const own: string[] = same.map(({ address }) => address)
+    const text = `${joinWords(hosts)} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
     return report('split-brain', text, [checkAdverts], hosts[0] ?? '', own)
   })
 }

@@ -68,12 +68,8 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
       return [look('Find out why', `systemctl status ${word}`)]
     case 'skipped':
       if (name === 'ufw.service') return [look('Check that it is enabled', 'ufw status')]
-      return [
-        look(
-          'Find out why',
-          name.startsWith('/') ? `nft --check --file ${word}` : `systemctl status ${word}`,
-        ),
-      ]
+      if (name.startsWith('/')) return [look('Find out why', `nft --check --file ${word}`)]
+      return [look('Find out why', `systemctl status ${word}`)]
     case 'dotted name': {
       const plain: string = posix.join(posix.dirname(name), posix.basename(name).replace(/[^\w-]/g, '-'))
       return [runCommand(`mv ${word} ${quoteWord(plain)}`)]

@@ -1,15 +1,16 @@
-import { elsewhere, look } from '../../../core/action.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { spell } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
+import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
 import type { Mistake } from '../../wire/description/description.ts'
 import type { Change } from '../prediction.ts'
-import { findTestFailure } from '../reload/pending.ts'
+import { findTestFailure, preventsStart } from '../reload/pending.ts'
 
-const subject = 'the loaded configuration'
-
-export interface Judged {
+interface Judged {
   readonly concerns: Problem[]
   readonly changes: Change[]
   /** keepalived does not start with this file. */
@@ -22,8 +23,8 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
   if (description === undefined) return { concerns: [], changes: [] }
   const { file, loaded, mistakes = [], refusedFor } = description.edited ?? description
   const about = { host }
-  // The interface of use_vmac only exists while keepalived runs, so a reload does not notice this mistake.
-  const ending = mistakes.find(({ isFatal, rule }) => isFatal || rule === 'interface-made-later')
+  const subject = 'the loaded configuration'
+  const ending = mistakes.find(preventsStart)
   const test = look('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
   const refusal =
     refusedFor === 'test'
@@ -63,4 +64,33 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
     concerns: [concern],
     changes: [{ effect: isKnown ? 'lost' : 'not found', subject, detail: because }],
   }
+}
+
+/** After a boot, the IPVS table certainly has only what keepalived.conf contains. */
+export function judgeTable(cluster: Cluster, host: string): Judged {
+  const description = cluster.findDirector(host)?.description
+  // Otherwise the file explains the differences.
+  if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
+  const { concerns, changes }: Judged = { concerns: [], changes: [] }
+  for (const problem of cluster.problems) {
+    const { check, rule, about, values } = problem
+    const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
+    if (problem.host !== host || setByHand === undefined || values.otherOwner !== undefined) continue
+    const { realServers = [], services = [] } = about
+    const isOfServers: boolean = realServers.length > 0 && rule !== 'virtual-server-stray'
+    const owner = `${isOfServers ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
+    const subject = `${setByHand} of ${owner}`
+    changes.push({ effect: 'not found', subject })
+    concerns.push({
+      rule: 'not-found-at-boot',
+      state: 'WARNING',
+      text: `${subject} may be gone`,
+      because: spell(problem.text),
+      actions: [fix('To keep it, write it into keepalived.conf on all directors')],
+      location: `${host}:${description.file}`,
+      about: { ...about, host },
+      values: { kind: 'table', name: rule },
+    })
+  }
+  return { concerns, changes }
 }

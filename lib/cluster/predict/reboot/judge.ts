@@ -1,21 +1,18 @@
-import { fix } from '../../../core/action.ts'
+import { type Action, fix, orElse } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
-import { count } from '../../../core/text.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { count, plural } from '../../../core/text.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import type { BootFact, HeardBoot } from '../../wire/boot.ts'
+import type { BootAnswer, BootFact, HeardBoot } from '../../wire/boot.ts'
+import { playAll } from '../moves.ts'
 import { type Change, sortConcerns } from '../prediction.ts'
-import { judgeConfiguration } from './configuration.ts'
-import {
-  adviseOnLinks,
-  isNeededForStart,
-  judgeLosses,
-  mayWaitForInterfaces,
-  type Rebooted,
-} from './losses.ts'
-import { judgeTable } from './table.ts'
-import { explainFate, nameFact } from './words.ts'
+import { findServerOn } from '../services/places.ts'
+import { makePermanent } from './actions.ts'
+import { judgeConfiguration, judgeTable } from './configuration.ts'
+import { describeLoss, explainFate, nameFact } from './words.ts'
 
 /** Whether a host comes back as it is. The text of each concern follows "if you reboot HOST,". */
 export interface Return {
@@ -72,4 +69,148 @@ function judgeSilence(heard: Outcome<HeardBoot>, host: string): Problem[] {
   if (heard.value.unknown === 0) return []
   const because = `this version does not understand ${count(heard.value.unknown, 'part')} of the answer of its agent`
   return [{ ...concern, because, actions: [fix('Upgrade nagios-plugins-lvs on the monitoring host')] }]
+}
+
+interface Rebooted {
+  readonly cluster: Cluster
+  readonly host: string
+  /** undefined for a real server. */
+  readonly model: DescribedModel | undefined
+}
+
+/** Without an obstacle, all facts of one of these kinds have the same remedy. */
+const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
+
+/** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
+function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Problem[] {
+  const open = answer.facts.filter(({ effect }) => effect !== 'restored')
+  if (open.length === 0) return []
+  const findHarm = makeHarmFinder(answer.facts, rebooted, startsKeepalived)
+  return groupAlike(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
+    JSON.stringify([
+      effect,
+      hiddenBy,
+      obstacle?.reason === 'run time'
+        ? [kind, obstacle.detail]
+        : (obstacle ?? (joined.includes(kind) ? kind : [kind, name])),
+    ]),
+  ).map(facts => judgeGroup(facts, facts.map(findHarm).find(Boolean), answer, rebooted))
+}
+
+function judgeGroup(
+  facts: NonEmpty<BootFact>,
+  harm: string | undefined,
+  answer: BootAnswer,
+  { host, model }: Rebooted,
+): Problem {
+  const [first] = facts
+  const gap = first.hiddenBy === undefined ? undefined : answer.gaps[first.hiddenBy]
+  const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
+  const isCertain: boolean = first.effect === 'lost'
+  const noStart = `keepalived ${mayWaitForInterfaces(model) ? 'may' : 'does'} not start`
+  const result = harm ?? (facts.some(each => isNeededForStart(each, model)) ? noStart : undefined)
+  const cause: string =
+    explainFate(first) ??
+    `no file or script was found that restores ${plural(facts.length, 'it', 'them')} at boot`
+  const actions: Action[] = makePermanent(facts, answer.hasSystemd)
+  const namesOf = (kind: BootFact['kind']): string[] =>
+    facts.flatMap(each => (each.kind === kind ? each.name : []))
+  return {
+    rule: isHidden ? 'boot-unknown' : isCertain ? 'lost-at-boot' : 'not-found-at-boot',
+    state: isHidden ? 'UNKNOWN' : isCertain && harm !== undefined ? 'CRITICAL' : 'WARNING',
+    text: `${describeLoss(facts)}${result === undefined ? '' : `${isCertain ? ', and' : ': then'} ${result}`}`,
+    because: gap === undefined ? cause : `${cause}. The agent has not seen everything: ${gap.reason}`,
+    actions: gap?.actions.length ? [...gap.actions, ...actions.slice(0, 1).map(orElse)] : actions,
+    about: { host, vips: namesOf('vip'), interfaces: namesOf('interface') },
+    values: { kind: first.kind, name: first.name, reason: first.obstacle?.reason },
+  }
+}
+
+/** A bond or a bridge is often up before it passes adverts. */
+function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Rebooted): Generator<Problem> {
+  if (model === undefined || cluster.directors.length < 2 || model.global.delays !== undefined) return
+  const link = facts.find(
+    ({ kind, name, type = '' }) =>
+      kind === 'interface' &&
+      /^(?:bond|team|bridge)$/.test(type) &&
+      // Without the candidates, the description lacks the delays too.
+      model.instances.some(each => each.candidate !== undefined && each.interface?.value === name),
+  )
+  if (link !== undefined)
+    yield {
+      rule: 'deaf-at-boot',
+      state: 'OK',
+      text: 'it may be a second MASTER for some seconds',
+      because: `${link.name} is a ${link.type}, which can be up before it passes adverts`,
+      actions: [fix('Add vrrp_startup_delay 10 to global_defs')],
+      about: { host, interfaces: [link.name] },
+    }
+}
+
+/** How clients notice a loss. undefined if health checks or the other directors keep them away from it. */
+type HarmFinder = (fact: BootFact) => string | undefined
+
+/** @param all the facts of the host */
+function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeepalived: boolean): HarmFinder {
+  const { cluster, host, model } = rebooted
+  const ofKind = Object.groupBy(all, ({ kind }) => kind)
+  const returns = ({ effect }: BootFact): boolean => effect !== 'lost'
+  // Without its service, a real server fails its health checks.
+  const getsClients: boolean = ofKind.service?.some(returns) ?? true
+  const hasVip: boolean = ofKind.vip?.some(returns) ?? false
+  const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
+  const isDirector: boolean = ofKind.keepalived !== undefined
+  const isRealServer: boolean =
+    cluster.realServers.some(({ name }) => name === host) || findServerOn(host, cluster) !== undefined
+  const isMaster: boolean = isDirector && startsKeepalived && getsVips(rebooted)
+  const senders: string = isDirector && !isRealServer ? 'are sent' : 'the directors send'
+  return ({ kind, name }) => {
+    if (kind === 'filter' && name === 'VRRP')
+      return startsKeepalived ? 'it becomes a second MASTER' : undefined
+    if (name.endsWith('.arp_ignore'))
+      return hasVip ? 'this host takes the VIP from the director by ARP' : undefined
+    const isOnWay: boolean =
+      (kind === 'interface' && tunnels.has(name)) || (name.endsWith('.rp_filter') && !isDirector)
+    if (kind === 'vip' || kind === 'gateway' || isOnWay)
+      return getsClients ? `the clients that ${senders} there get no answer` : undefined
+    const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
+    const isUnnoticed: boolean =
+      kind === 'mark' ||
+      (kind === 'filter' && / (?:to|between) /.test(name)) ||
+      name.includes('forward') ||
+      (isProgram && !tracksPrograms(model))
+    return isMaster && isUnnoticed ? 'clients get no answer once the VIPs are back' : undefined
+  }
+}
+
+/** Whether a director is MASTER again after its start. */
+function getsVips({ cluster, host }: Rebooted): boolean {
+  const events = (['dies', 'starts'] as const).map(kind => ({ kind, director: host }))
+  return playAll(cluster, events).vips.some(({ after }) => after.includes(host))
+}
+
+/** An agent before 0.11.0 does not report whether the file has dynamic_interfaces. */
+function mayWaitForInterfaces(model: Rebooted['model']): boolean {
+  return model?.global.dynamicInterfaces !== false
+}
+
+function tracksPrograms(model: Rebooted['model']): boolean {
+  const { instances = [], syncGroups = [] } = model ?? {}
+  return (
+    [...instances, ...syncGroups].some(({ trackScripts }) => trackScripts.length > 0) ||
+    instances.some(({ candidate }) => candidate?.trackers.some(({ kind }) => kind !== 'interface'))
+  )
+}
+
+/** Without dynamic_interfaces, keepalived ends if an interface of its file does not exist. Its unit does not start it again. */
+function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): boolean {
+  if (kind !== 'interface' || model === undefined || model.global.dynamicInterfaces) return false
+  return (
+    model.instances.some(
+      each => each.interface?.value === name || each.vips.some(({ device }) => device === name),
+    ) ||
+    [...model.instances, ...model.syncGroups].some(each =>
+      each.trackInterfaces.some(({ value }) => value === name),
+    )
+  )
 }

@@ -11,7 +11,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { makeGap } from '../words.ts'
 import type { Pending } from './pending.ts'
 
-interface Failure {
+interface CheckFailure {
   /** `HTTP_GET: /health answers 404` */
   readonly text: string
   /** Otherwise from this host, which may have another way to the real server. */
@@ -20,7 +20,7 @@ interface Failure {
 
 export interface Health {
   /** The real servers of the new model whose checks fail. */
-  readonly failures: ReadonlyMap<DescribedRealServer, Failure>
+  readonly failures: ReadonlyMap<DescribedRealServer, CheckFailure>
   /** The addresses of those that pass all their new checks, from the director. */
   readonly passed: readonly string[]
   readonly gaps: readonly Gap[]
@@ -32,7 +32,7 @@ export interface Reload extends Pending {
 
 export type TrialResult =
   | { readonly kind: 'passed'; readonly isFromDirector: boolean }
-  | ({ readonly kind: 'failed' } & Failure)
+  | ({ readonly kind: 'failed' } & CheckFailure)
   | { readonly kind: 'unknown'; readonly text: string }
 
 export interface Trial {
@@ -54,7 +54,7 @@ export function summarizeTrials(
   trials: readonly (Trial & { readonly result: TrialResult })[],
   { host, file }: Pending,
 ): Health {
-  const failures = new Map<DescribedRealServer, Failure>()
+  const failures = new Map<DescribedRealServer, CheckFailure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
   for (const [real, tried] of Map.groupBy(trials, each => each.real)) {
     const own = tried.map(({ result }) => result)

@@ -34,7 +34,7 @@ export interface Setting extends Reload {
 }
 
 /** Services and real servers with the same finding share a concern. */
-interface Finding extends Pick<Problem, 'rule' | 'state'> {
+interface SharedConcern extends Pick<Problem, 'rule' | 'state'> {
   /** Tells findings with the same rule apart. */
   readonly kind?: unknown
   readonly members?: readonly Member[]
@@ -50,7 +50,7 @@ interface Group {
   readonly servers: string
 }
 
-type Findings = Generator<Finding>
+type SharedConcerns = Generator<SharedConcern>
 
 export function judgeServices(setting: Setting): Problem[] {
   const judges = [
@@ -88,15 +88,8 @@ export function listCourses(setting: Setting): ServiceCourse[] {
       old?.outcome === result.outcome && `${old.after.toSorted()}` === `${result.after.toSorted()}`
     if (!setting.isActive(service) || (isSame && leaving.length === 0)) return []
     const broken = setting.isLive ? countOpen(leaving) : undefined
-    return {
-      key,
-      vip,
-      director: setting.host,
-      before: old?.after ?? [],
-      was: old?.outcome,
-      ...result,
-      broken,
-    }
+    const earlier = { before: old?.after ?? [], was: old?.outcome }
+    return { key, vip, director: setting.host, ...earlier, ...result, broken }
   })
 }
 
@@ -125,7 +118,7 @@ function describeUse(members: readonly Member[]): string {
     : count(number, open === undefined ? 'recent connection' : 'open connection')
 }
 
-function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting): Findings {
+function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting): SharedConcerns {
   const { before, after } = service
   if (before === undefined || after !== undefined) return
   if (!isActive(service) || (isLive && countEntries(before) === 0)) return
@@ -137,7 +130,7 @@ function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting
   yield { rule: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', describe }
 }
 
-function* judgeOutcome(service: ServicePlan, setting: Setting): Findings {
+function* judgeOutcome(service: ServicePlan, setting: Setting): SharedConcerns {
   const { before, after } = service
   if (after === undefined) return
   const { pool, quorum: later } = settle(after, setting)
@@ -182,7 +175,7 @@ function explainHarm(
 const usualGap = 5
 
 /** With alpha, a new real server waits for its first check. But the old ones go at once. */
-function* judgeAdmission(service: ServicePlan, { isActive }: Setting): Findings {
+function* judgeAdmission(service: ServicePlan, { isActive }: Setting): SharedConcerns {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
   const isWaiting = ({ isNew, real }: ServerPlan) => isNew && real.checkers.some(({ alpha }) => alpha)
@@ -200,7 +193,7 @@ function* judgeAdmission(service: ServicePlan, { isActive }: Setting): Findings 
   yield { rule: 'servers-would-wait', state, kind: seconds, members, mark: after?.block.mark, describe }
 }
 
-function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Findings {
+function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): SharedConcerns {
   // A UDP flow is never established.
   const isUdp = service.before !== undefined && hasFlows(service.before) && !isForNames(service.key)
   const removed = isUdp ? service.removed.map(each => ({ ...each, open: undefined })) : service.removed
@@ -222,7 +215,7 @@ function describeWait(members: readonly Member[]): string {
 const addAlpha = fix('Add alpha to the virtual server, so that a real server must pass its checks first')
 
 /** A check that was only too strict may have been repaired. */
-function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): Findings {
+function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): SharedConcerns {
   const isDoubtful = ({ returns, real }: ServerPlan) =>
     returns !== undefined && !health.passed.includes(real.address) && !health.failures.has(real)
   const members = service.servers.filter(isDoubtful)
@@ -237,7 +230,7 @@ function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): Find
   yield { rule: 'dead-server-would-return', state: 'WARNING', kind: isCertain, members, mark, describe }
 }
 
-function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting): Findings {
+function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting): SharedConcerns {
   for (const member of service.servers) {
     const { real, isNew, returns, untried } = member
     const failure = health.failures.get(real)
@@ -254,19 +247,13 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting)
     })
     const state = isHurting && isFromDirector ? 'CRITICAL' : 'WARNING'
     const kind = [isHurting, text]
-    yield {
-      rule: 'health-check-would-fail',
-      state,
-      kind,
-      members: [member],
-      mark: untried[0]?.mark,
-      describe,
-    }
+    const mark = untried[0]?.mark
+    yield { rule: 'health-check-would-fail', state, kind, members: [member], mark, describe }
   }
 }
 
 /** A reload compares two files, so it neither knows nor repairs what differs in the kernel. */
-function* judgeHandwork({ after, servers, strangers }: ServicePlan, { host }: Setting): Findings {
+function* judgeHandwork({ after, servers, strangers }: ServicePlan, { host }: Setting): SharedConcerns {
   const undone = servers.filter(({ byHand }) => byHand === 'undone')
   const kept = [...servers.filter(({ byHand }) => byHand === 'kept'), ...strangers]
   if (undone.length > 0) {

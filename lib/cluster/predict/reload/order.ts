@@ -26,13 +26,13 @@ const mostPermuted = 3
 
 /** The best order comes first. Of equal ones, that which begins with the standbys. */
 export function rankOrders(reloads: readonly Reload[], cluster: Cluster): Sequence[] {
-  const sorted = reloads.toSorted((one, other) => countHeld(one, cluster) - countHeld(other, cluster))
+  const sorted = reloads.toSorted((one, other) => compareHeld(one, other, cluster))
   const orders = sorted.length > mostPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
   return orders.map(order => playOrder(order, cluster)).toSorted(compare)
 }
 
-function countHeld({ host }: Reload, cluster: Cluster): number {
-  return listHeld(cluster, host).length
+function compareHeld(one: Reload, other: Reload, cluster: Cluster): number {
+  return listHeld(cluster, one.host).length - listHeld(cluster, other.host).length
 }
 
 function permute<Item>(items: readonly Item[]): Item[][] {
@@ -66,9 +66,7 @@ export function findDetour(
     .some(({ concerns }) =>
       concerns.some(({ rule, state }) => rule === 'vip-would-split' && state === 'CRITICAL'),
     )
-  const [master, ...standbys] = reloads.toSorted(
-    (one, other) => countHeld(other, cluster) - countHeld(one, cluster),
-  )
+  const [master, ...standbys] = reloads.toSorted((one, other) => compareHeld(other, one, cluster))
   if (!isSplit || master === undefined) return undefined
   const stops = standbys.map(({ host }): Event => ({ kind: 'stops', director: host }))
   const stopped = assess(cluster, { kind: 'reload', host: master.host }, stops)

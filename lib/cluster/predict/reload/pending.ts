@@ -77,13 +77,9 @@ export function findPending(
   const next = given ?? (onDisk && toSide(onDisk, host)) ?? loaded
   const hole = next.mistakes?.find(each => isHole(each, loaded))
   if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, hole.place)
-  const pending = {
-    ...request,
-    source,
-    ...compareSides(loaded, next, findSimulated(cluster.situation, host)),
-  }
+  const compared = compareSides(loaded, next, findSimulated(cluster.situation, host))
   if (description?.loaded === 'no' && description.edited === undefined) {
-    const isThere = pending.plan.edits.length === 0
+    const isThere = compared.plan.edits.length === 0
     const what = isThere ? `the new file is on ${host}, but keepalived has` : `keepalived on ${host} has`
     const because = `${what} ${description.refusedFor ? 'refused' : 'not loaded'} ${isThere ? 'it' : 'its edited file'}. The loaded one is unknown`
     return obscure(because, listWaysToLoaded(request, cluster), next)
@@ -92,7 +88,7 @@ export function findPending(
   const isWaiting =
     edited !== undefined &&
     (given === undefined || compareSides(toSide(edited, host), given).plan.edits.length === 0)
-  return { ...pending, waiting: isWaiting ? edited : undefined }
+  return { ...request, source, ...compared, waiting: isWaiting ? edited : undefined }
 }
 
 function listWaysToLoaded({ host, file = 'NEW.conf' }: Request, { directors }: Cluster): Action[] {
@@ -133,6 +129,11 @@ function toSide({ model, outline, mistakes }: Description, host: string): Side {
 function isHole({ rule }: Mistake, loaded: Side): boolean {
   if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
+}
+
+/** The interface of use_vmac only exists while keepalived runs, so only a start notices that mistake. */
+export function preventsStart({ isFatal, rule }: Mistake): boolean {
+  return isFatal || rule === 'interface-made-later'
 }
 
 /** The first reason why `keepalived -t` fails. A rule explains its silence if that test does not report it. */

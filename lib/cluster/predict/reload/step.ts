@@ -12,9 +12,8 @@ import { nameService } from '../../model/names.ts'
 import type { Problem } from '../../model/problem.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import { findSimulated, playAll } from '../moves.ts'
+import { findLeaders, findSimulated, playAll } from '../moves.ts'
 import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
-import { findLeaders } from '../services/leading.ts'
 import { listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listChanges } from './changes.ts'
@@ -176,11 +175,8 @@ function playRejection(reload: Reload, cluster: Cluster): Played {
   const { host, plan, mistakes } = reload
   const question: Question = { kind: 'reload', host }
   const concerns = judgeRejection(reload, listHeld(cluster, host))
-  const base = makePrediction(question, {
-    outcome: 'nothing changes',
-    concerns,
-    unseen: listGeneralGaps(cluster),
-  })
+  const unseen = listGeneralGaps(cluster)
+  const base = makePrediction(question, { outcome: 'nothing changes', concerns, unseen })
   if (plan.result === 'refused' || plan.result === 'test fails') {
     const hasOthers = plan.edits.some(({ effect }) => effect !== 'refused')
     const notes = hasOthers ? ['none of these changes has an effect until keepalived accepts the file'] : []

@@ -2,7 +2,6 @@ import { ipvs } from '../../../balancers/ipvs/balancer.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Director } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findTableScript } from '../../model/problems/table-scripts.ts'
@@ -115,22 +114,5 @@ export function judgeFewer(group: Group, cluster: Cluster): Problem {
           : elsewhere(fix(`Compare the ${noun}s of ${director} with those of ${from}`)),
     ],
     about: aboutCourses(group, lacking),
-  }
-}
-
-/** The configuration has stood for a table that nobody has seen. */
-export function judgeUnread(
-  { isFilesOnly }: Cluster,
-  { name, table }: Director,
-  services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
-): Problem | [] {
-  if (isFilesOnly || table !== undefined || services.length === 0) return []
-  return {
-    rule: 'table-unknown',
-    state: 'UNKNOWN',
-    text: `the real servers of ${nameServices(services)} on ${name} are unknown`,
-    because: `the agent of ${name} has not sent its IPVS table`,
-    actions: [checkDrift(name)],
-    about: aboutServices(services, name),
   }
 }

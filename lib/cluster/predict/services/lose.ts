@@ -7,7 +7,6 @@ import {
   isUsable,
   listChosen,
   listServing,
-  nameWebsites,
   type Pool,
   type Server,
 } from '../../../balancers/tree.ts'
@@ -16,9 +15,9 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { addUp } from '../prediction.ts'
+import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'
-import { isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
+import { findWebsites, isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
 
 /** The virtual servers of a subject whose director has the clients. If several directors may have them, the first is the busiest. */
 export function listActivePlaces(cluster: Cluster, subject: Subject): Placed[] {
@@ -71,36 +70,20 @@ function playPool(
       ? { outcome: 'no server' }
       : { outcome: 'unknown', cause: 'unproven' }
   }
-  const websites: string[] = nameWebsites(tree.websites, new Set([pool.name]))
-  const counts = own.map(({ connections }) => connections)
-  const broken = counts.includes(undefined) ? undefined : addUp(counts, each => each)
-  const common = {
-    pool: pool.name,
-    ...(websites.length > 0 && { websites }),
-    director: tree.director,
-    before,
-    after,
-    was,
-  } as const
+  const broken = addUpKnown(own.map(({ connections }) => connections))
+  const common = { pool: pool.name, ...findWebsites(tree, pool), director: tree.director, before, after }
+  const unknown = { was: 'served', outcome: 'unknown', cause: 'pool unseen' } as const
   const locate = (key: string) => ({ key, vip: cluster.index.findServices(key)[0]?.vip })
   return [
     // Several services share the connections of a server.
     ...active.map((key, at) =>
       awaitLeader(
-        { ...locate(key), ...common, ...findOutcome(), broken: broken && (at === 0 ? broken : 0) },
+        { ...locate(key), ...common, was, ...findOutcome(), broken: broken && (at === 0 ? broken : 0) },
         pool,
         isGone,
       ),
     ),
-    ...unseen.map(
-      (key): ServiceCourse => ({
-        ...locate(key),
-        ...common,
-        was: 'served',
-        outcome: 'unknown',
-        cause: 'pool unseen',
-      }),
-    ),
+    ...unseen.map(key => ({ ...locate(key), ...common, ...unknown })),
   ]
 }
 

@@ -2,14 +2,17 @@
 
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { About } from '../../../core/finding.ts'
-import { count, plural } from '../../../core/text.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
-import { findSimulated } from '../moves.ts'
-import { addUp } from '../prediction.ts'
-import { aboutServices, setOnDirectors } from '../words.ts'
+import { findSimulated, type Move } from '../moves.ts'
+import { addUp, type Prediction } from '../prediction.ts'
+import { aboutServices, cannotPredict, setOnDirectors } from '../words.ts'
 import { judgeGroups } from './outcomes.ts'
+import { listPrograms } from './places.ts'
 
 /** In a failure, they are only a concern if a configured sync does not work. Planned work can wait. */
 export function judgeLosses(
@@ -91,7 +94,7 @@ function describeLoss(
       return [
         `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
         fix('Wait until they have ended'),
-        ...(period === 0 ? [...refresh] : []),
+        ...(period === 0 ? refresh : []),
       ]
   }
 }
@@ -110,14 +113,7 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
 
 export function reportUncounted(because: string, about: About, ...actions: readonly Action[]): Problem {
   const text = 'open connections may break'
-  return {
-    rule: 'connections-unknown',
-    state: 'UNKNOWN',
-    text,
-    because,
-    actions: actions.map(elsewhere),
-    about,
-  }
+  return cannotPredict(because, actions, { rule: 'connections-unknown', text, about })
 }
 
 /** A busy cluster always has some, so waiting would not help. */
@@ -133,4 +129,41 @@ function adviseYoung(courses: readonly ServiceCourse[]): Problem[] {
     about: aboutServices(own, director),
     values: { young },
   }))
+}
+
+/** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
+export function judgeCutConnections(
+  moves: readonly Move[],
+  cluster: Cluster,
+  isPlanned: boolean,
+): Pick<Prediction, 'broken' | 'notes' | 'concerns'> {
+  const left = moves.flatMap(({ before, after, vips }) =>
+    before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
+  )
+  const cut = [...Map.groupBy(left, ({ host }) => host)].flatMap(([host, own]) => {
+    const { sockets = [] } = cluster.findDirector(host) ?? {}
+    return listPrograms(cluster, new Set(own.map(({ vip }) => vip))).map(service => {
+      const seen = sockets.find(({ key }) => key === service.key)
+      // It has only got the VIP earlier in this prediction.
+      return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
+    })
+  })
+  const nameAll = (some: readonly Service[]): string => joinWords(some.map(nameService), 3)
+  const uncounted = cut.filter(({ connections }) => connections === undefined)
+  if (left.length > 0 && cluster.services.length === 0) return { concerns: [], notes: [] }
+  if (uncounted.length > 0)
+    return { concerns: [], notes: [`all open connections to ${nameAll(uncounted)} break`] }
+  const used = cut.filter(({ connections }) => connections !== 0)
+  const broken = addUp(used, ({ connections }) => connections)
+  if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
+  const concern = {
+    rule: 'connections-would-break',
+    state: 'WARNING',
+    text: `${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
+    because: `a program on ${used[0]?.host} serves ${nameAll(used)}, and no other director can continue its connections`,
+    actions: [elsewhere(fix('Choose a quiet time'))],
+    about: { services: used.map(({ key }) => key) },
+    values: { broken },
+  } as const
+  return { broken, concerns: [concern], notes: [] }
 }

@@ -61,21 +61,20 @@ export function judgeOutcomes(
   const keyOf = (course: ServiceCourse) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
-    if (isUntestable(course) && cluster.isVouched(cluster.index.findServices(course.key)[0])) return undefined
+    if (untestable.has(cause) && cluster.isVouched(cluster.index.findServices(course.key)[0]))
+      return undefined
+    const isOfScheduler: boolean = cause === 'hash' || cause === 'threshold'
+    const scheduler = isOfScheduler ? findPool(cluster, course.director, course.key)?.scheduler : ''
     // No check reports these refusals, so they count although they are not new.
     const isUnreported =
       cause === 'hash' &&
       outcome !== 'sorry server' &&
-      (cluster.isFilesOnly ||
-        outcome === 'unknown' ||
-        findPool(cluster, course.director, course.key)?.scheduler === 'dh')
+      (cluster.isFilesOnly || outcome === 'unknown' || scheduler === 'dh')
     if (outcome === was && cause !== 'no health check' && !isUnreported) return undefined
     return [
       outcome,
       cause,
-      cause === 'hash' || cause === 'threshold'
-        ? findPool(cluster, course.director, course.key)?.scheduler
-        : '',
+      scheduler,
       gateway?.address,
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(course, cluster, server),
@@ -138,10 +137,6 @@ const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; 
   ],
 ])
 
-function isUntestable({ cause }: ServiceCourse): boolean {
-  return untestable.has(cause)
-}
-
 export function listWrong(group: Group): string[] {
   return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
 }
@@ -175,7 +170,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   const [first] = group
   const { outcome, cause, director, gateway, quorum } = first
   const { noun, addHealthCheck } = findTreePool(cluster, first)?.balancer ?? ipvs
-  if (isUntestable(first)) return describeUntestable(group, noun)
+  if (untestable.has(cause)) return describeUntestable(group, noun)
   const services = nameServices(group)
   const wrong = joinWords(nameServers(cluster, listWrong(group)), 3)
   const pool = findPool(cluster, director, first.key)

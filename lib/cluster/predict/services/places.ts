@@ -6,8 +6,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { RealServer, Service } from '../../model/parts.ts'
 import { serversOf } from '../../site/directors.ts'
 import type { NamedHost } from '../../wire/layout.ts'
-import { findSimulated } from '../moves.ts'
-import { findLeaders } from './leading.ts'
+import { findLeaders, findSimulated } from '../moves.ts'
 import { listMemberships, type Subject } from './subjects.ts'
 
 /** Each failure asks for these. */

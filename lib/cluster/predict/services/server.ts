@@ -6,15 +6,14 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
+import { isForNames } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
-import { formatSeconds, makeGap } from '../words.ts'
-import { judgeFlows } from './flows.ts'
-import { judgeUnread } from './judge.ts'
+import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
 import { findTreePool, listActivePlaces, loseSubject } from './lose.ts'
 import { reportUncounted } from './losses.ts'
-import { judgeOutcomes } from './outcomes.ts'
+import { judgeGroups, judgeOutcomes } from './outcomes.ts'
 import {
   advisePersistence,
   judgeClients,
@@ -97,7 +96,7 @@ function isJudgedAgain(concern: Problem, { serving, leading }: Progress): boolea
   const isOfLeader: boolean =
     values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
   // After a drain, judgeClients() counts the UDP flows that are left.
-  return rule === 'table-unknown' || isOfLeader || (isOfFlows(concern) && serving.active.length === 0)
+  return rule === 'table-unknown' || isOfLeader || (isOfFlows(concern) && serving.length === 0)
 }
 
 function isOfFlows({ rule, values }: Problem): boolean {
@@ -134,10 +133,20 @@ function describeRemoval(services: readonly ServiceCourse[], { name, addresses }
     : rest
 }
 
-function judgeTables(cluster: Cluster, places: readonly Placed[]): Problem[] {
-  return groupAlike(places, ({ director }) => director).flatMap(own => {
+/** The configuration has stood for a table that nobody has seen. */
+function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Problem[] {
+  const unread = places.filter(({ director }) => !isFilesOnly && director.table === undefined)
+  return groupAlike(unread, ({ director }) => director).map(own => {
+    const { name } = own[0].director
     const pools = own.map(({ pool }) => pool)
-    return judgeUnread(cluster, own[0].director, pools)
+    return {
+      rule: 'table-unknown',
+      state: 'UNKNOWN',
+      text: `the real servers of ${nameServices(pools)} on ${name} are unknown`,
+      because: `the agent of ${name} has not sent its IPVS table`,
+      actions: [checkDrift(name)],
+      about: aboutServices(pools, name),
+    }
   })
 }
 
@@ -161,4 +170,35 @@ function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen:
   if (!isSeen || open === undefined) return `${host.name} should get no new clients`
   const isIdle = open + flows + sticky.length === 0
   return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
+}
+
+/** UDP has no handshake that fails. A client that keeps its port also keeps its entry, and so its dead real server. */
+function judgeFlows(courses: readonly ServiceCourse[], server: string): Problem[] {
+  const keyOf = ({ flows, key }: ServiceCourse) => flows && `${flows} ${isForNames(key)}`
+  return judgeGroups(courses, keyOf, group => {
+    const [{ director, flows, key }] = group
+    const clients = `UDP clients of ${nameServices(group)} that keep their port`
+    const expire = setOnDirectors([['net.ipv4.vs.expire_nodest_conn', 1]])
+    const remove = elsewhere(fix('Remove inhibit_on_failure on all directors'))
+    const words =
+      flows === 'stay'
+        ? {
+            text: `${clients} stay on ${server}, and get no answer`,
+            because:
+              'inhibit_on_failure keeps it in the table, and each datagram renews the entry of its client',
+            actions: [remove, ...expire],
+          }
+        : {
+            text: `${clients} ${flows === 'wait' ? 'get' : 'may get'} no answer for up to 5 min`,
+            because: `${director} drops their datagrams until their entries expire, unless net.ipv4.vs.expire_nodest_conn is 1`,
+            actions: expire,
+          }
+    return {
+      rule: 'clients-would-stay',
+      state: flows === 'may wait' || isForNames(key) ? 'OK' : 'CRITICAL',
+      ...words,
+      about: aboutServices(group, director),
+      values: { cause: `flows ${flows}` },
+    }
+  })
 }

@@ -1,10 +1,13 @@
 /** What can die or be stopped below the directors, and the pools that have it. */
-import type { Pool, Server } from '../../../balancers/tree.ts'
+import { nameWebsites, type Pool, type Server, type Tree } from '../../../balancers/tree.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { indexHolders } from '../../../simulation/ipvs/holders.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { OwnTree, RealServer } from '../../model/parts.ts'
-import { findLeaders } from './leading.ts'
+import { listProxyTrees } from '../../model/trees.ts'
+import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
 export interface Subject
@@ -25,11 +28,7 @@ export interface Membership {
   readonly unseen: readonly string[]
 }
 
-interface Entry {
-  readonly tree: OwnTree
-  readonly pool: Pool
-  readonly server: Server
-}
+type Entry = Pick<Membership, 'tree' | 'pool'> & { readonly server: Server }
 
 /** Each failure asks for these. */
 const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
@@ -50,11 +49,9 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 
 /** Each real server, each other server, and each other host that carries several of them. Directors are not among them. */
 export function listSubjects(cluster: Cluster): Subject[] {
-  const { directors, realServers, trees } = cluster
+  const { directors, realServers } = cluster
   const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
-  const servers = trees.flatMap(({ balancer, pools }) =>
-    balancer.proxy ? pools.flatMap(each => each.servers) : [],
-  )
+  const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(each => each.servers))
   const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
     new Set(same.map(({ name }) => name)).size > 1 ? host : [],
   )
@@ -92,9 +89,7 @@ export function listMemberships(cluster: Cluster, subject: Subject): Membership[
     name => entries.get(name) ?? [],
   )
   const isOwn = isPartOf(subject)
-  return [...Map.groupBy(all, ({ pool }) => pool)].flatMap(([pool, [first]]): Membership | [] => {
-    if (first === undefined) return []
-    const { tree } = first
+  return groupAlike(all, ({ pool }) => pool).flatMap(([{ tree, pool }]): Membership | [] => {
     const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
       const holders: string[] = listActive(cluster, key)
       const shown: string[] = cluster.index
@@ -110,4 +105,10 @@ export function listMemberships(cluster: Cluster, subject: Subject): Membership[
       ? { tree, pool, own, active, unseen }
       : []
   })
+}
+
+/** The websites that lead to a pool. The key is absent if none has a name. */
+export function findWebsites({ websites }: Tree, { name }: Pool): Pick<ServiceCourse, 'websites'> {
+  const names: string[] = nameWebsites(websites, new Set([name]))
+  return names.length > 0 ? { websites: names } : {}
 }

@@ -1,5 +1,5 @@
 /** A director is ready if it would serve what the MASTER serves now. This compares their trees. */
-import { hasServer, isUsable, listServing, nameWebsites, type Pool } from '../../../balancers/tree.ts'
+import { hasServer, isUsable, listServing, type Pool, type Tree } from '../../../balancers/tree.ts'
 import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
@@ -7,16 +7,16 @@ import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
-import { listMissingWebsites } from '../../model/trees.ts'
+import { listMissingWebsites, listProxyTrees } from '../../model/trees.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { aboutServices, cannotPredict } from '../words.ts'
 import { judgeFewer, listLacking } from './judge.ts'
 import { type Group, judgeGroups } from './outcomes.ts'
-import { listActive } from './subjects.ts'
+import { findWebsites, listActive } from './subjects.ts'
 
 /** The simulation compares IPVS tables, and judgeHandicaps() reports an empty pool. */
 export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Problem[] {
-  if (!cluster.trees.some(({ balancer }) => balancer.proxy)) return []
+  if (listProxyTrees(cluster).length === 0) return []
   const moved = new Map(
     moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
   )
@@ -43,12 +43,13 @@ function compareTrees(
   { directors }: Cluster,
 ): ServiceCourse[] {
   const { key, vip, branches } = service
-  const now = branches.find(each => each.director === from)
+  const common = { key, vip, director, from }
+  const now: Tree = branches.find(each => each.director === from) ?? { websites: [], pools: [] }
   const next = new Map(
     branches.find(each => each.director === director)?.pools.map(each => [each.name, each]),
   )
   const listNames = (pool: Pool): string[] => listServing(pool).map(({ name }) => name)
-  const smaller = (now?.pools ?? []).flatMap((pool): ServiceCourse | [] => {
+  const smaller = now.pools.flatMap((pool): ServiceCourse | [] => {
     const there: Pool | undefined = next.get(pool.name)
     // A server whose state is unknown may not serve now either.
     if (
@@ -57,30 +58,11 @@ function compareTrees(
       listNames(there).length >= listServing(pool).filter(isUsable).length
     )
       return []
-    const websites: string[] = nameWebsites(now?.websites ?? [], new Set([pool.name]))
     const servers = { before: listNames(pool), after: listNames(there) }
-    return {
-      key,
-      vip,
-      director,
-      from,
-      pool: pool.name,
-      ...(websites.length > 0 && { websites }),
-      ...servers,
-      outcome: 'served',
-    }
+    return { ...common, pool: pool.name, ...findWebsites(now, pool), ...servers, outcome: 'served' }
   })
   const websites: string[] = listMissingWebsites(service, director, directors)
-  const missing: ServiceCourse = {
-    key,
-    vip,
-    director,
-    from,
-    websites,
-    before: [],
-    after: [],
-    outcome: 'missing',
-  }
+  const missing: ServiceCourse = { ...common, websites, before: [], after: [], outcome: 'missing' }
   return websites.length === 0 ? smaller : [...smaller, missing]
 }
 

@@ -1,7 +1,7 @@
 /** The evidence for each hop at a director. Without any, a hop is unknown. */
 
 import { hasServer, type Pool } from '../../../balancers/tree.ts'
-import { daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
@@ -17,11 +17,15 @@ import type { ReasonId } from '../../rules/concerns.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
 import { checkDrift, fitToHost } from '../words.ts'
-import { type Hop, type Reason, type Visit, yes } from './hop.ts'
+import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
 
-function doubt(host: string, id: ReasonId, because: string, more: Partial<Reason> = {}): Hop {
+function doubt(host: string, id: ReasonId, because: string, more: Partial<HopReason> = {}): Hop {
   const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
+}
+
+function cannotTest(host: string, id: ReasonId, because: string, ...actions: readonly Action[]): Hop {
+  return doubt(host, id, because, { actions, isUntestable: true })
 }
 
 /** Each running keepalived takes part in the election, so the file that it has loaded must be known. */
@@ -70,7 +74,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   const gap = cluster.gaps.find(
     ({ host, subject }) => host === name && /filter|traffic control/.test(subject),
   )
-  const ofFilter = (because: string, actions: Reason['actions']): Hop =>
+  const ofFilter = (because: string, actions: HopReason['actions']): Hop =>
     doubt(name, 'filter unseen', because, { actions, isUntestable: true })
   const grant = filterGrant ? [runCommand(filterGrant, `Run on ${name} as root`)] : []
   const filter: Hop | undefined =
@@ -109,12 +113,12 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
     const { socket = 'unknown' } = sockets.find(({ key }) => key === service.key) ?? {}
     if (socket === 'open' || socket === 'VIP only' || socket === 'hidden') return yes
     const why: string = withoutSocket[socket] ?? whyNoServices ?? 'its agent has not reported its sockets'
-    return doubt(name, 'untested', `${name} was not tested: ${why}`, { isUntestable: true })
+    return cannotTest(name, 'untested', `${name} was not tested: ${why}`)
   }
   const script = findTableScript(director, after.table)
   if (script !== undefined) {
     const because: string = `${name} has no virtual server as standby. Only a failover shows whether ${script.keyword} ${script.program} adds it`
-    return doubt(name, 'table by script', because, { isUntestable: true })
+    return cannotTest(name, 'table by script', because)
   }
   // A keepalived that starts fills its table from its file.
   const isUnread: boolean = after.table === undefined && !cluster.isFilesOnly
@@ -137,30 +141,23 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   if (service.scheduler === undefined)
     return service.answersOn(name).or(true) || hasAnswered(service, name)
       ? checkPools(visit, service)
-      : doubt(name, 'own address', `${name} fails the request at its own address`, { isUntestable: true })
+      : cannotTest(name, 'own address', `${name} fails the request at its own address`)
   // checkService() has the doubt: the real servers come with the virtual server.
   if (findTableScript(director, after.table) !== undefined) return yes
   const outcome: Outcome = findOutcome(visit, service, course)
   if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
   if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
   if (cluster.isFilesOnly || after.model !== director.model) return yes
-  if (lacksGateway(visit, service))
-    return doubt(
-      name,
-      'gateway unseen',
-      'with NAT, answers must pass the director, but no VIP can be the gateway of the real servers',
-      {
-        actions: [fix('Let keepalived move their gateway together with the VIP')],
-        isUntestable: true,
-      },
-    )
-  if (mayNeedSnat(visit, service))
-    return doubt(
-      name,
-      'SNAT unseen',
-      `the real servers do not use a VIP as their gateway, and no check shows that ${name} has SNAT`,
-      { isUntestable: true },
-    )
+  if (lacksGateway(visit, service)) {
+    const because =
+      'with NAT, answers must pass the director, but no VIP can be the gateway of the real servers'
+    const move = fix('Let keepalived move their gateway together with the VIP')
+    return cannotTest(name, 'gateway unseen', because, move)
+  }
+  if (mayNeedSnat(visit, service)) {
+    const because = `the real servers do not use a VIP as their gateway, and no check shows that ${name} has SNAT`
+    return cannotTest(name, 'SNAT unseen', because)
+  }
   if (service.answers.or(false)) return yes
   const isSeen = ({ real, address }: Member): boolean =>
     (real?.checkers.length ?? 0) > 0 ||
@@ -169,18 +166,16 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
     )
   const serving: readonly Member[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
   if (serving.length === 0 || serving.some(isSeen)) return yes
-  return doubt(name, 'servers unseen', 'no health check, request or agent shows that a real server answers', {
-    actions: [fix('Add a health check to each real_server')],
-    isUntestable: true,
-  })
+  const because = 'no health check, request or agent shows that a real server answers'
+  return cannotTest(name, 'servers unseen', because, fix('Add a health check to each real_server'))
 }
 
 /** A request only shows one pool. For the others, the tree of the director must show a server. */
 function checkPools({ cluster, director: { name, programs }, from }: Visit, service: Service): Hop {
   if (from.includes(name) || cluster.isFilesOnly) return yes
   const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
-  const open: Pool[] = pools.filter(
-    each => hasServer(each) === 'unknown' && !cluster.unusedPools.includes(each.name),
+  const open: string[] = pools.flatMap(each =>
+    hasServer(each) === 'unknown' && !cluster.unusedPools.includes(each.name) ? each.name : [],
   )
   const unread = programs.find(each => each.hasUnknownPools && each.services.includes(service.key))
   if (
@@ -190,10 +185,7 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
     return yes
   const because: string = unread
     ? `${unread.name} on ${name} has not shown all its pools`
-    : `no check on ${name} shows a working server of ${joinWords(
-        open.map(each => each.name),
-        3,
-      )}`
+    : `no check on ${name} shows a working server of ${joinWords(open, 3)}`
   const gap = cluster.gaps.find(each => each.host === name && each.check === 'check_lvs_realserver')
   return doubt(name, 'pools unseen', because, {
     actions: gap?.actions.slice(0, 1) ?? [],
@@ -230,11 +222,8 @@ function findOutcome(
   if (pool !== undefined) return serve(pool).outcome
   // The kernel also serves a virtual server that the file lacks.
   const row = after.table?.find(each => each.key === key)
-  return row === undefined
-    ? 'missing'
-    : row.servers.some(([, , , weight]) => weight > 0)
-      ? 'served'
-      : 'no server'
+  if (row === undefined) return 'missing'
+  return row.servers.some(([, , , weight]) => weight > 0) ? 'served' : 'no server'
 }
 
 function refuse({ cluster, director: { name: host } }: Visit, why: string): Hop {

@@ -187,15 +187,9 @@ function checkUnmanaged({ situation }: Cluster, { events, vips }: Aftermath): Ho
     'If the address follows an instance, declare it as floating',
     'lvs-checks docs site-file',
   )
-  return {
-    is: 'unknown',
-    reason: {
-      ...unmanaged,
-      because: 'the VRRP instances only move other addresses',
-      actions: [declare],
-      describe: names => `the next holder of ${names} is unknown`,
-    },
-  }
+  const because: string = 'the VRRP instances only move other addresses'
+  const describe = (names: string): string => `the next holder of ${names} is unknown`
+  return { is: 'unknown', reason: { ...unmanaged, because, actions: [declare], describe } }
 }
 
 /** The user's word never outranks a no. */

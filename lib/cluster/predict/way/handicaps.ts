@@ -10,7 +10,7 @@ import { describeStatement, nameService } from '../../model/names.ts'
 import { lacksPool, type Problem, type Statement } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
-import { makeGap } from '../words.ts'
+import { lowerFirst, makeGap } from '../words.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -76,7 +76,7 @@ function judgeHandicap(
 
 function addHost(action: Action, host: string): Action {
   if (action.isElsewhere) return action
-  const text = `On ${host}, ${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}`
+  const text = `On ${host}, ${lowerFirst(action.text)}`
   return elsewhere({ ...action, isSelfEvident: undefined, text })
 }
 

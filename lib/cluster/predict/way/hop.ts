@@ -13,11 +13,11 @@ export type HopName = (typeof hopNames)[number]
 export interface Hop {
   readonly is: 'yes' | 'no' | 'unknown'
   /** Absent for a yes, and if another concern reports this hop already. */
-  readonly reason?: Reason
+  readonly reason?: HopReason
 }
 
 /** The words for all ways that end at the same hop. */
-export interface Reason extends Pick<Problem, 'actions' | 'location' | 'isByDesign'> {
+export interface HopReason extends Pick<Problem, 'actions' | 'location' | 'isByDesign'> {
   readonly rule?: RuleId
   /** The same in each run. */
   readonly id: ReasonId

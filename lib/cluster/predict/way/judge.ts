@@ -6,7 +6,7 @@ import { nameService } from '../../model/names.ts'
 import type { Problem } from '../../model/problem.ts'
 import { toSiteKey } from '../../site/service-key.ts'
 import { type Aftermath, findEnd, followClients } from './follow.ts'
-import type { Reason } from './hop.ts'
+import type { HopReason } from './hop.ts'
 
 /** The concerns of a prediction. Ways that end for the same reason share one. */
 export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
@@ -30,13 +30,8 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
         same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))),
       ),
     ]
-    const steps: readonly Action[] = isUntestable
-      ? addVouching(
-          reason,
-          listNames(({ key }) => toSiteKey(key)),
-          vips,
-        )
-      : reason.actions
+    const keys: string[] = listNames(({ key }) => toSiteKey(key))
+    const steps: readonly Action[] = isUntestable ? addVouching(reason, keys, vips) : reason.actions
     return {
       ...(is === 'no'
         ? { rule: 'service-would-fail', state: 'CRITICAL' }
@@ -54,16 +49,13 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
 const mostListed: number = 4
 
 function addVouching(
-  { actions, test: how = 'Test a failover once. If it works' }: Reason,
+  { actions, test: how = 'Test a failover once. If it works' }: HopReason,
   names: readonly string[],
   vips: readonly string[],
 ): Action[] {
   const all: readonly string[] = names.length > mostListed && vips.length > 0 ? vips : names
-  const list: string = all
-    .slice(0, mostListed)
-    .map(each => `"${each}"`)
-    .join(', ')
-  const line: string = `failover-tested: [${list}${all.length > mostListed ? ', …' : ''}]`
+  const quoted: string[] = all.slice(0, mostListed).map(each => `"${each}"`)
+  const line: string = `failover-tested: [${quoted.join(', ')}${all.length > mostListed ? ', …' : ''}]`
   const test: Action = fix(`${how}, write into the site file: ${line}`)
   return [...actions, actions.length > 0 ? orElse(test) : test]
 }

@@ -1,5 +1,6 @@
 /** A cluster as series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
 
+import { splitAddress } from '../../../balancers/tree.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { listSamples } from '../../../core/prometheus.ts'
 import { exitCodes } from '../../../core/state.ts'
@@ -8,12 +9,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { findRole } from '../../model/hosts.ts'
 import type { TrackerState } from '../../wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
-import {
-  type MeasuredServer,
-  type MeasuredTable,
-  type Measurements,
-  measureCluster,
-} from '../measurements.ts'
+import { listTables, listTakeovers, type Table, type TableServer } from '../measurements.ts'
 import { askAboutClients } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
 import type { Story } from '../story.ts'
@@ -32,10 +28,9 @@ const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> 
 
 export function listClusterSamples(story: Story): ClusterSample[] {
   const { cluster } = story
-  const measurements = measureCluster(cluster)
   const samples = [
     ...listVerdictSamples(story),
-    ...listVrrpSamples(cluster, measurements),
+    ...listVrrpSamples(cluster),
     ...listServiceSamples(story),
     ...rateCertificates(cluster).flatMap(({ service, host = '', state, chain }) =>
       listKnown(
@@ -46,7 +41,7 @@ export function listClusterSamples(story: Story): ClusterSample[] {
         },
       ),
     ),
-    ...listIpvsSamples(cluster, measurements),
+    ...listIpvsSamples(cluster),
     ...listTreeSamples(cluster),
     ...cluster.results.flatMap(report => {
       const { host, check, target, protocol } = report
@@ -85,8 +80,8 @@ function listVerdictSamples(story: Story): ClusterSample[] {
   ]
 }
 
-function listVrrpSamples({ directors }: Cluster, { takeovers }: Measurements): ClusterSample[] {
-  const all = directors.flatMap(({ name: host, instances }) =>
+function listVrrpSamples(cluster: Cluster): ClusterSample[] {
+  const all = cluster.directors.flatMap(({ name: host, instances }) =>
     instances.or([]).map(each => ({ host, ...each, role: findRole(each) })),
   )
   const ofDirectors = all.flatMap(({ host, name, role, standing }) => {
@@ -104,7 +99,7 @@ function listVrrpSamples({ directors }: Cluster, { takeovers }: Measurements): C
     ]
   })
   // A time that moves would look like a new failover in each run.
-  const exact = takeovers.filter(({ isEstimate }) => !isEstimate)
+  const exact = listTakeovers(cluster).filter(({ isEstimate }) => !isEstimate)
   return [
     ...ofDirectors,
     ...exact.flatMap(({ instance, time, kind }) => {
@@ -141,26 +136,25 @@ function listServiceSamples(story: Story): ClusterSample[] {
 
 /** A real server of one virtual server on one director. It has up to six series. */
 interface Entry {
-  readonly service: string
-  readonly table: MeasuredTable
-  readonly server: MeasuredServer
+  readonly table: Table
+  readonly server: TableServer
 }
 
 const mostEntries = 5_000
 
-export function listIpvsSamples({ directors }: Cluster, { services }: Measurements): ClusterSample[] {
+export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   const withRoles = new Set(
-    directors.flatMap(({ name, instances }) => (instances.or(undefined) === undefined ? [] : name)),
+    cluster.directors.flatMap(({ name, instances }) => (instances.or(undefined) === undefined ? [] : name)),
   )
-  const tables = services.flatMap(({ key: service, tables }) => tables.map(table => ({ service, table })))
+  const tables: Table[] = listTables(cluster)
   // A sorry server that waits outside the table is not down.
-  const entries = tables.flatMap(each =>
-    each.table.servers.flatMap(server => (server.isSorry && !server.isUp ? [] : { ...each, server })),
+  const entries = tables.flatMap(table =>
+    table.servers.flatMap(server => (server.isSorry && !server.isUp ? [] : { table, server })),
   )
   const chosen = chooseEntries(entries)
   const omitted = entries.length - chosen.length
   return [
-    ...tables.flatMap(({ service, table }) => listTableSamples(service, table, withRoles.has(table.host))),
+    ...tables.flatMap(table => listTableSamples(table, withRoles.has(table.director))),
     ...chosen.flatMap(listServerSamples),
     ...listKnown({}, { lvs_cluster_omitted_real_servers: tables.length > 0 ? omitted : undefined }),
   ]
@@ -174,18 +168,17 @@ function chooseEntries(all: readonly Entry[]): readonly Entry[] {
   return active.filter(({ server }) => !server.isUp).slice(0, mostEntries)
 }
 
-function listTableSamples(service: string, table: MeasuredTable, isRoleKnown: boolean): ClusterSample[] {
-  const { host, isActive, traffic, servers } = table
+function listTableSamples(table: Table, isRoleKnown: boolean): ClusterSample[] {
+  const { director: host, service, isActive, traffic, servers } = table
   const real = servers.filter(({ isSorry }) => !isSorry)
-  const established = servers.flatMap(({ activeConnections }) => activeConnections ?? [])
+  const established = servers.flatMap(({ connections }) => connections ?? [])
   return listKnown(
     { host, service },
     {
       lvs_virtual_server_active: isRoleKnown ? isActive : undefined,
       lvs_virtual_server_real_servers: real.length,
       lvs_virtual_server_real_servers_up: real.filter(({ isUp }) => isUp).length,
-      lvs_virtual_server_sorry_server_active:
-        table.isSorryActive ?? servers.find(({ isSorry }) => isSorry)?.isUp,
+      lvs_virtual_server_sorry_server_active: table.isSorryActive,
       lvs_virtual_server_active_connections:
         established.length === 0 ? undefined : established.reduce((sum, each) => sum + each),
       lvs_virtual_server_connections_total: traffic?.connections,
@@ -197,18 +190,19 @@ function listTableSamples(service: string, table: MeasuredTable, isRoleKnown: bo
   )
 }
 
-function listServerSamples({ service, table: { host }, server }: Entry): ClusterSample[] {
-  const { name, address, port, connections, activeConnections } = server
-  const isCounted = connections !== undefined && activeConnections !== undefined
+function listServerSamples({ table: { director: host, service }, server }: Entry): ClusterSample[] {
+  const { name, entries, connections } = server
+  const { host: address = server.address, port = 0 } = splitAddress(server.address)
+  const isCounted = entries !== undefined && connections !== undefined
   return listKnown(
     { host, service, real_server: name, address: formatEndpoint(address, port) },
     {
       lvs_real_server_up: server.isUp,
       lvs_real_server_weight: server.weight,
       lvs_real_server_configured_weight: server.configuredWeight,
-      lvs_real_server_active_connections: activeConnections,
-      lvs_real_server_inactive_connections: isCounted ? connections - activeConnections : undefined,
-      lvs_real_server_connections_total: server.totalConnections,
+      lvs_real_server_active_connections: connections,
+      lvs_real_server_inactive_connections: isCounted ? entries - connections : undefined,
+      lvs_real_server_connections_total: server.total,
     },
   )
 }

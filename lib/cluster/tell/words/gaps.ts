@@ -7,6 +7,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
+import { listProxyTrees } from '../../model/trees.ts'
 import { suggestQuestion, whyUnasked } from '../../site/questions.ts'
 import type { Origin } from '../../wire/look.ts'
 
@@ -54,12 +55,12 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
 }
 
 /** Optional advice. It would distract from a fault whose cause is known. */
-export function describeUnreadProxies({ directors, trees }: Cluster): string[] {
-  const hosts: string[] = directors.flatMap(({ name, programs }) =>
-    programs.some(({ lacksStatistics }) => lacksStatistics) &&
-    trees.some(({ director, balancer, pools }) => director === name && balancer.proxy && pools.length > 0)
-      ? name
-      : [],
+export function describeUnreadProxies(cluster: Cluster): string[] {
+  const withPools = listProxyTrees(cluster).flatMap(({ director, pools }) =>
+    pools.length > 0 ? director : [],
+  )
+  const hosts: string[] = cluster.directors.flatMap(({ name, programs }) =>
+    programs.some(({ lacksStatistics }) => lacksStatistics) && withPools.includes(name) ? name : [],
   )
   const text: string = `HAProxy on ${joinWords(hosts, 3)} shows its queues and limits only on a stats page`
   return hosts.length === 0 ? [] : [`${text}. To add one for the agent, see: lvs-checks docs back-ends`]

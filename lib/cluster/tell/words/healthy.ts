@@ -66,11 +66,10 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] 
     backEnds.size > 0 ? count(backEnds.size, 'back end') : [],
   ].flat()
   const behind = directors.length > 0 && hosts.length > 0 ? ` on ${hosts.join(' and ')}` : ''
-  if (onlyConnects(cluster))
-    return [
-      `${count(asked.length, 'service')} ${plural(asked.length, 'accepts', 'accept')} connections${behind}`,
-    ]
-  return [`${count(asked.length, 'service')} ${plural(asked.length, 'runs', 'run')}${behind}`]
+  const verb: string = onlyConnects(cluster)
+    ? plural(asked.length, 'accepts connections', 'accept connections')
+    : plural(asked.length, 'runs', 'run')
+  return [`${count(asked.length, 'service')} ${verb}${behind}`]
 }
 
 /** One host sends no request through a VIP. A director sees its table, and a real server its sockets. */

@@ -2,11 +2,11 @@ import { type Action, fix, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Stay } from '../../diagnose/fault.ts'
-import type { Reason } from '../../diagnose/stay/reason.ts'
+import type { StayReason } from '../../diagnose/stay/reason.ts'
 import { explainRefusal, explainStay } from '../../predict/stay.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
-function explain(reason: Reason, { instance, vip }: Stay): ReturnType<typeof explainStay> {
+function explain(reason: StayReason, { instance, vip }: Stay): ReturnType<typeof explainStay> {
   return explainStay(reason, { instance, vips: [vip], trackers: [], ...reason })
 }
 
@@ -49,9 +49,9 @@ function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>)
 }
 
 /** The advice for these reasons is to test the service. */
-const withoutTest: readonly Reason['kind'][] = ['untracked', 'script-unused', 'succeeds', 'no-failure']
+const withoutTest: readonly StayReason['kind'][] = ['untracked', 'script-unused', 'succeeds', 'no-failure']
 
-function adviseReason(reason: Reason, stay: Stay): Action | undefined {
+function adviseReason(reason: StayReason, stay: Stay): Action | undefined {
   const { caveat } = stay
   if (caveat !== undefined && withoutTest.includes(reason.kind))
     return caveat === 'started by notify'

@@ -2,6 +2,7 @@ import { spellLog } from '../../../balancers/balancers.ts'
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { showSnat } from '../../../checks/kernel/commands.ts'
 import { type Action, daemon, fix, type Hint, look, mergeHints } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -10,6 +11,7 @@ import { isUnexplained } from '../../diagnose/group-faults.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
 import type { Statement } from '../../model/problem.ts'
+import { lowerFirst } from '../../predict/words.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import { adviseCutOff } from './cut-off.ts'
 
@@ -92,12 +94,10 @@ function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): 
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
     return { host, actions: useful.length > 0 ? useful : all }
   })
-  const groups = [
-    ...Map.groupBy(hints, ({ actions }) => actions.map(({ command }) => command).join()).values(),
-  ]
+  const groups = groupAlike(hints, ({ actions }) => actions.map(({ command }) => command).join())
   const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
   return groups.slice(0, mostGroups).flatMap((group, number) => {
-    const own: Hint = group[0]?.actions ?? []
+    const own: Hint = group[0].actions
     if (number > 0 && !own.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
     return (own.length > 0 ? own : adviseSilent(cause, cluster)).map((action, at) => {
@@ -112,7 +112,7 @@ function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): 
 /** @param namesHost otherwise the label adds nothing to a whole sentence */
 export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
   const { kind, command, isSelfEvident, isAlternative } = action
-  const words = isAlternative ? `${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}` : action.text
+  const words = isAlternative ? lowerFirst(action.text) : action.text
   const lead = command === undefined ? words : isSelfEvident ? '' : `${words}: `
   const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Instance } from '../../wire/answer.ts'
 import { logNotes } from '../../wire/write-answer.ts'
+import { failoverMs } from '../measurements.ts'
 import { listEvents } from './timeline.ts'
 
 /** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
@@ -13,9 +14,6 @@ export interface Stretch {
 
 type Event = ReturnType<typeof listEvents>[number]
 type Change = 'MASTER' | 'leaves' | 'starts'
-
-/** Milliseconds between the ends of a failover on two directors. */
-const failoverMs = 15_000
 
 /** Who has been MASTER since this time? A time without a stretch is unknown. */
 export function listStretches({ directors, ended }: Cluster, start: number): Stretch[] {

@@ -101,7 +101,7 @@ function describeBurst(
 
 function remarkOn({ name, history: log, clock }: Director, since: number, now: number): string[] {
   const history = log.or(undefined)
-  if (history === undefined) return [`the log of ${name} is missing here: ${log.whyUnknown}`]
+  if (history === undefined) return [`the log of ${name} is missing here: its agent has not sent it`]
   const offset = clock.ahead
   const begins = history.begins === undefined ? since : history.begins - offset
   const error = clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined

@@ -1,7 +1,7 @@
 /** `--at`: a look of the history stands for the hosts. */
 
 import { describeFailure } from '../../../cluster/agent/summarize.ts'
-import { emptyLayout } from '../../../cluster/site/layout.ts'
+import { makeFailedLook } from '../../../cluster/model/layout.ts'
 import { formatSpan, type Moment, type Span } from '../../../cluster/site/moment.ts'
 import type { ClusterOptions } from '../../../cluster/site/options.ts'
 import { Refusal } from '../../../cluster/site/refusal.ts'
@@ -22,8 +22,7 @@ import {
   writeCommandAt,
 } from './find.ts'
 
-/** A period in its place. */
-interface Placed {
+interface PlacedPeriod {
   readonly history: History
   readonly period: Period
   readonly before: Period | undefined
@@ -64,14 +63,14 @@ export async function loadLooksAt(
   return { look, others: others.length > 0 ? others : undefined, remarks }
 }
 
-function listPlaced({ histories }: RecordedCluster): Placed[] {
+function listPlaced({ histories }: RecordedCluster): PlacedPeriod[] {
   return histories.flatMap(history =>
     history.periods.map((period, at, all) => ({ history, period, before: all[at - 1], after: all[at + 1] })),
   )
 }
 
 /** The worst period that may have lasted at that time. A verdict changes at some time between two looks. */
-function choosePeriod(cluster: RecordedCluster, { from, to }: Span): Placed | undefined {
+function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPeriod | undefined {
   const all = listPlaced(cluster)
   // --history names the second of a look.
   const exact = all.filter(
@@ -93,7 +92,11 @@ function measureDistance({ start, end }: Period, time: number): number {
   return Math.max(0, start - time, time - end)
 }
 
-async function explainLook(cluster: RecordedCluster, { history, period }: Placed, span: Span): Promise<Look> {
+async function explainLook(
+  cluster: RecordedCluster,
+  { history, period }: PlacedPeriod,
+  span: Span,
+): Promise<Look> {
   const look = await readLook(history, period, span.from)
   const show = (time: number) => formatTime(time, span.from)
   if (typeof look === 'string')
@@ -156,6 +159,5 @@ function describeUncovered(cluster: RecordedCluster, span: Span): Look {
 }
 
 function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Look {
-  const problem = describeFailure(text, hint)
-  return { problem, layout: emptyLayout(name), began: from, ended: from, reports: [], views: [] }
+  return makeFailedLook(name, describeFailure(text, hint), from)
 }

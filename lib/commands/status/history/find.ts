@@ -16,6 +16,7 @@ import {
 import type { Look } from '../../../cluster/wire/look.ts'
 import { readSavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Action, fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { advise } from '../../../core/nearest.ts'
 import { joinWords, quote } from '../../../core/text.ts'
 import type { StoreReader } from '../../../probe/files/store.ts'
@@ -25,6 +26,7 @@ import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 /** The monitoring host. */
 export interface Monitor {
   readonly probes: Probes
+  /** The folder with its site files. */
   readonly siteFolder: string
 }
 
@@ -110,11 +112,8 @@ export async function findRecorded(
 }
 
 async function listHistories(store: StoreReader): Promise<History[]> {
-  const all = Map.groupBy(
-    listPeriods(await store.list(historyPrefix)),
-    each => `${each.key} ${each.recorder}`,
-  )
-  return [...all.values()].map(periods => {
+  const all: Period[] = listPeriods(await store.list(historyPrefix))
+  return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
     const beyond = periods.findLastIndex(({ looks }) => {
@@ -122,7 +121,7 @@ async function listHistories(store: StoreReader): Promise<History[]> {
       return bytes > 2 * historyLimits.bytes
     })
     const kept = periods.slice(beyond + 1).slice(-historyLimits.looks)
-    return { store, recorder: periods[0]?.recorder ?? 'check', periods: kept }
+    return { store, recorder: periods[0].recorder, periods: kept }
   })
 }
 

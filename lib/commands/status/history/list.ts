@@ -6,6 +6,7 @@ import { describeAge } from '../../../core/days.ts'
 import { paint, renderFacts } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'
+import type { TextStyle } from '../output/text.ts'
 import {
   describeGap,
   findRecorded,
@@ -25,11 +26,6 @@ interface Listed {
   readonly events: readonly (Incident | Blank)[]
 }
 
-interface Style {
-  readonly colour: boolean
-  readonly isVerbose: boolean
-}
-
 const mostShown: number = 20
 const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
 
@@ -37,7 +33,7 @@ const recorders = { check: 'the monitoring system', status: 'lvs-checks status' 
 export async function showHistory(
   { output, since, verbose }: StatusOptions,
   options: ClusterOptions,
-  program: Monitor & Pick<Style, 'colour'>,
+  program: Monitor & Pick<TextStyle, 'colour'>,
   now: number,
 ): Promise<string> {
   const { clusters, remarks } = await findRecorded(options, program)
@@ -61,7 +57,7 @@ function isIncident(event: Incident | Blank): event is Incident {
 }
 
 /** The newest incident comes last, next to the prompt. */
-function renderList({ cluster, history, start, end, events }: Listed, style: Style): string {
+function renderList({ cluster, history, start, end, events }: Listed, style: TextStyle): string {
   const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
     each.isPlanned ? 'planned' : 'faults',
   )
@@ -78,7 +74,7 @@ function renderList({ cluster, history, start, end, events }: Listed, style: Sty
   ].join('\n\n')
 }
 
-function renderIncident(incident: Incident, cluster: RecordedCluster, style: Style): string {
+function renderIncident(incident: Incident, cluster: RecordedCluster, style: TextStyle): string {
   const { state, isPlanned, sentence, worstLook } = incident
   return [
     describeTimes(incident),
@@ -87,14 +83,8 @@ function renderIncident(incident: Incident, cluster: RecordedCluster, style: Sty
   ].join('\n')
 }
 
-function describeTimes({
-  start,
-  mayBeOlder,
-  lastSeen,
-  end = lastSeen,
-  outcome,
-  isPlanned,
-}: Incident): string {
+function describeTimes(incident: Incident): string {
+  const { start, mayBeOlder, lastSeen, end = lastSeen, outcome, isPlanned } = incident
   const begin = `${formatTime(start)}${mayBeOlder ? ' or earlier' : ''}`
   const last = formatTime(end, start)
   if (outcome === 'lasts') return `${begin}, and it still lasts at ${last}`

@@ -1,4 +1,4 @@
-import type { Reason } from '../../../cluster/diagnose/stay/reason.ts'
+import type { StayReason } from '../../../cluster/diagnose/stay/reason.ts'
 import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problem.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
@@ -16,34 +16,13 @@ export function renderStatusJson(worst: Status, others?: readonly Status[]): str
   return `${renderFacts({ ...describeStatus(worst), otherClusters: others?.map(describeStatus) })}\n`
 }
 
-function describeStatus({
-  look,
-  cluster,
-  state,
-  sentence,
-  causes,
-  planned,
-  alarms,
-  remarks,
-  picture,
-  timeline,
-}: Status): object {
+function describeStatus(status: Status): object {
+  const { look, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
   const describe = (statement: Statement) => {
     const { rule, variant, state, host, peer, check, text, clients, values, actions } = statement
     const words = { text: spell(text), hint: spellHint(actions) }
-    return {
-      rule,
-      variant,
-      state,
-      host,
-      peer,
-      check,
-      ...words,
-      about: aboutOf(statement),
-      clients,
-      values,
-      actions,
-    }
+    const about = aboutOf(statement)
+    return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }
   const describeCause = (each: ToldFault) => ({
     sentence: each.sentence,
@@ -81,7 +60,10 @@ export function renderStatusMetrics(worst: Status, others: readonly Status[] = [
 }
 
 /** The JSON has its own names for the obstacles of the simulation: docs/pairs.md lists them. */
-export function describeReason(reason: Reason): { readonly kind: string; readonly [key: string]: unknown } {
+export function describeReason(reason: StayReason): {
+  readonly kind: string
+  readonly [key: string]: unknown
+} {
   switch (reason.kind) {
     case 'FAULT':
     case 'stopped':

@@ -5,7 +5,7 @@ import { clean, count } from '../../../core/text.ts'
 import { renderTerminal } from '../picture/terminal.ts'
 import { listEvidence, type Status, type StatusResult } from './status.ts'
 
-interface Style {
+export interface TextStyle {
   readonly colour: boolean
   readonly isVerbose: boolean
 }
@@ -13,7 +13,7 @@ interface Style {
 const most = { causes: 3, follows: 2, moments: 30 }
 
 /** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
-export function renderAnswer({ worst, others = [] }: StatusResult, style: Style): string {
+export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
   const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
   return [worst, ...others]
     .map(each => renderStatus(isBrief(each) ? { ...each, picture: undefined } : each, style))
@@ -21,7 +21,7 @@ export function renderAnswer({ worst, others = [] }: StatusResult, style: Style)
 }
 
 /** The causes, then the picture, then the timeline. Sentences are not wrapped, so that commands can be pasted. */
-export function renderStatus(status: Status, style: Style): string {
+export function renderStatus(status: Status, style: TextStyle): string {
   const { cluster, state, sentence, causes, remarks, picture } = status
   const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
   const [first = [], ...others] = shown.map((cause, at) => [
@@ -39,7 +39,7 @@ export function renderStatus(status: Status, style: Style): string {
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }
 
-function renderCause(cause: ToldFault, status: Status, { isVerbose }: Style): string[] {
+function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle): string[] {
   const { follows } = cause
   const rest = follows.length - most.follows
   const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
@@ -55,7 +55,7 @@ function renderCause(cause: ToldFault, status: Status, { isVerbose }: Style): st
   ]
 }
 
-function renderTimeline({ timeline, cluster }: Status, { isVerbose }: Style): string[] {
+function renderTimeline({ timeline, cluster }: Status, { isVerbose }: TextStyle): string[] {
   if (timeline === undefined) return []
   const { moments, remarks } = timeline
   const shown = isVerbose ? moments : moments.slice(-most.moments)

@@ -1,12 +1,9 @@
 import { pageHistory } from '../../../cluster/agent/run-check.ts'
 import { hasConfiguration } from '../../../cluster/model/cluster.ts'
+import type { Service } from '../../../cluster/model/parts.ts'
 import { type Forecast, listForecasts } from '../../../cluster/predict/outlook/forecasts.ts'
-import {
-  type MeasuredService,
-  type Measurements,
-  measureCluster,
-} from '../../../cluster/tell/measurements.ts'
-import { findVerdicts, type Verdicts } from '../../../cluster/tell/pager/verdicts.ts'
+import { listTables, type Table } from '../../../cluster/tell/measurements.ts'
+import { findVerdicts, type Verdict, type Verdicts } from '../../../cluster/tell/pager/verdicts.ts'
 import type { Status } from '../output/status.ts'
 import { type FoldedService, fold, foldService } from '../picture/fold.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -16,9 +13,7 @@ import { hasWebsites } from '../picture/services.ts'
 export interface Board {
   readonly status: Status
   readonly verdicts: Verdicts
-  readonly measurements: Measurements
-  /** By the key of a service. */
-  readonly measured: ReadonlyMap<string, MeasuredService>
+  readonly tables: readonly Table[]
   /** What each single failure would do. Empty if this run cannot predict. */
   readonly forecasts: readonly Forecast[]
   readonly services: readonly FoldedService[]
@@ -35,26 +30,29 @@ const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36, web
 
 export function makeBoard(status: Status, since: number = pageHistory): Board {
   const { cluster, picture } = status
-  const measurements = measureCluster(cluster)
+  const tables: Table[] = listTables(cluster)
   const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
-  const times = measurements.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
+  const times = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
   const counts = [
-    ...measurements.services.flatMap(({ tables }) =>
-      tables.flatMap(each => (each.isActive ? each.servers : [])),
-    ),
-    ...cluster.directors.flatMap(({ sockets }) => sockets),
-  ].flatMap(({ connections }) => connections ?? [])
+    ...tables
+      .flatMap(({ isActive, servers }) => (isActive ? servers : []))
+      .flatMap(({ entries }) => entries ?? []),
+    ...cluster.directors.flatMap(({ sockets }) => sockets.flatMap(({ connections }) => connections ?? [])),
+  ]
   return {
     status,
     verdicts: findVerdicts(status, forecasts),
-    measurements,
-    measured: new Map(measurements.services.map(each => [each.key, each])),
+    tables,
     forecasts,
     services: picture === undefined ? [] : chooseServices(picture),
     since,
     seconds: times.length === 0 ? undefined : times.reduce((one, other) => Math.max(one, other)),
     connections: counts.length === 0 ? undefined : counts.reduce((one, other) => one + other),
   }
+}
+
+export function findService(key: string, { cluster }: Status): Service | undefined {
+  return cluster.index.findServices(key).find(each => each.key === key)
 }
 
 /** If all services fit, and each has one pool, each keeps its place. Otherwise the broken ones come first. */
@@ -77,4 +75,40 @@ function chooseServices(picture: Picture): FoldedService[] {
     0,
     room.ofLargeCluster,
   )
+}
+
+/** What the charts remember of one run. */
+export interface Run extends Pick<Board, 'seconds' | 'connections'> {
+  readonly time: number
+  readonly clients: Omit<Verdict, 'text'>
+  readonly reserve: Omit<Verdict, 'text'>
+  /** The response time of each service on the page, by its key. */
+  readonly services: ReadonlyMap<string, number | undefined>
+}
+
+/** By the name of a cluster, oldest first. */
+export type Runs = ReadonlyMap<string, readonly Run[]>
+
+export const mostRuns = 60
+
+/** Forgets old runs, and clusters that are gone. */
+export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
+  return new Map(
+    boards.map(board => {
+      const { name } = board.status.cluster
+      return [name, [...(earlier.get(name) ?? []), summarizeRun(board)].slice(-mostRuns)]
+    }),
+  )
+}
+
+function summarizeRun({ status, verdicts, services, seconds, connections }: Board): Run {
+  const summarize = ({ text: _, ...rest }: Verdict) => rest
+  return {
+    time: status.cluster.ended,
+    clients: summarize(verdicts.clients),
+    reserve: summarize(verdicts.reserve),
+    seconds,
+    connections,
+    services: new Map(services.map(({ key }) => [key, findService(key, status)?.responseSeconds])),
+  }
 }

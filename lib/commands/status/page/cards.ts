@@ -1,13 +1,13 @@
 /** The card of a service, with its websites and servers. */
 import type { Service } from '../../../cluster/model/parts.ts'
+import { countCertificateDays } from '../../../cluster/tell/measurements.ts'
 import { listSome } from '../../../core/text.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } from '../picture/fold.ts'
-import type { Mark } from '../picture/marks.ts'
+import type { FaultMark } from '../picture/marks.ts'
 import { describeServer, isNoteworthy, type ServerRow } from '../picture/services.ts'
-import type { Board } from './board.ts'
+import { type Board, findService, type Run } from './board.ts'
 import { formatDays, formatResponseTime } from './figures.ts'
 import { html, type Markup } from './markup.ts'
-import type { Run } from './runs.ts'
 import { drawIcon, drawLine } from './symbols.ts'
 
 const most = { largeCards: 6, shortName: 15, pools: 3 }
@@ -20,11 +20,11 @@ export function hasLargeCards({ services }: Board): boolean {
   )
 }
 
-export function classOf(mark: Mark | undefined): string {
+export function classOf(mark: FaultMark | undefined): string {
   return mark === undefined ? '' : `${mark.state} ${mark.isCause ? 'cause' : 'effect'}`
 }
 
-export function renderMark(mark: Mark | undefined, { status }: Board): Markup | undefined {
+export function renderMark(mark: FaultMark | undefined, { status }: Board): Markup | undefined {
   return (
     mark && html`<span class="mark">${drawIcon(mark.state)}${describeMark(mark, status.causes.length)}</span>`
   )
@@ -32,8 +32,9 @@ export function renderMark(mark: Mark | undefined, { status }: Board): Markup | 
 
 export function renderService(service: FoldedService, board: Board, runs: readonly Run[]): Markup {
   const { key, name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
-  const { responseSeconds, certificateDays, tables = [] } = board.measured.get(key) ?? {}
-  const modelled = board.status.cluster.index.findServices(key).find(each => each.key === key)
+  const modelled = findService(key, board.status)
+  const responseSeconds = modelled?.responseSeconds
+  const certificateDays = modelled && countCertificateDays(modelled, board.status.cluster)
   const doubt =
     modelled?.test === 'unconfirmed' ? 'not confirmed' : modelled?.test !== 'asked' && 'not checked'
   const time = responseSeconds === undefined ? doubt : formatResponseTime(responseSeconds)
@@ -46,7 +47,8 @@ export function renderService(service: FoldedService, board: Board, runs: readon
   const cell =
     Math.max(0, ...servers.map(each => each.name.length)) +
     (local.length > 0 ? 18 : hasLargeCards(board) ? 3.5 : 5)
-  const busy = new Set(tables[0]?.servers.flatMap(each => (each.connections ? each.name : [])))
+  const table = board.tables.find(each => each.service === key)
+  const busy = new Set(table?.servers.flatMap(each => (each.entries ? each.name : [])))
   const chart = drawLine(runs.map(each => each.services.get(key)))
   return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
 <p>${renderMark(mark, board) ?? html`<small>${notes.join(' · ')}</small>${chart}`}</p>
@@ -81,12 +83,8 @@ function renderServer(server: ServerRow, hasConnections: boolean, { status }: Bo
     mark === undefined ? [] : describeMark(mark, status.causes.length),
   ].flat()
   const tone = mark?.state ?? (isNoteworthy(server) ? 'WARNING' : undefined)
-  const look =
-    tone === undefined
-      ? server.state === 'up'
-        ? ''
-        : 'idle'
-      : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
+  const quiet: string = server.state === 'up' ? '' : 'idle'
+  const look: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
   return html`<li class="${look}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span></li>`
 }
 

@@ -1,18 +1,22 @@
 /** The four numbers that show that a healthy cluster is alive. */
+
+import type { Cluster } from '../../../cluster/model/cluster.ts'
+import { countCertificateDays, listTakeovers } from '../../../cluster/tell/measurements.ts'
 import { describeAge } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
-import type { Board } from './board.ts'
+import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
-import type { Run } from './runs.ts'
 import { drawLine } from './symbols.ts'
 
 export function renderFigures(board: Board, runs: readonly Run[]): Markup {
-  const { seconds, connections, measurements, status } = board
+  const { seconds, connections, status } = board
+  const { cluster } = status
   const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
-  const timed = measurements.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
+  const timed = cluster.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
   const slowest = nameOf(timed.find(({ responseSeconds }) => responseSeconds === seconds)?.key)
-  const [certificate] = measurements.services
-    .flatMap(({ key, certificateDays: days }) => (days === undefined ? [] : { key, days }))
+  const [certificate] = cluster.services
+    .map(each => ({ key: each.key, days: countCertificateDays(each, cluster) }))
+    .flatMap(({ key, days }) => (days === undefined ? [] : { key, days }))
     .toSorted((one, other) => one.days - other.days)
   return html`<dl class="figures">${[
     renderFigure(
@@ -32,15 +36,16 @@ export function renderFigures(board: Board, runs: readonly Run[]): Markup {
       certificate && formatDays(certificate.days),
       nameOf(certificate?.key) ?? 'none was checked',
     ),
-    renderFailover(board),
+    renderFailover(cluster),
   ]}</dl>`
 }
 
-function renderFailover({ measurements: { takeovers }, status }: Board): Markup {
+function renderFailover(cluster: Cluster): Markup {
+  const takeovers = listTakeovers(cluster)
   const title = 'Last failover'
   const last = takeovers.find(({ kind }) => kind === 'failover') ?? takeovers[0]
   if (last === undefined) return renderFigure(title, undefined, 'unknown')
-  const age = describeAge((status.cluster.ended - last.time) / 1000)
+  const age = describeAge((cluster.ended - last.time) / 1000)
   if (last.kind === 'failover') return renderFigure(title, `${age} ago`, `to ${last.host}`)
   if (last.kind === 'return') return renderFigure(title, undefined, `${last.host} has been MASTER for ${age}`)
   const note = last.kind === 'start' ? `since ${last.host} started` : `or longer: the log begins there`

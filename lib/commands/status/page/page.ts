@@ -1,18 +1,19 @@
+import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
+import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
-import { count } from '../../../core/text.ts'
+import { severity } from '../../../core/state.ts'
+import { count, shorten } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'
-import { showAge } from './age.ts'
-import type { Board } from './board.ts'
-import { renderDetails } from './details.ts'
+import { verdicts } from '../../what-if/output/verdict.ts'
+import { listEvidence, type Status } from '../output/status.ts'
+import type { Board, Run, Runs } from './board.ts'
 import { renderFigures } from './figures.ts'
-import { fitScreen } from './fit.ts'
-import { renderForecasts } from './forecasts.ts'
-import { html, type Markup } from './markup.ts'
-import type { Run, Runs } from './runs.ts'
+import { html, Markup } from './markup.ts'
 import { style } from './style.ts'
+import { drawIcon } from './symbols.ts'
 import { renderTimeline } from './timeline.ts'
 import { renderDirectors, renderTraffic } from './traffic.ts'
-import { renderCause, renderVerdicts } from './verdicts.ts'
+import { renderCause, renderStep, renderVerdicts } from './verdicts.ts'
 
 /** For a page that is written again and again. Times are seconds. */
 export interface Refresh {
@@ -26,6 +27,7 @@ export interface Refresh {
 const singlePageLife = 3_600
 /** Clusters on a wall screen. */
 const onScreen = { row: 4, all: 8 }
+const most = { rows: 7, characters: 160, causes: 20, evidence: 50 }
 /** The page loads nothing. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
@@ -81,3 +83,80 @@ function renderCluster(board: Board, at: number, runs: readonly Run[], clock: Ma
 ${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside>${renderForecasts(board)}${renderTimeline(board, runs)}</aside></div>`}</div>
 ${renderDetails(status)}</article>`
 }
+
+/** What would happen at each single failure, the worst first. */
+function renderForecasts({ status: { cluster }, forecasts }: Board): Markup {
+  const sorted = forecasts.toSorted((one, other) => severity(one.state) - severity(other.state))
+  const rest = sorted.slice(most.rows)
+  const sum = (some: readonly Forecast[]) => some.reduce((all, { failures }) => all + failures, 0)
+  const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
+  const missing = cluster.isOneHost
+    ? 'One host alone does not show it: use --site FILE on the monitoring host'
+    : 'This run has made no prediction: use lvs-checks what-if'
+  return html`<section class="forecasts"><h3>If one thing fails${forecasts.length > 0 && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
+${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, most.rows).map(renderForecast)}</ul>`}
+${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(renderForecast)}</ul></details>`}</section>`
+}
+
+function renderForecast({ condition, state, result, isByDesign }: Forecast): Markup {
+  return html`<li class="${state}">${drawIcon(state)}<b>${condition}</b><span class="mark">${verdicts[state]}${isByDesign && ', by design'}</span><small>${shorten(result, most.characters)}</small></li>`
+}
+
+/** The end of a cluster's page, for somebody who sits in front of it. */
+function renderDetails(status: Status): Markup | false {
+  const { causes, remarks } = status
+  const hidden = causes.length > most.causes ? [count(causes.length - most.causes, 'more fault')] : []
+  return (
+    causes.length + remarks.length > 0 &&
+    html`<section class="details"><h3>Details</h3>${causes.slice(0, most.causes).map((each, at) => renderFault(each, at + 1, status))}
+${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</section>`
+  )
+}
+
+function renderFault(cause: ToldFault, number: number, status: Status): Markup {
+  const { state, sentence, lines, steps, follows } = cause
+  const evidence = listEvidence(cause, status)
+  const rest = evidence.length - most.evidence
+  const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
+  return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
+${lines.map(each => html`<p>${each}</p>`)}
+${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
+<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>
+${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}
+${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
+}
+
+/**
+ * Counts the age of the page, and takes away its green when it is too old. The clock of a wall screen may be behind. So the
+ * script also remembers when it first saw this page.
+ */
+const showAge = new Markup(`{
+const root = document.documentElement, { written, limit } = root.dataset, title = document.title
+let since = Math.min(written, Date.now())
+try {
+  const [known, seen] = (sessionStorage.getItem(location.pathname) || '').split(' ')
+  if (known === written) since = Math.min(since, seen)
+  sessionStorage.setItem(location.pathname, written + ' ' + since)
+} catch {}
+const show = () => {
+  const age = Math.floor((Date.now() - since) / 1000), isOld = age > limit
+  const [size, unit] = age < 120 ? [1, 's'] : age < 7200 ? [60, 'min'] : age < 172800 ? [3600, 'h'] : [86400, 'days']
+  for (const each of document.querySelectorAll('.age')) each.textContent = Math.floor(age / size) + ' ' + unit + ' old'
+  root.classList.toggle('old', isOld)
+  document.title = (isOld ? 'Out of date: ' : '') + title
+}
+show()
+setInterval(show, 1000)
+}`)
+
+/** Nobody scrolls a wall screen. So a page with long names or sentences gets smaller letters, down to 10 pixels. */
+const fitScreen = new Markup(`{
+const root = document.documentElement, screen = document.querySelector('.screen')
+const fit = () => {
+  root.style.fontSize = ''
+  let size = parseFloat(getComputedStyle(root).fontSize)
+  while (innerWidth >= 1100 && screen.offsetHeight > innerHeight + 1 && (size -= .5) >= 10) root.style.fontSize = size + 'px'
+}
+fit()
+addEventListener('resize', fit)
+}`)

@@ -1,8 +1,8 @@
 /** Icons and small charts. Each state has its own shape, so the page needs no colour. */
 import type { Verdict } from '../../../cluster/tell/pager/verdicts.ts'
 import type { State } from '../../../core/state.ts'
+import { mostRuns } from './board.ts'
 import { html, type Markup } from './markup.ts'
-import { mostRuns } from './runs.ts'
 
 /** `neutral`: no alarm, but no promise either. */
 export type Tone = State | 'neutral'

@@ -2,9 +2,8 @@ import { listStretches } from '../../../cluster/tell/words/stretches.ts'
 import { formatTime, listEvents, type Moment, makeTimeline } from '../../../cluster/tell/words/timeline.ts'
 import { describeAge } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
-import type { Board } from './board.ts'
+import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
-import type { Run } from './runs.ts'
 
 /** On a wall screen, the events share their column with the forecasts. */
 const most = { lines: 15, charactersInLine: 48, listed: 200 }

@@ -3,11 +3,10 @@ import { nameKind } from '../../../cluster/model/trees.ts'
 import { count, listSome } from '../../../core/text.ts'
 import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
 import { isNoteworthy } from '../picture/services.ts'
-import type { Board } from './board.ts'
+import type { Board, Run } from './board.ts'
 import { classOf, hasLargeCards, renderMark, renderService } from './cards.ts'
 import { renderFigures } from './figures.ts'
 import { html, type Markup } from './markup.ts'
-import type { Run } from './runs.ts'
 
 /** `row` and `tiles`: so many services, with so many real servers each, need only one row on a wall screen. */
 const most = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }

@@ -5,9 +5,8 @@ import { describeStay } from '../../../cluster/tell/words/stay.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { count, shorten } from '../../../core/text.ts'
-import type { Board } from './board.ts'
+import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
-import type { Run } from './runs.ts'
 import { drawBars, drawIcon, toneOf } from './symbols.ts'
 
 const most = { otherFaults: 2, characters: 240 }

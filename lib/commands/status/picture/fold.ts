@@ -1,7 +1,7 @@
 import { groupAlike } from '../../../core/group-alike.ts'
 import { severity } from '../../../core/state.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
-import type { Mark } from './marks.ts'
+import type { FaultMark } from './marks.ts'
 import type { Picture } from './picture.ts'
 import {
   describePool,
@@ -16,7 +16,7 @@ import {
 } from './services.ts'
 
 /** A picture that fits its medium. Each `more` is a sentence about what was left out. */
-export interface Folded extends Pick<Picture, 'vips' | 'directors'> {
+export interface FoldedPicture extends Pick<Picture, 'vips' | 'directors'> {
   readonly moreVips: string | undefined
   readonly services: readonly FoldedService[]
   readonly moreServices: readonly string[]
@@ -57,48 +57,51 @@ export interface Room extends RoomOfService {
 }
 
 /** Folds what is equal, and what is well. */
-export function fold({ vips, directors, services }: Picture, room: Room): Folded {
-  const {
-    troubled = [],
-    well = [],
-    'not checked': unchecked = [],
-  } = Object.groupBy(services, ({ health }) => health)
-  const sorted = [...Map.groupBy(troubled, describeTrouble).values()].toSorted(
-    (one, other) => rankOf(one) - rankOf(other),
-  )
+export function fold({ vips, directors, services }: Picture, room: Room): FoldedPicture {
+  const byHealth = Object.groupBy(services, ({ health }) => health)
+  const { troubled = [], well = [], 'not checked': unchecked = [] } = byHealth
+  const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
   // Each of the first faults has its place in the picture, however many services the ones before it affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted((one, other) => Number(leading.has(other)) - Number(leading.has(one)))
   // Beside a fault, healthy services would only distract.
-  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map(each => [each])
+  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map(each => [each] as const)
   const shown: FoldedService[] = []
   const listed = new Set<ServiceRow>()
   let lines = 0
   for (const group of [...groups, ...quiet]) {
-    const [first, ...others] = group
-    if (first === undefined) continue
-    const folded = foldService(first, others.length, room)
+    const folded = foldService(group[0], group.length - 1, room)
     lines += countLines(folded)
     if (lines > room.lines && shown.length > 0 && !leading.has(group)) break
     shown.push(folded)
-    for (const each of [first, ...others]) listed.add(each)
+    for (const each of group) listed.add(each)
   }
-  const describeRest = (rows: readonly ServiceRow[], one: string, several: string) => {
-    const { length } = rows.filter(each => !listed.has(each))
-    return length === 0 ? [] : `${count(length, 'more service')}, ${length === 1 ? one : several}`
-  }
+  const rest = services.filter(each => !listed.has(each))
   const otherVips = vips.slice(room.vips).reduce((sum, { addresses }) => sum + addresses.length, 0)
   return {
     vips: vips.slice(0, room.vips),
     moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),
     directors,
     services: shown,
-    moreServices: [
-      describeRest(troubled, 'with a problem', 'with problems'),
-      describeRest(well, 'well', 'all well'),
-      describeRest(unchecked, 'not checked', 'not checked'),
-    ].flat(),
+    moreServices: describeRest(rest, 'service', ['troubled', 'well', 'not checked']),
   }
+}
+
+/** One sentence for each health that some of these rows have, in the given order. */
+function describeRest(
+  rows: readonly Pick<ServiceRow, 'health'>[],
+  noun: string,
+  order: readonly Health[],
+): string[] {
+  return order.flatMap(health => {
+    const { length } = rows.filter(each => each.health === health)
+    const words = {
+      troubled: plural(length, 'with a problem', 'with problems'),
+      well: plural(length, 'well', 'all well'),
+      'not checked': health,
+    }
+    return length === 0 ? [] : `${count(length, `more ${noun}`)}, ${words[health]}`
+  })
 }
 
 function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }: FoldedService): number {
@@ -108,7 +111,7 @@ function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }:
   return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
 }
 
-export function describeTrouble({ mark, servers, websites }: ServiceRow): string {
+function describeTrouble({ mark, servers, websites }: ServiceRow): string {
   return JSON.stringify([
     mark,
     websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
@@ -127,14 +130,10 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
 
 export function foldService(service: ServiceRow, alike: number, room: RoomOfService): FoldedService {
   const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
-  if (!hasWebsites(service))
-    return {
-      ...service,
-      ...foldServers(service.servers, room.servers, service.noun),
-      websites: [],
-      moreWebsites: [],
-      moreAlike,
-    }
+  if (!hasWebsites(service)) {
+    const folded = foldServers(service.servers, room.servers, service.noun)
+    return { ...service, ...folded, websites: [], moreWebsites: [], moreAlike }
+  }
   return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, room), moreAlike }
 }
 
@@ -179,16 +178,6 @@ function foldWebsites(
     0,
     broken === 0 ? room.websites : Math.min(room.websites, broken + room.besideTrouble),
   )
-  const rest = Object.groupBy(groups.slice(shown.length).flat(), ({ health }) => health)
-  const describeRest = (health: Health): string | [] => {
-    const { length = 0 } = rest[health] ?? {}
-    const words = {
-      troubled: plural(length, 'with a problem', 'with problems'),
-      well: plural(length, 'well', 'all well'),
-      'not checked': health,
-    }
-    return length === 0 ? [] : `${count(length, 'more website')}, ${words[health]}`
-  }
   const foldPool = (pool: PoolRow) => {
     const isTroubled: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
     return {
@@ -199,14 +188,8 @@ function foldWebsites(
   }
   return {
     websites: shown.map(same => {
-      const [
-        {
-          names: [name],
-          pools,
-          health,
-          mark,
-        },
-      ] = same
+      const [{ names, pools, health, mark }] = same
+      const [name] = names
       const first: string = name ?? (websites.length > 1 ? 'other names' : 'all names')
       const title: string =
         name !== undefined && same.length > 1 ? `${first} and ${same.length - 1} more` : first
@@ -215,7 +198,7 @@ function foldWebsites(
         .toSorted((one, other) => Number(other.servers.length > 0) - Number(one.servers.length > 0))
       return { title, health, mark, pools: byUrgency }
     }),
-    moreWebsites: healths.flatMap(describeRest),
+    moreWebsites: describeRest(groups.slice(shown.length).flat(), 'website', healths),
   }
 }
 
@@ -229,7 +212,7 @@ function urgencyOf(server: ServerRow): number {
 }
 
 /** `CRITICAL, look here`, `WARNING, follows from 2` */
-export function describeMark({ state, fault, isCause }: Mark, faults: number): string {
+export function describeMark({ state, fault, isCause }: FaultMark, faults: number): string {
   if (faults === 1) return isCause ? `${state}, look here` : `${state}, follows from it`
   return isCause ? `${state}, fault ${fault}` : `${state}, follows from ${fault}`
 }

@@ -4,7 +4,7 @@ import type { Story } from '../../../cluster/tell/story.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 
 /** Something is wrong here. */
-export interface Mark {
+export interface FaultMark {
   readonly state: State
   /** The number of the fault, from 1. */
   readonly fault: number
@@ -13,14 +13,14 @@ export interface Mark {
 }
 
 export interface Marked {
-  readonly mark?: Mark | undefined
+  readonly mark?: FaultMark | undefined
 }
 
-export type Marks = ReadonlyMap<string, Mark>
+export type Marks = ReadonlyMap<string, FaultMark>
 
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
 export function placeMarks({ causes }: Story): Marks {
-  const marks = new Map<string, Mark>()
+  const marks = new Map<string, FaultMark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
     for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
       for (const key of listPlaces(statement, isCause))
@@ -47,20 +47,9 @@ export function placeMarks({ causes }: Story): Marks {
   return marks
 }
 
-function listPlaces(
-  {
-    about,
-    values,
-    place,
-    host,
-    peer,
-    check,
-    vips = new Set(),
-    services = new Set(),
-    servers = new Set(),
-  }: Statement,
-  isCause: boolean,
-): string[] {
+function listPlaces(statement: Statement, isCause: boolean): string[] {
+  const { about, values, place, host, peer, check } = statement
+  const { vips = [], services = [], servers = new Set() } = statement
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
   if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
   if (place === 'real server') return [`server ${host}`]

@@ -2,6 +2,7 @@ import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { findRole } from '../../../cluster/model/hosts.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Marked, type Marks, placeMarks } from './marks.ts'
 import { drawService, type ServiceRow } from './services.ts'
@@ -58,10 +59,8 @@ function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
     holders: vip.holders,
     mark: marks.get(`vip ${vip.address}`),
   })
-  return [...Map.groupBy(vips, vip => JSON.stringify(draw(vip))).values()]
-    .flatMap(same =>
-      same.slice(0, 1).map(first => ({ addresses: same.map(({ address }) => address), ...draw(first) })),
-    )
+  return groupAlike(vips, vip => JSON.stringify(draw(vip)))
+    .map(same => ({ addresses: same.map(({ address }) => address), ...draw(same[0]) }))
     .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
 }
 

@@ -13,7 +13,7 @@ import {
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Service } from '../../../cluster/model/parts.ts'
-import type { Mark, Marked, Marks } from './marks.ts'
+import type { FaultMark, Marked, Marks } from './marks.ts'
 
 export interface ServiceRow extends Marked {
   /** As formatService() writes it. */
@@ -70,17 +70,8 @@ export function drawService(service: Service, marks: Marks, cluster: Cluster): S
     service.pools.map((pool): [string, PoolRow] => {
       const { name, needs } = pool
       const servers: ServerRow[] = drawServers(pool.servers, key, balancer.proxy !== undefined, marks)
-      return [
-        name,
-        {
-          name,
-          paths: [],
-          needs,
-          hasServer: hasServer(pool),
-          ...(unusedPools.includes(name) && { isUnused: true }),
-          servers,
-        },
-      ]
+      const unused = unusedPools.includes(name) && ({ isUnused: true } as const)
+      return [name, { name, paths: [], needs, hasServer: hasServer(pool), ...unused, servers }]
     }),
   )
   const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
@@ -135,7 +126,7 @@ function drawServers(servers: readonly Server[], key: string, isOfProxy: boolean
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
     const state: ServerRow['state'] = isOfProxy ? stateOfBackEnd(server) : stateInTable(server)
     const count: number | undefined = countOf(server)
-    const ofHost: Mark | undefined =
+    const ofHost: FaultMark | undefined =
       isOfProxy || state === 'standby' ? undefined : marks.get(`server ${name}`)
     return {
       name,

@@ -1,7 +1,7 @@
 import { paint } from '../../../core/render.ts'
 import { clean, count, shorten } from '../../../core/text.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, fold } from './fold.ts'
-import type { Mark } from './marks.ts'
+import type { FaultMark } from './marks.ts'
 import type { DirectorBox, Picture, VipGroup } from './picture.ts'
 import { describeServer, type ServerRow } from './services.ts'
 
@@ -36,7 +36,7 @@ export function renderTerminal(picture: Picture, style: Style): string[] {
 }
 
 /** Five columns are those of the tree. */
-function withMark(text: (columns: number) => string, mark: Mark | undefined, style: Style): string {
+function withMark(text: (columns: number) => string, mark: FaultMark | undefined, style: Style): string {
   const label = mark === undefined ? '' : `${mark.isCause ? '<==' : '<-'} ${describeMark(mark, style.faults)}`
   const columns = width - 5 - (label === '' ? 0 : label.length + 2)
   const line = cut(text(columns), columns)

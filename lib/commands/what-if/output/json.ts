@@ -1,5 +1,5 @@
 import { findGap, hasMoved, listRivals, nameHolders } from '../../../cluster/predict/moves.ts'
-import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { listUnseen, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { renderFacts } from '../../../core/render.ts'
@@ -10,14 +10,13 @@ import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 /** Everything as one JSON object. It names each key itself, so that the model may change. */
 export function renderJson({ cluster, predictions }: Predicted, { isTable }: Style): string {
-  const gaps = new Map(predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)))
   return `${renderFacts({
     cluster: cluster.name,
     ...describeState(findVerdict(predictions)),
     limit: describeLimit(cluster),
     version,
     predictions: predictions.map(each => describePrediction(each, isTable)),
-    unseen: [...gaps.values()],
+    unseen: listUnseen(predictions),
   })}\n`
 }
 
@@ -32,18 +31,7 @@ function describeState(state: State): object {
 
 /** With thousands of failures, each only lists the VIPs that it concerns. */
 function describePrediction(prediction: Prediction, isBrief: boolean): object {
-  const {
-    question,
-    condition,
-    outcome,
-    concerns,
-    vips,
-    services,
-    broken,
-    notes = [],
-    changes,
-    steps,
-  } = prediction
+  const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
   const isConcerned = (each: VipCourse) =>
     hasMoved(each) || each.isTracked || each.doubt || each.after.length !== 1
   return {

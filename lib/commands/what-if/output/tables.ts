@@ -1,16 +1,17 @@
 /** The tables below the sentences. */
 
+import { stripVTControlCharacters } from 'node:util'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
 import { severity } from '../../../core/state.ts'
 import { clean, count, joinWords, listSome } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
-import { alignColumns, cutList } from './columns.ts'
 import { type Style, verdicts } from './verdict.ts'
 
 const most = { failures: 20, rows: 10, names: 3 }
@@ -83,11 +84,11 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
       gap ? `up to ${formatSeconds(gap.most)}` : '',
     ]
   }
-  const alike = [...Map.groupBy(vips, each => describe(each).join()).values()]
+  const alike = groupAlike(vips, each => describe(each).join())
   const { shown, rest } = cutList(alike, most.rows, 'line', style)
   const rows = shown.map(same => {
     const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : most.names)
-    return [names, ...same.slice(0, 1).flatMap(describe)].map(clean)
+    return [names, ...describe(same[0])].map(clean)
   })
   return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
 }
@@ -107,14 +108,35 @@ export function renderServices({ services }: Prediction, { realServers }: Cluste
       : `${names}${before.length > after.length ? ` (${after.length} of ${before.length})` : ''}`
   }
   const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
-  const rows = shown.map(([servers, same]) =>
-    [
-      listSome(
-        [...new Set(same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] })))],
-        limit,
-      ),
-      servers,
-    ].map(clean),
-  )
+  const rows = shown.map(([servers, same]) => {
+    const names = same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] }))
+    return [listSome([...new Set(names)], limit), servers].map(clean)
+  })
   return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
+}
+
+/** Lines with aligned columns. A column that only has its heading is omitted, and so is a table without rows. */
+export function alignColumns(heading: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  if (rows.length === 0) return []
+  const measure = (cell = '') => stripVTControlCharacters(cell).length
+  const used = [...heading.keys()].filter(at => rows.some(row => row[at]))
+  const all = [heading, ...rows]
+  const widths = used.map(at => all.reduce((most, row) => Math.max(most, measure(row[at])), 0))
+  return all.map(row =>
+    used
+      .map((at, column) => (row[at] ?? '') + ' '.repeat((widths[column] ?? 0) - measure(row[at])))
+      .join('   ')
+      .trimEnd(),
+  )
+}
+
+/** The first items, and a line about the rest. */
+export function cutList<Item>(
+  items: readonly Item[],
+  most: number,
+  noun: string,
+  { isVerbose }: Style,
+): { readonly shown: readonly Item[]; readonly rest: readonly string[] } {
+  if (isVerbose || items.length <= most + 1) return { shown: items, rest: [] }
+  return { shown: items.slice(0, most), rest: [`${count(items.length - most, `more ${noun}`)}: use -v`] }
 }

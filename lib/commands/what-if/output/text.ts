@@ -1,15 +1,22 @@
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Problem } from '../../../cluster/model/problem.ts'
-import { isAllowed, type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
+import {
+  isAllowed,
+  listUnseen,
+  type Prediction,
+  type Step,
+  stateOf,
+} from '../../../cluster/predict/prediction.ts'
+import { lowerFirst } from '../../../cluster/predict/words.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { clean, count, plural } from '../../../core/text.ts'
-import { alignColumns, cutList } from './columns.ts'
-import { renderFailures, renderServices, renderVips } from './tables.ts'
+import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 const most = { concerns: 4, changes: 20, gaps: 6 }
@@ -54,7 +61,7 @@ function renderAll(
 }
 
 function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
-  const { condition, outcome, broken, notes = [], concerns } = prediction
+  const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
   const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
   const connections =
@@ -81,23 +88,19 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
     .toSorted((one, other) => severity(one.concern.state) - severity(other.concern.state))
   const keyOf = ({ rule, state, because, text }: Problem) =>
     `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
-  const { shown, rest } = cutList(
-    [...Map.groupBy(all, ({ concern }) => keyOf(concern)).values()],
-    most.concerns,
-    'finding',
-    style,
-  )
-  const blocks = shown.flatMap(same =>
-    same.slice(0, 1).map(({ condition, concern: { state, text, because, actions, location } }) => {
-      const others = new Set(same.map(each => each.condition)).size - 1
-      const sentence = `if ${condition}, ${text}${others === 0 ? '' : ` (and in ${count(others, 'more failure')})`}`
-      return [
-        state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
-        ...(because === undefined ? [] : [clean(`because: ${because}`)]),
-        ...renderActions(actions, location),
-      ]
-    }),
-  )
+  const alike = groupAlike(all, ({ concern }) => keyOf(concern))
+  const { shown, rest } = cutList(alike, most.concerns, 'finding', style)
+  const blocks = shown.map(same => {
+    const [{ condition, concern }] = same
+    const { state, text, because, actions, location } = concern
+    const others = new Set(same.map(each => each.condition)).size - 1
+    const sentence = `if ${condition}, ${text}${others === 0 ? '' : ` (and in ${count(others, 'more failure')})`}`
+    return [
+      state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
+      ...(because === undefined ? [] : [clean(`because: ${because}`)]),
+      ...renderActions(actions, location),
+    ]
+  })
   return [...blocks, rest]
 }
 
@@ -105,7 +108,7 @@ function renderActions(actions: readonly Action[], place?: string): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
   const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
     const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
-    return `${start}: ${where(text.charAt(0).toLowerCase() + text.slice(1), at)}${command === undefined ? '' : `: ${command}`}`
+    return `${start}: ${where(lowerFirst(text), at)}${command === undefined ? '' : `: ${command}`}`
   })
   return (lines.length === 0 && place !== undefined ? [`where: ${place}`] : lines).map(clean)
 }
@@ -127,10 +130,7 @@ function renderSteps(steps: readonly Step[]): string[] {
 }
 
 function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
-  const distinct = new Map(
-    predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)),
-  )
-  const { shown, rest } = cutList([...distinct.values()], most.gaps, 'gap', style)
+  const { shown, rest } = cutList(listUnseen(predictions), most.gaps, 'gap', style)
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]

@@ -1,10 +1,9 @@
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { type State, worst } from '../../../core/state.ts'
+import type { TextStyle } from '../../status/output/text.ts'
 
-export interface Style {
-  readonly colour: boolean
-  readonly isVerbose: boolean
+export interface Style extends TextStyle {
   /** The question is about every single failure. */
   readonly isTable: boolean
 }

@@ -1,5 +1,5 @@
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
-import { Observation } from '../../../../lib/cluster/model/observation.ts'
+import { Observation } from '../../../../lib/cluster/model/parts.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import { listServices } from '../../../../lib/cluster/site/layout.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
@@ -118,14 +118,14 @@ function makeTable(model: DescribedModel, { weights, open = {}, ended = {} }: Si
 }
 
 export function findHost({ realServers }: Cluster, name: string) {
-  const unknown = new Observation<never>(undefined, 'it has no agent')
+  const unknown = new Observation<never>(undefined)
   const stranger = {
     name,
     addresses: [],
     isPlanned: false,
     filterGrant: undefined,
     sockets: [],
-    answersPing: new Observation<boolean>(undefined, ''),
+    answersPing: new Observation<boolean>(undefined),
   }
   return (
     realServers.find(each => each.name === name) ?? {

@@ -155,7 +155,7 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
-    const isHurting = serving.active.length > 0 || open > 0
+    const isHurting = serving.length > 0 || open > 0
     yield {
       rule: 'vip-removed-first',
       state: isHurting ? 'CRITICAL' : 'OK',
@@ -164,7 +164,7 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
         : 'no client notices, although the order is wrong',
       because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,
       actions: [elsewhere(fix(`Stop the service on ${host.name} now, or add the VIP again`))],
-      about: describe(serving.active, progress).about,
+      about: describe(serving, progress).about,
     }
   }
   const drained = shares.filter(
@@ -177,19 +177,13 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
     if (outcome === 'some refused' && isOwn) {
       const scheduler = same[0]?.pool.scheduler ?? ''
       const { fallback } = findScheduler(scheduler)
+      const advice: string = `${adviseOnHash(scheduler, services)} on all directors, then run`
       yield {
         rule: 'clients-would-be-refused',
         state: 'CRITICAL',
         text: `some clients of ${services} are refused, as is already the case`,
         because: `${directors} keeps choosing ${host.name} despite weight 0, because ${fallback ? `${fallback} is not set` : `${scheduler} has no fallback`}`,
-        actions: [
-          elsewhere(
-            fix(
-              `${adviseOnHash(scheduler, services)} on all directors, then run`,
-              'systemctl reload keepalived',
-            ),
-          ),
-        ],
+        actions: [elsewhere(fix(advice, 'systemctl reload keepalived'))],
         about,
       }
     }
@@ -208,7 +202,7 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
 /** Other real servers of its services are out too. That only matters as long as it has clients. */
 export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Problem> {
   const { host, serving } = progress
-  const others = serving.active.flatMap(({ pool }) =>
+  const others = serving.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
   const name = (members: readonly Member[]) =>
@@ -221,7 +215,7 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Pr
   const busy = hosts.filter(
     each => cluster.planned.includes(each) && !out.includes(each) && each !== host.name,
   )
-  if (serving.active.length === 0 || out.length + busy.length === 0) return
+  if (serving.length === 0 || out.length + busy.length === 0) return
   const reasons = [
     out.length > 0 && `${withVerb(out, 'gets', 'get', 3)} no clients`,
     busy.length > 0 && `${withVerb(busy, 'is', 'are', 3)} in maintenance`,
@@ -232,13 +226,13 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Pr
     text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
     because: reasons.filter(Boolean).join(', and '),
     actions: [elsewhere(fix(`Bring ${joinWords([...out, ...busy], 3)} back first`))],
-    about: describe(serving.active, progress).about,
+    about: describe(serving, progress).about,
   }
 }
 
 /** Before the drain: a setting that would make it endless. */
 export function* advisePersistence(progress: Progress): Generator<Problem> {
-  const own = progress.serving.active.filter(
+  const own = progress.serving.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
   )
   if (own.length === 0) return

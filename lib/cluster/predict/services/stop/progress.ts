@@ -1,13 +1,13 @@
 import type { Balancer } from '../../../../balancers/balancer.ts'
 import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
-import { listChosen, listServing, nameWebsites } from '../../../../balancers/tree.ts'
+import { listChosen, listServing } from '../../../../balancers/tree.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
-import { addUp } from '../../prediction.ts'
+import { addUp, addUpKnown } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
-import { listMemberships, type Membership, type Subject } from '../subjects.ts'
+import { findWebsites, listMemberships, type Membership, type Subject } from '../subjects.ts'
 
 /** A virtual server on one director, with the entries of the real server in it. */
 export interface Share extends Placed {
@@ -37,8 +37,8 @@ export interface Progress {
   readonly leading: readonly (Pick<Use, 'services'> & { readonly isCertain: boolean })[]
   /** The rest is about IPVS, apart from `open`. */
   readonly shares: readonly Share[]
-  /** The virtual servers in which it has a weight above 0. */
-  readonly serving: { readonly active: readonly Share[]; readonly standby: readonly Share[] }
+  /** The virtual servers with clients in which it has a weight above 0. */
+  readonly serving: readonly Share[]
   /** Established connections. undefined: some entries may be such. */
   readonly open: number | undefined
   /** Entries for UDP. Their clients stay until they have been silent for some minutes. */
@@ -61,7 +61,6 @@ export function findProgress(cluster: Cluster, host: Subject): Progress {
     own: place.pool.members.filter(({ address }) => host.addresses.includes(address)),
   }))
   const active = shares.filter(({ isActive }) => isActive)
-  const serving = shares.filter(({ own }) => own.some(isServing))
   const drained = active.filter(({ own }) => own.some(({ weight }) => weight === 0))
   const udp = active.filter(({ pool }) => pool.key.startsWith('UDP'))
   const memberships: Membership[] = listMemberships(cluster, host)
@@ -69,18 +68,14 @@ export function findProgress(cluster: Cluster, host: Subject): Progress {
     ...shares.map(describeShare),
     ...memberships.flatMap(each => (each.tree.balancer.proxy ? describeMembership(each, cluster) : [])),
   ]
-  const counts = uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))
   const reusing = drained.filter(({ director }) => director.kernel?.settings.conn_reuse_mode === 0)
   return {
     host,
     uses,
     leading: memberships.flatMap(each => findLeading(each, cluster)),
     shares,
-    serving: {
-      active: serving.filter(({ isActive }) => isActive),
-      standby: serving.filter(({ isActive }) => !isActive),
-    },
-    open: counts.includes(undefined) ? undefined : addUp(counts, each => each),
+    serving: active.filter(({ own }) => own.some(isServing)),
+    open: addUpKnown(uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))),
     flows: Math.max(
       addUp(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
       countMarkedFlows(active, host),
@@ -119,18 +114,14 @@ function describeMembership(membership: Membership, cluster: Cluster): Use {
     balancer: tree.balancer,
     services: listServices(membership, cluster),
     isServing: own.some(each => chosen.has(each)),
-    open: counts.includes(undefined) ? undefined : addUp(counts, each => each),
+    open: addUpKnown(counts),
     membership,
   }
 }
 
 function listServices({ tree, pool }: Membership, { index }: Cluster): Use['services'] {
-  const names: string[] = pool.name === '' ? [] : nameWebsites(tree.websites, new Set([pool.name]))
-  return pool.services.map(key => ({
-    key,
-    vip: index.findServices(key)[0]?.vip,
-    websites: names.length > 0 ? names : undefined,
-  }))
+  const named = pool.name === '' ? {} : findWebsites(tree, pool)
+  return pool.services.map(key => ({ key, vip: index.findServices(key)[0]?.vip, ...named }))
 }
 
 /** Another leader can only be chosen if the pool has another server. */

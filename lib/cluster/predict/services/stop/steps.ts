@@ -7,9 +7,9 @@ import { groupAlike } from '../../../../core/group-alike.ts'
 import { count, joinWords, plural } from '../../../../core/text.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
-import { isDown } from '../../../../simulation/ipvs/pool.ts'
+import { isDown, isServing } from '../../../../simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
-import { formatSeconds, nameServices } from '../../words.ts'
+import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
 import { type Progress, type Share, spellCount, type Use } from './progress.ts'
 
@@ -57,6 +57,10 @@ function* draftLeader({ host, leading }: Progress): Generator<Draft> {
     : [undefined, fix(`If ${host.name} is the leader, make ${change}`)]
 }
 
+function nameDirectors(uses: readonly Use[]): string {
+  return joinWords([...new Set(uses.map(({ director }) => director))])
+}
+
 /** One action for each balancer. */
 function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] {
   return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
@@ -64,27 +68,24 @@ function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] 
     const servers = same.flatMap(
       ({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [],
     )
-    const directors: string = joinWords([...new Set(same.map(({ director }) => director))])
+    const directors: string = nameDirectors(same)
     return balancer.switchServers({ to, directors, subject, servers, socket: membership?.tree.socket }) ?? []
   })
 }
 
 function* draftDrain(progress: Progress, isSeen: boolean): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
-  const { active = [], standby = [] } = Object.groupBy(shares, ({ isActive }) =>
-    isActive ? 'active' : 'standby',
-  )
-  yield* drain(standby, serving.standby, host.name)
-  yield* drain(active, serving.active, host.name)
+  const { active = [], standby = [] } = Object.groupBy(shares, each => (each.isActive ? 'active' : 'standby'))
+  yield* drain(standby, host.name)
+  yield* drain(active, host.name)
   const ofProxies: Use[] = uses.filter(({ membership }) => membership)
   const undrained: Use[] = ofProxies.filter(({ membership }) => !membership?.own.every(isPaused))
   for (const action of switchAll(undrained.length > 0 ? undrained : ofProxies, 'drain', host.name))
     yield [undrained.length === 0, action]
   const left = describeLeft(progress)
-  const isDrained: boolean = serving.active.length === 0 && undrained.length === 0
+  const isDrained: boolean = serving.length === 0 && undrained.length === 0
   const counted: Use[] = ofProxies.filter(({ isActive }) => isActive)
-  const where: string =
-    counted.length === 0 ? '' : ` on ${joinWords([...new Set(counted.map(({ director }) => director))])}`
+  const where: string = counted.length === 0 ? '' : ` on ${nameDirectors(counted)}`
   const isIdle = isSeen && open !== undefined ? isDrained && left === undefined : undefined
   yield [
     undrained.length > 0 ? false : isIdle,
@@ -130,10 +131,11 @@ function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]
   return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
 }
 
-function drain(shares: readonly Share[], serving: readonly Share[], host: string): Draft[] {
+function drain(shares: readonly Share[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
   const directors = joinWords([...new Set(weighted.map(({ director }) => director.name))])
+  const serving = shares.filter(({ own }) => own.some(isServing))
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
   const isFailing = weighted.some(({ own, pool }) =>
     own.some(each => isDown(each, pool) && (each.real?.weight ?? 0) > 0),
@@ -142,7 +144,7 @@ function drain(shares: readonly Share[], serving: readonly Share[], host: string
     serving.length > 0 && `it has a weight in ${nameServices(serving.map(({ pool }) => pool))}`,
     ...[...Map.groupBy(hashed, ({ pool }) => pool.scheduler)].map(([scheduler, same]) => {
       const advice = adviseOnHash(scheduler, nameServices(same.map(({ pool }) => pool)))
-      return `${advice.charAt(0).toLowerCase()}${advice.slice(1)} too, or weight 0 refuses some clients`
+      return `${lowerFirst(advice)} too, or weight 0 refuses some clients`
     }),
     serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
   ]
