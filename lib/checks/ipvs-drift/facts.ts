@@ -113,18 +113,13 @@ export interface ExpectedFacts {
   readonly conditional: boolean
   /** Paths of the files that were read. */
   readonly files: readonly string[]
-  readonly global: ExpectedGlobal
+  readonly global: Pick<GlobalModel, 'nftablesIpvsStart' | 'netNamespace' | 'ipvsNamespace' | 'instance'>
   readonly timeouts?: GlobalModel['timeouts']
   readonly syncDaemon?: SyncDaemon
   readonly virtualServers: readonly VirtualServer[]
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
 }
-
-export type ExpectedGlobal = Pick<
-  GlobalModel,
-  'nftablesIpvsStart' | 'netNamespace' | 'ipvsNamespace' | 'instance'
->
 
 export interface TableFacts {
   /** `/proc/30/net/ip_vs`, `ipvsadm -Sn`, the path of a file. */

@@ -90,8 +90,7 @@ async function examineSavedTable(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<DriftFacts, 'otherOwner'>> {
-  if (!expected.ok || !table.ok || compare(expected.value, table.value, undefined).strays.length === 0)
-    return {}
+  if (!expected.ok || !table.ok || compare(expected.value, table.value).strays.length === 0) return {}
   const owner: OtherOwner | undefined = await findOtherOwner(table.value.services, probes, deadline)
   return owner?.services.length ? { otherOwner: owner } : {}
 }

@@ -11,14 +11,15 @@ import {
   listServers,
   type ServiceDrift,
 } from './compare/compare.ts'
-import { blameOwner, setAside } from './differences/judge/other-owner.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
 import {
+  blameOwner,
   judgeSettings,
   judgeSorryServers,
   judgeStrayServers,
   judgeStrays,
   judgeTimeouts,
+  setAside,
 } from './differences/judge/virtual-servers.ts'
 import { judgeGlobals } from './differences/judge/whole-kernel.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
@@ -37,7 +38,6 @@ import { judgeShares } from './shares/judge.ts'
 import { summarize } from './summary.ts'
 import { enterNamespace } from './undo.ts'
 
-/** Judges whether the kernel's IPVS table is as configured. */
 export function judgeDrift(facts: DriftFacts, options: DriftOptions): Finding {
   const finding = fitHints(judgeFacts(facts, options), facts.manager)
   return enterNamespace(finding, facts.table.ok ? facts.table.value.enter : undefined)

@@ -46,7 +46,7 @@ export function shareOf(drift: ServiceDrift, { warning, critical }: Thresholds):
 
 export type Thresholds = Pick<DriftOptions, 'warning' | 'critical'>
 
-function countServers({ expected }: ServiceDrift): number {
+export function countServers({ expected }: ServiceDrift): number {
   return expected.servers.length
 }
 

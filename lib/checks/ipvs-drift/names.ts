@@ -4,8 +4,7 @@ import type { Mark } from '../../core/mark.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { formatService, type Service } from '../../core/service.ts'
 import { count, plural } from '../../core/text.ts'
-import type { ServerInService, ServerPair, ServiceDrift } from './compare/compare.ts'
-import { countUp } from './compare/compare.ts'
+import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 
 /** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
 export function nameService(service: Service): string {

@@ -10,7 +10,7 @@ import { address, file, range } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configIdOption, pidFile } from '../config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
-export type ServiceFilter =
+type ServiceFilter =
   | { readonly fwmark: number }
   | { readonly network: string; readonly prefix: number }
   | Endpoint
@@ -110,7 +110,6 @@ export const driftIdle: readonly Idle<DriftOptions>[] = [
   },
 ]
 
-/** The problem if options contradict each other, as a sentence. */
 export function validateDrift(options: DriftOptions): string | undefined {
   const { table, ipvsadm, 'pid-file': pid, warning, critical } = options
   if (table !== undefined && ipvsadm) return 'use only one of --table and --ipvsadm'

@@ -6,7 +6,6 @@ import { outageRemedies } from './outages/remedies.ts'
 import type { driftRules } from './rules.ts'
 import { shareRemedies } from './shares/remedies.ts'
 
-/** What each alarm of check_ipvs_drift means, and how to fix it. */
 export const driftRemedies = {
   ...outageRemedies,
   ...healthRemedies,

@@ -1,7 +1,5 @@
 import { restart } from '../remedy-steps.ts'
 
-/** Steps that several remedies of this check share. */
-
 export const listTable = {
   run: 'ipvsadm -Ln',
   text: 'The virtual server, and below it its real servers with their weights.',

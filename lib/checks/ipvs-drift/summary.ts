@@ -2,7 +2,7 @@ import { type Finding, group, state } from '../../core/finding.ts'
 import { count } from '../../core/text.ts'
 import { countUp, isAsConfigured, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
-import { sum } from './metrics.ts'
+import { countServers, sum } from './metrics.ts'
 import { describeUp, nameService, placeOf } from './names.ts'
 
 /** The result of the check: its problems, and an overview of the table for -v. */
@@ -13,7 +13,7 @@ export function summarize(
   table: TableFacts,
 ): Finding {
   const source = describeSource(table)
-  const servers = sum(services, ({ expected }) => expected.servers.length)
+  const servers = sum(services, countServers)
   const all = `${count(services.length, 'virtual server')} with ${count(servers, 'real server')}`
   const overview = services.flatMap(describeService)
   const details = [source, ...overview]

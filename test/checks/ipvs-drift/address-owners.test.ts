@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findOwners } from '../../../lib/checks/ipvs-drift/health/gather/address-owners.ts'
-import type { Answer } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
+import type { CheckAnswer } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
 import type { Deadline } from '../../../lib/probe/deadline.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { deafProbes } from '../../support/probes.ts'
@@ -14,7 +14,7 @@ const deadline: Deadline = {
 const silent = {
   candidate: { checker: { address: '192.0.2.22' } },
   verdict: { result: 'failed', kind: 'timeout', cause: 'silent', text: 'no answer' },
-} as Answer
+} as CheckAnswer
 
 const absent = { dst: '192.0.2.22', dev: 'eth0', state: ['FAILED'] }
 const present = { dst: '192.0.2.22', dev: 'eth0', lladdr: '00:00:5e:00:53:12', state: ['REACHABLE'] }

@@ -90,7 +90,6 @@ export function compareFacts({ expected, table, addresses, health }: DriftFacts)
   return expected.ok && table.ok ? compare(expected.value, table.value, addresses, health).services : []
 }
 
-/** True if the kernel has this virtual server exactly as it is configured. */
 export function isAsConfigured(drift: ServiceDrift): boolean {
   const { found, pairs, strays, differences, sorryDifferences } = drift
   const isSame = found !== undefined && strays.length + differences.length + sorryDifferences.length === 0
@@ -172,7 +171,7 @@ function pairServers(
     left.delete(name)
     return server
   }
-  const twin = judgeTwin(expected, left, health)
+  const twin = findTwinRole(expected, left, health)
   const isShared = expected.servers.some(({ name }) => name === expected.sorry?.name)
   const sorry =
     expected.sorry && (!isShared || twin === 'sorry server') ? take(expected.sorry.name) : undefined
@@ -194,20 +193,6 @@ function pairServers(
   const isCompared = sorry !== undefined || !(isShared || isWaiting)
   const sorryDifferences = expected.sorry && isCompared ? compareSorry(expected.sorry, sorry) : []
   return { expected, found, pairs, strays: [...left.values()], sorry, sorryDifferences, twin, differences }
-}
-
-function judgeTwin(
-  expected: ExpectedService,
-  entries: ReadonlyMap<string, TableServer>,
-  health: readonly HealthFact[],
-): TwinRole | undefined {
-  const twin = expected.servers.find(({ name }) => name === expected.sorry?.name)
-  const found = twin && entries.get(twin.name)
-  if (twin === undefined || found === undefined) return undefined
-  const others = expected.servers.filter(each => each !== twin).map(({ name }) => entries.get(name))
-  const key = formatService(expected.service)
-  const own = health.find(({ service, server }) => service === key && server === twin.name)
-  return findTwinRole(expected, twin, found, others, own)
 }
 
 /**

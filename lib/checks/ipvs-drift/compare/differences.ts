@@ -7,7 +7,6 @@ import type { DriftRule } from '../rules.ts'
 import type { ExpectedServer, ExpectedService } from './expected.ts'
 import { fitsUsualRate } from './jiffies.ts'
 
-/** A setting that differs between the kernel and the configuration. */
 export interface Difference {
   readonly rule: Extract<
     DriftRule,

@@ -1,6 +1,7 @@
+import { formatService } from '../../../core/service.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import type { HealthFact } from '../facts.ts'
-import type { ExpectedServer, ExpectedService } from './expected.ts'
+import type { ExpectedService } from './expected.ts'
 
 /** Whose entry the kernel has. `either`: only the health check of the real server can tell. */
 export type TwinRole = 'real server' | 'sorry server' | 'either'
@@ -8,23 +9,27 @@ export type TwinRole = 'real server' | 'sorry server' | 'either'
 /**
  * A real server that is also the sorry server has one entry for both. When keepalived loses its quorum, it withdraws all
  * real servers, and gives this entry weight 1 and the method of the sorry server (update_quorum_state in ipwrapper.c).
- * @param others the entries of the other configured real servers
- * @param health the repeated health check of this real server
+ * @param entries the real servers of the kernel, by their names
+ * @returns undefined if the kernel has no such entry
  */
 export function findTwinRole(
-  { block: { quorum, hysteresis }, sorry }: ExpectedService,
-  { real }: ExpectedServer,
-  found: TableServer,
-  others: readonly (TableServer | undefined)[],
-  health: HealthFact | undefined,
-): TwinRole {
+  { service, block: { quorum, hysteresis }, servers, sorry }: ExpectedService,
+  entries: ReadonlyMap<string, TableServer>,
+  health: readonly HealthFact[],
+): TwinRole | undefined {
+  const twin = servers.find(({ name }) => name === sorry?.name)
+  const found = twin && entries.get(twin.name)
+  if (twin === undefined || found === undefined) return undefined
+  const { real, name } = twin
+  const others = servers.filter(each => each !== twin).map(each => entries.get(each.name))
   if (found.weight !== 1 || others.some(each => (each?.weight ?? 0) > 0)) return 'real server'
   const hasOwnMethod = sorry?.real.method !== real.method
   if (hasOwnMethod && found.forward === real.method) return 'real server'
   if (hasOwnMethod && found.forward === sorry?.real.method) return 'sorry server'
   const weight = real.dynamicWeight ? found.weight : real.weight
   if (weight < Math.max(1, quorum - hysteresis)) return 'sorry server'
-  const verdict = health?.verdict
+  const key = formatService(service)
+  const verdict = health.find(each => each.service === key && each.server === name)?.verdict
   if (real.checkers.length === 0 || verdict?.result === 'passed') {
     // Within the hysteresis, a lost quorum stays lost.
     return weight !== 1 && weight < quorum + hysteresis ? 'sorry server' : 'real server'

@@ -1,11 +1,13 @@
 import type { Rules } from '../../../core/rule.ts'
 
+/** These symptoms explain no other problem. */
+const ofLoadedFile = { shows: 'loaded file', breaks: [] } as const
+
 /** Other differences between the table and the configuration. */
 export const differenceRules = {
   'virtual-server-stray': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the entry',
     when: 'a virtual server is in the IPVS table but not configured',
   },
@@ -26,29 +28,25 @@ export const differenceRules = {
   },
   'scheduler-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the scheduler',
     when: 'the scheduler differs from the configuration',
   },
   'persistence-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the persistence',
     when: 'the persistence timeout or engine differs from the configuration',
   },
   'netmask-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the netmask',
     when: 'the netmask that groups persistent clients differs from the configuration',
   },
   'flags-differ': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the flags',
     when: 'one-packet scheduling, the flags of the scheduler or the checksum of a tunnel differ from the configuration',
   },
@@ -63,37 +61,32 @@ export const differenceRules = {
   'weight-differs': {
     state: 'WARNING',
     cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the weight',
     when: 'the weight of a real server differs from the configuration, and no health check may change it',
   },
   'threshold-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the limit of connections',
     when: 'uthreshold or lthreshold of a real server differs from the configuration',
     reads: ['ipvs limits'],
   },
   'sorry-server-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     setByHand: 'the sorry server',
     when: 'the entry of a sorry server differs from the configuration, or is missing despite sorry_server_inhibit',
   },
   'timeouts-differ': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     when: 'a timeout of IPVS differs from lvs_timeouts',
     reads: ['ipvs limits'],
   },
   'sync-daemon-differs': {
     state: 'WARNING',
-    shows: 'loaded file',
-    breaks: [],
+    ...ofLoadedFile,
     when: 'the IPVS sync daemon runs with other options than lvs_sync_daemon sets',
     reads: ['ipvs limits'],
   },

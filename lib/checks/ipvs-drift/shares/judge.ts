@@ -2,6 +2,7 @@ import { fix, type Hint, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import type { Mark } from '../../../core/mark.ts'
 import { listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { formatService } from '../../../core/service.ts'
 import { count, plural } from '../../../core/text.ts'
@@ -29,7 +30,6 @@ const leastFresh = 20
 /** A few clients may be neighbours. */
 const leastClients = 10
 
-/** Judges how the connections are shared among the real servers. */
 export function judgeShares(services: readonly ServiceDrift[], facts: ShareFacts | undefined): Finding[] {
   const observed = new Map(facts?.observed.map(each => [each.service, each]))
   const uneven = services.flatMap(drift => {
@@ -62,9 +62,7 @@ function explainSkew(
   const { block } = drift.expected
   const others = nameServers(idle)
   const heaviest = Math.max(...idle.map(({ found }) => found.weight))
-  const correct = (mark: Parameters<typeof placeOf>[0]) => [
-    fix(`If that is not intended, correct ${cause} at ${placeOf(mark)}`),
-  ]
+  const correct = (mark: Mark) => [fix(`If that is not intended, correct ${cause} at ${placeOf(mark)}`)]
   switch (cause) {
     case 'weight':
       return {

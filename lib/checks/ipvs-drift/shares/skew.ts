@@ -3,7 +3,7 @@ import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
 import { sum } from '../metrics.ts'
 
 /** A real server that gets clients. */
-export interface UsedServer extends ServerPair {
+interface UsedServer extends ServerPair {
   readonly found: TableServer
 }
 

@@ -6,12 +6,12 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { Verdict } from '../../../../probe/host/health/verdict.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { type Answer, failsWith, isUnreached } from './contradiction.ts'
+import { type CheckAnswer, failsWith, isUnreached } from './contradiction.ts'
 
 /** Who answers for the address of a real server that fails. */
-export type Owners = ReadonlyMap<string, Owner>
+export type Owners = ReadonlyMap<string, AddressOwner>
 
-interface Owner {
+interface AddressOwner {
   readonly macs: readonly string[]
   /** It answers ARP requests to everybody, but none to its MAC address. */
   readonly isMisdelivered?: boolean
@@ -29,11 +29,11 @@ const needed = 3_000
  * another address, or its cable leads elsewhere. With two, somebody has cloned it.
  */
 export async function findOwners(
-  answers: readonly Answer[],
+  answers: readonly CheckAnswer[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Owners> {
-  const listAddresses = (wanted: (answer: Answer) => boolean) =>
+  const listAddresses = (wanted: (answer: CheckAnswer) => boolean) =>
     new Set(answers.flatMap(answer => (wanted(answer) ? (answer.candidate.checker.address ?? []) : [])))
   const silent = listAddresses(mayBeAbsent)
   const doubtful = listAddresses(
@@ -55,7 +55,7 @@ export async function findOwners(
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
   const { askWhoAnswers } = await import('../../../../probe/host/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
-  const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, Owner][]> => {
+  const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, AddressOwner][]> => {
     const { address } = neighbour
     const macs = await askWhoAnswers(neighbour, probes, deadline)
     if (macs === undefined || (macs.length === 0 && !mayBeGone(neighbour))) return []
@@ -65,7 +65,7 @@ export async function findOwners(
     )
     return [[address, { macs, isMisdelivered, ignoresPing }]]
   })
-  return new Map<string, Owner>([
+  return new Map<string, AddressOwner>([
     ...absent.map(({ address }) => [address, { macs: [] }] as const),
     ...(await Promise.all(asked)).flat(),
   ])
@@ -87,12 +87,16 @@ async function missesPing({ address }: Neighbour, probes: Probes, deadline: Dead
   return answer.ok && answer.value.stdout.includes(' 100% packet loss')
 }
 
-function mayBeAbsent(answer: Answer): boolean {
+function mayBeAbsent(answer: CheckAnswer): boolean {
   return isUnreached(answer) || failsWith(answer, 'unreachable')
 }
 
 /** Replaces the cause of a failure if not exactly one host has the address. */
-export function reportOwners(verdict: Verdict, address: string, { macs, isMisdelivered }: Owner): Verdict {
+export function reportOwners(
+  verdict: Verdict,
+  address: string,
+  { macs, isMisdelivered }: AddressOwner,
+): Verdict {
   if (verdict.result !== 'failed') return verdict
   if (isMisdelivered) {
     const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`

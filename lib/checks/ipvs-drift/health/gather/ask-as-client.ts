@@ -2,12 +2,12 @@ import type { Checker, Page } from '../../../../parsers/keepalived/model.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { FailedVerdict } from '../../../../probe/host/health/verdict.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { CheckDifference, ClientFact } from '../../facts.ts'
-import { type Candidate, keyOf } from './choose-checks.ts'
-import type { Answer } from './contradiction.ts'
+import { type CheckDifference, type ClientFact, hasOtherRole } from '../../facts.ts'
+import { type CheckCandidate, keyOf } from './choose-checks.ts'
+import type { CheckAnswer } from './contradiction.ts'
 
 /** Makes a health check more like the request of a client, in one respect. */
-type Change = readonly [difference: CheckDifference, apply: (checker: Checker) => Checker]
+type CheckChange = readonly [difference: CheckDifference, apply: (checker: Checker) => Checker]
 
 /** If more health checks fail, they mostly have the same mistake. */
 const limit = 8
@@ -23,10 +23,10 @@ const reserve = 2
  * with one change each, and with all changes. Returns the first request that succeeds, by keyOfClient().
  */
 export async function askAsClient(
-  answers: readonly Answer[],
+  answers: readonly CheckAnswer[],
   probes: Probes,
   deadline: Deadline,
-): Promise<ReadonlyMap<string, ClientFact>> {
+): Promise<ReadonlyMap<string, ClientFact | undefined>> {
   // A replica also serves clients, but that is no reason to suspect a health check that asks for the primary.
   const failed = answers.filter(
     each => !each.candidate.isUp && !each.candidate.asksRole && listTrials(each).length > 0,
@@ -35,42 +35,42 @@ export async function askAsClient(
   const left = remaining(deadline) / 1000 - reserve
   if (distinct.length === 0 || left < 1) return new Map()
   const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
-  const found = distinct.map(async ([key, answer]): Promise<[string, ClientFact][]> => {
+  const found = distinct.map(async ([key, answer]): Promise<[string, ClientFact | undefined]> => {
     const trials = listTrials(answer).map(async changes => {
       const checker = changes.reduce((changed, [, apply]) => apply(changed), answer.candidate.checker)
       const differences = changes.map(([difference]) => difference)
       const seconds = differences.includes('timeout') ? (checker.timeout ?? patience) : patience
       const verdict = await repeatCheck(checker, Math.min(seconds, left), probes, deadline)
-      return verdict.result === 'passed' ? [describeClient(checker, differences)] : []
+      return verdict.result === 'passed' ? describeClient(checker, differences) : undefined
     })
-    return (await Promise.all(trials))
-      .flat()
-      .slice(0, 1)
-      .map(fact => [key, fact])
+    return [key, (await Promise.all(trials)).find(each => each !== undefined)]
   })
-  return new Map((await Promise.all(found)).flat())
+  return new Map(await Promise.all(found))
 }
 
-export function keyOfClient(candidate: Candidate): string {
+export function keyOfClient(candidate: CheckCandidate): string {
   return `${keyOf(candidate)} ${candidate.served?.address} ${candidate.served?.port}`
 }
 
 /** Each request goes to the address and the port that clients use. Fewer changes come first. */
-function listTrials({ candidate: { checker, served }, verdict }: Answer): Change[][] {
+function listTrials({ candidate: { checker, served }, verdict }: CheckAnswer): CheckChange[][] {
   if (verdict.result !== 'failed' || served === undefined) return []
   if (!['TCP_CHECK', 'PING_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK'].includes(checker.type)) return []
   const place = listPlaceChanges(checker, served)
   const isConnected =
     verdict.kind !== 'unreachable' && !['silent', 'closed-port'].includes(verdict.cause ?? '')
   const page = checker.question?.kind === 'http' ? checker.question.pages[0] : undefined
-  const source: Change[] =
+  const source: CheckChange[] =
     checker.source?.address === undefined
       ? []
       : [['source address', each => ({ ...each, source: undefined })]]
   const isAsked = page !== undefined && (isConnected || place.length > 0)
   const request = [...source, ...(isAsked ? listRequestChanges(checker, page, verdict) : [])]
-  const tls: Change = ['TLS', each => ({ ...each, type: each.type === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET' })]
-  const timeout: Change = ['timeout', each => ({ ...each, timeout: (each.timeout ?? 5) + extraTime })]
+  const tls: CheckChange = [
+    'TLS',
+    each => ({ ...each, type: each.type === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET' }),
+  ]
+  const timeout: CheckChange = ['timeout', each => ({ ...each, timeout: (each.timeout ?? 5) + extraTime })]
   const isLate = verdict.kind === 'timeout' && isConnected
   // A web server answers plain HTTP on a port for TLS with 400.
   const mayNeedTls = isAsked && !isLate && (verdict.status ?? 400) === 400 && verdict.isOtherPage !== true
@@ -86,10 +86,10 @@ function listRequestChanges(
   { question }: Checker,
   { path, host }: Page,
   { status = 0, isOtherPage }: FailedVerdict,
-): Change[] {
+): CheckChange[] {
   const isOld = question?.kind === 'http' && question.protocol !== '1.1'
   const startPage = { path: '/', status: [[200, 299]], digest: undefined, hasRegex: undefined } as const
-  const changes: readonly (Change | false)[] = [
+  const changes: readonly (CheckChange | false)[] = [
     // A browser accepts these answers.
     status >= 200 &&
       status < 400 && ['status', changePage({ status: [[status, status]], digest: undefined })],
@@ -101,17 +101,20 @@ function listRequestChanges(
   return changes.filter(each => each !== false)
 }
 
-function listPlaceChanges(checker: Checker, { address, port }: NonNullable<Candidate['served']>): Change[] {
+function listPlaceChanges(
+  checker: Checker,
+  { address, port }: NonNullable<CheckCandidate['served']>,
+): CheckChange[] {
   if (checker.type === 'PING_CHECK')
     return [['ping', each => ({ ...each, type: 'TCP_CHECK', address, port })]]
-  const changes: readonly (Change | false)[] = [
+  const changes: readonly (CheckChange | false)[] = [
     checker.address !== address && ['address', each => ({ ...each, address })],
     checker.port !== port && ['port', each => ({ ...each, port })],
   ]
   return changes.filter(each => each !== false)
 }
 
-function changePage(change: Partial<Page>): Change[1] {
+function changePage(change: Partial<Page>): CheckChange[1] {
   return ({ question, ...checker }) => ({
     ...checker,
     question:
@@ -127,4 +130,25 @@ function useHttp11({ question, ...checker }: Checker): Checker {
 
 function describeClient({ type, port = 0 }: Checker, differences: readonly CheckDifference[]): ClientFact {
   return { differences, port, isConnectionOnly: type === 'TCP_CHECK' || undefined }
+}
+
+/**
+ * Another program may answer the question for the role, also while the service is dead. So this connects to the service of
+ * a standby. A failed connection replaces the answer.
+ */
+export async function examineStandby(
+  answer: CheckAnswer,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<CheckAnswer> {
+  const { candidate, verdict } = answer
+  const { served, isUp, port, elsewhere } = candidate
+  if (isUp || served === undefined || !hasOtherRole({ ...candidate, verdict })) return answer
+  if (port === undefined && elsewhere === undefined) return answer
+  if (remaining(deadline) / 1000 < patience + reserve) return answer
+  const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
+  const checker = { ...candidate.checker, ...served, type: 'TCP_CHECK', question: undefined } as const
+  const connection = await repeatCheck(checker, patience, probes, deadline)
+  if (connection.result !== 'failed') return answer
+  return { candidate: { ...candidate, checker, port: undefined, elsewhere: undefined }, verdict: connection }
 }

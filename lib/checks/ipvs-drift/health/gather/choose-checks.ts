@@ -6,7 +6,7 @@ import { isFailed, type ServerPair, type ServiceDrift } from '../../compare/comp
 import type { HealthFact } from '../../facts.ts'
 
 /** A health check to repeat, and the real server that it decides about. */
-export interface Candidate
+export interface CheckCandidate
   extends Pick<HealthFact, 'service' | 'server' | 'check' | 'port' | 'elsewhere' | 'asksRole'> {
   /** With one page at most. */
   readonly checker: Checker
@@ -35,7 +35,7 @@ export function chooseChecks(
   services: readonly ServiceDrift[],
   now: number,
   runsScripts: boolean,
-): Candidate[] {
+): CheckCandidate[] {
   const turn = makeTurn(now)
   const down = services.map(drift => [
     ...listTwinChecks(drift, runsScripts),
@@ -46,7 +46,8 @@ export function chooseChecks(
   // The first of each virtual server, then the second of each, and so on.
   const longest = Math.max(0, ...down.map(({ length }) => length))
   const inTurns = Array.from({ length: longest }, (_, at) => down.flatMap(each => each[at] ?? [])).flat()
-  const up = rotate(services, turn)
+  const start = turn(services.length)
+  const up = [...services.slice(start), ...services.slice(0, start)]
     .slice(0, sampledServices)
     .flatMap(drift => {
       const own = drift.pairs.filter(pair => pair.status === 'up' && !isInDoubt(drift, pair))
@@ -59,12 +60,12 @@ export function chooseChecks(
 }
 
 /** The same for all virtual servers that ask the same: one answer is enough. */
-export function keyOf({ checker }: Candidate): string {
+export function keyOf({ checker }: CheckCandidate): string {
   const { type, address, port, question } = checker
   return JSON.stringify([type, address, port, question])
 }
 
-function limitTo(limit: number, candidates: readonly Candidate[]): Candidate[] {
+function limitTo(limit: number, candidates: readonly CheckCandidate[]): CheckCandidate[] {
   const keys = new Set<string>()
   return candidates.filter(each => {
     const key = keyOf(each)
@@ -79,7 +80,7 @@ function isInDoubt({ twin, expected }: ServiceDrift, pair: ServerPair): boolean 
 }
 
 /** All checks of a real server whose entry may be that of the sorry server: each of them can have removed it. */
-function listTwinChecks(drift: ServiceDrift, runsScripts: boolean): Candidate[] {
+function listTwinChecks(drift: ServiceDrift, runsScripts: boolean): CheckCandidate[] {
   const pair = drift.pairs.find(each => isInDoubt(drift, each))
   if (pair === undefined) return []
   const all = listChecks(pair)
@@ -104,7 +105,7 @@ function pickCheck(
   pair: ServerPair,
   turn: Turn,
   runsScripts: boolean,
-): Candidate | undefined {
+): CheckCandidate | undefined {
   const able = listChecks(pair).filter(each => canRepeat(each, runsScripts))
   // Only this check shows that a server is a standby, so each run needs it.
   const ofRole = isFailed(pair) ? able.find(asksRole) : undefined
@@ -120,7 +121,7 @@ function toCandidate(
   { expected: { service, block } }: ServiceDrift,
   pair: ServerPair,
   checker: Checker,
-): Candidate | undefined {
+): CheckCandidate | undefined {
   const { expected, status } = pair
   // With ha_suspend, keepalived checks only while it has the VIP.
   if (block.haSuspend) return undefined
@@ -172,9 +173,4 @@ type Turn = (length: number) => number
 function makeTurn(now: number): Turn {
   const share = (Math.floor(now / 1000) * 0.618_033_988_749_895) % 1
   return length => Math.floor(share * length)
-}
-
-function rotate<T>(items: readonly T[], turn: Turn): T[] {
-  const at = turn(items.length)
-  return [...items.slice(at), ...items.slice(0, at)]
 }

@@ -1,9 +1,9 @@
 import type { FailedVerdict, Verdict } from '../../../../probe/host/health/verdict.ts'
-import type { Candidate } from './choose-checks.ts'
+import type { CheckCandidate } from './choose-checks.ts'
 
 /** A health check that was repeated. */
-export interface Answer {
-  readonly candidate: Candidate
+export interface CheckAnswer {
+  readonly candidate: CheckCandidate
   readonly verdict: Verdict
 }
 
@@ -16,27 +16,27 @@ const shortest = 2
  * Whether the results can be those of keepalived. A packet filter or SELinux may forbid our user what keepalived may do: then not
  * even the real servers answer that keepalived uses.
  */
-export function isTrusted(answers: readonly Answer[]): boolean {
+export function isTrusted(answers: readonly CheckAnswer[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
   return up.length === 0 || up.some(({ verdict }) => verdict.result !== 'failed' || verdict.kind === 'answer')
 }
 
-export function failsWith({ verdict }: Answer, ...kinds: FailedVerdict['kind'][]): boolean {
+export function failsWith({ verdict }: CheckAnswer, ...kinds: FailedVerdict['kind'][]): boolean {
   return verdict.result === 'failed' && kinds.includes(verdict.kind)
 }
 
 /** The service has not accepted a connection. */
-export function isUnconnected(answer: Answer): boolean {
+export function isUnconnected(answer: CheckAnswer): boolean {
   return isUnreached(answer) || failsWith(answer, 'refused', 'unreachable')
 }
 
 /** Not even a connection was possible: the network may be at fault, not the service. */
-export function isUnreached({ verdict }: Answer): boolean {
+export function isUnreached({ verdict }: CheckAnswer): boolean {
   return verdict.result === 'failed' && verdict.cause === 'silent'
 }
 
 /** keepalived uses a real server that fails, or does not use one that passes. */
-export function contradictsTable(answer: Answer): boolean {
+export function contradictsTable(answer: CheckAnswer): boolean {
   const { isUp, isOnly, isTwin } = answer.candidate
   if (isTwin) return false
   if (answer.verdict.result === 'passed') return !isUp && isOnly
@@ -48,13 +48,13 @@ export function contradictsTable(answer: Answer): boolean {
  * Seconds to wait for a real server. keepalived waits for the connection, and then again for the answer: only after both does a
  * silent server fail. If it has failed already, one of them is enough.
  */
-export function patienceFor({ checker, isUp }: Candidate): number {
+export function patienceFor({ checker, isUp }: CheckCandidate): number {
   const { timeout = 5 } = checker
   return Math.max(isUp ? 2 * timeout : timeout, shortest)
 }
 
 /** Seconds in which keepalived notices the same and changes the table: until its next check, and for all retries. */
-export function reactionTime(answer: Answer): number {
+export function reactionTime(answer: CheckAnswer): number {
   const { checker, isUp } = answer.candidate
   const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
   if (!isUp) return delayLoop + margin
@@ -67,7 +67,7 @@ export function reactionTime(answer: Answer): number {
  * Seconds that keepalived may need beyond its reaction time. A packet filter refuses with ICMP, and the kernel limits the rate of
  * these messages. So each attempt of keepalived may wait in vain, although ours was refused at once.
  */
-export function possibleDelay(answer: Answer): number {
+export function possibleDelay(answer: CheckAnswer): number {
   const { timeout = 5, retry = 1 } = answer.candidate.checker
   return failsWith(answer, 'refused') ? (retry + 1) * timeout : 0
 }

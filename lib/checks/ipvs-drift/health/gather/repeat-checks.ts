@@ -9,10 +9,10 @@ import { compareFacts, listServers } from '../../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
 import { findOwners, type Owners, reportOwners } from './address-owners.ts'
-import { askAsClient, keyOfClient } from './ask-as-client.ts'
-import { type Candidate, chooseChecks, keyOf } from './choose-checks.ts'
+import { askAsClient, examineStandby, keyOfClient } from './ask-as-client.ts'
+import { type CheckCandidate, chooseChecks, keyOf } from './choose-checks.ts'
 import {
-  type Answer,
+  type CheckAnswer,
   contradictsTable,
   isTrusted,
   isUnconnected,
@@ -21,7 +21,6 @@ import {
   possibleDelay,
   reactionTime,
 } from './contradiction.ts'
-import { examineStandbys } from './standbys.ts'
 import { findReached, readCopies } from './synced-connections.ts'
 
 /** Milliseconds that remain for everything after the health checks. */
@@ -53,13 +52,13 @@ export async function repeatChecks(
   const clients = await readCopies(chosen, pid, probes)
   const repeated = keepWorst(await ask(chosen, probes, deadline))
   if (!isTrusted(repeated)) return facts
-  const answers = await examineStandbys(repeated, probes, deadline)
+  const answers = await Promise.all(repeated.map(each => examineStandby(each, probes, deadline)))
   const reached = await findReached(answers, clients, () => readCopies(chosen, pid, probes), deadline)
   const [owners, served] = await Promise.all([
     findOwners(answers, probes, deadline),
     askAsClient(answers, probes, deadline),
   ])
-  const toFact = (answer: Answer): HealthFact => ({
+  const toFact = (answer: CheckAnswer): HealthFact => ({
     ...makeFact(answer, reached, owners),
     client: served.get(keyOfClient(answer.candidate)),
   })
@@ -100,7 +99,7 @@ export async function repeatChecks(
 }
 
 /** One answer for each real server: keepalived removes it if any of its checks fails. */
-function keepWorst(answers: readonly Answer[]): Answer[] {
+function keepWorst(answers: readonly CheckAnswer[]): CheckAnswer[] {
   const alike = groupAlike(answers, ({ candidate }) => `${candidate.service} ${candidate.server}`)
   return alike.map(same => {
     const having = (result: Verdict['result']) => same.find(({ verdict }) => verdict.result === result)
@@ -109,7 +108,7 @@ function keepWorst(answers: readonly Answer[]): Answer[] {
 }
 
 /** The answers whose real servers keepalived has neither added nor removed since. */
-function findIgnored(answers: readonly Answer[], later: DriftFacts): Answer[] {
+function findIgnored(answers: readonly CheckAnswer[], later: DriftFacts): CheckAnswer[] {
   const used = listServers(compareFacts(later)).filter(({ pair }) => pair.status === 'up')
   const up = new Set(
     used.map(({ drift, pair }) => `${formatService(drift.expected.service)} ${pair.expected.name}`),
@@ -117,11 +116,15 @@ function findIgnored(answers: readonly Answer[], later: DriftFacts): Answer[] {
   return answers.filter(({ candidate: { service, server, isUp } }) => up.has(`${service} ${server}`) === isUp)
 }
 
-async function ask(candidates: readonly Candidate[], probes: Probes, deadline: Deadline): Promise<Answer[]> {
+async function ask(
+  candidates: readonly CheckCandidate[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<CheckAnswer[]> {
   const left = (remaining(deadline) - reserve) / 1000
   if (candidates.length === 0 || left <= 0) return []
   const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
-  const repeat = async ({ checker, isUp }: Candidate, seconds: number) => {
+  const repeat = async ({ checker, isUp }: CheckCandidate, seconds: number) => {
     const began = deadline.elapsed()
     const verdict = await repeatCheck(checker, seconds, probes, deadline)
     const { timeout = 5, question } = checker
@@ -134,11 +137,8 @@ async function ask(candidates: readonly Candidate[], probes: Probes, deadline: D
   const verdicts = new Map<string, Promise<Verdict>>()
   return Promise.all(
     candidates.map(async candidate => {
-      const key = keyOf(candidate)
       const seconds = Math.min(patienceFor(candidate), left)
-      const answer = verdicts.get(key) ?? repeat(candidate, seconds)
-      verdicts.set(key, answer)
-      const verdict = await answer
+      const verdict = await verdicts.getOrInsertComputed(keyOf(candidate), () => repeat(candidate, seconds))
       const isCutShort = candidate.isUp && seconds < patienceFor(candidate)
       if (isCutShort && verdict.result === 'failed' && verdict.kind === 'timeout') {
         return { candidate, verdict: { result: 'unknown', text: 'the time was too short' } as const }
@@ -148,7 +148,7 @@ async function ask(candidates: readonly Candidate[], probes: Probes, deadline: D
   )
 }
 
-function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners): HealthFact {
+function makeFact(answer: CheckAnswer, reached: ReadonlySet<string>, owners: Owners): HealthFact {
   const { checker, served: _, isUp, isOnly, isTwin: _twin, ...identity } = answer.candidate
   const { address = '' } = checker
   const owner = owners.get(address)

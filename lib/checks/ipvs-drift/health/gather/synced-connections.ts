@@ -1,12 +1,10 @@
 import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
-import { remaining } from '../../../../probe/deadline.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { Candidate } from './choose-checks.ts'
-import type { Answer } from './contradiction.ts'
-import { isUnreached } from './contradiction.ts'
+import type { CheckCandidate } from './choose-checks.ts'
+import { type CheckAnswer, isUnreached } from './contradiction.ts'
 
 /** A single new connection may be an old one that was idle. */
 const enough = 2
@@ -15,7 +13,7 @@ const whole = 5_000
 
 /** The connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
 export async function readCopies(
-  candidates: readonly Candidate[],
+  candidates: readonly CheckCandidate[],
   pid: number | undefined,
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<readonly Connection[]> {
@@ -42,7 +40,7 @@ const waitingForClients = 4
 
 /** The silent real servers that answer clients of the other director. */
 export async function findReached(
-  answers: readonly Answer[],
+  answers: readonly CheckAnswer[],
   before: readonly Connection[],
   read: () => Promise<readonly Connection[]>,
   deadline: Deadline,

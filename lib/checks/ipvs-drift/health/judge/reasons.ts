@@ -67,13 +67,13 @@ export function isOwnFault(pair: ServerPair): boolean {
 }
 
 /** Why a health check fails. Real servers with equal reasons are reported together. */
-export interface Reason
+interface FailureReason
   extends Pick<FailedVerdict, 'kind' | 'cause' | 'text' | 'expected'>,
     Pick<HealthFact, 'port' | 'elsewhere'> {
   readonly answersArp?: boolean
 }
 
-function reasonOf(pair: ServerPair): Reason | undefined {
+function reasonOf(pair: ServerPair): FailureReason | undefined {
   const verdict = failureOf(pair)
   if (verdict === undefined) return undefined
   const { kind, cause, text, expected } = verdict
@@ -85,7 +85,7 @@ function reasonOf(pair: ServerPair): Reason | undefined {
   return { ...reason, port: hasPort ? port : undefined, answersArp: answersArp && !answersOthers }
 }
 
-function groupByReason(pairs: readonly ServerPair[]): [Reason, readonly ServerPair[]][] {
+function groupByReason(pairs: readonly ServerPair[]): [FailureReason, readonly ServerPair[]][] {
   return groupAlike(pairs, pair => JSON.stringify(reasonOf(pair) ?? null)).flatMap(same => {
     const reason = reasonOf(same[0])
     return reason === undefined ? [] : [[reason, same]]
@@ -93,7 +93,7 @@ function groupByReason(pairs: readonly ServerPair[]): [Reason, readonly ServerPa
 }
 
 /** The one reason why all of them fail; undefined if there are several, or if one is unknown. */
-export function findCommonReason(pairs: readonly ServerPair[]): Reason | undefined {
+export function findCommonReason(pairs: readonly ServerPair[]): FailureReason | undefined {
   const [[reason, same] = []] = groupByReason(pairs)
   return same?.length === pairs.length ? reason : undefined
 }
@@ -110,7 +110,7 @@ const prepositions: Readonly<Partial<Record<Cause, string>>> = {
  * @param servers inserted where the sentence needs them: `/health answers 404 on all 4 real servers, expected 200`
  */
 export function describeReason(
-  { kind, cause, text, expected, port, elsewhere, answersArp }: Reason,
+  { kind, cause, text, expected, port, elsewhere, answersArp }: FailureReason,
   servers?: Phrase,
 ): Phrase {
   const wish = expected === undefined ? '' : `, expected ${expected}`

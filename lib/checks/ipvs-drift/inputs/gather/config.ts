@@ -1,16 +1,15 @@
+import type { Mark } from '../../../../core/mark.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
 import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import { linesOf, readFiles } from '../../../../parsers/keepalived/read-config.ts'
+import { type Config, linesOf } from '../../../../parsers/keepalived/read-config.ts'
 import { syncDaemonOf } from '../../../../parsers/keepalived/services.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
+import type { Process, Statement, Tree } from '../../../../parsers/keepalived/tree.ts'
 import type { ExpectedFacts } from '../../facts.ts'
-import { selectHidingErrors } from './hiding-errors.ts'
 
 /** What keepalived makes of the files. concealChecks() removes what users should not send to others. */
-export function readExpected(
-  configFiles: ConfigFiles,
-  { read, diagnostics } = readFiles(configFiles),
-): ExpectedFacts {
+export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Config): ExpectedFacts {
   const { sources, configId } = configFiles
   const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
   const lines = linesOf([{ files: configFiles, read }], diagnostics)
@@ -37,4 +36,70 @@ export function concealChecks(server: VirtualServer): VirtualServer {
     checkers: real.checkers.map(({ question: _, ...checker }) => ({ ...checker, subject: undefined })),
   }))
   return { ...server, realServers }
+}
+
+/** Errors that may hide any virtual server, wherever in the file they are. */
+const everywhere: ReadonlySet<string> = new Set([
+  'utf-16',
+  'not-text',
+  'nul-byte',
+  'byte-order-mark',
+  'carriage-return',
+  'main-executable',
+  'endless-host',
+  'missing-brace',
+  'missing-open-brace',
+  'extra-brace',
+  'unexpected-brace',
+  'definition-loop',
+  'substitution-too-long',
+  'too-much',
+  'include-missing',
+  'include-skipped',
+  'include-unreadable',
+  'include-cycle',
+])
+
+/** Errors that hide something only if keepalived's health checker reads their lines: not in a vrrp_instance. */
+const inVirtualServers: ReadonlySet<string> = new Set([
+  'unknown-block',
+  'unmatched-quote',
+  'missing-parameter',
+  'missing-value-brace',
+  'bad-sequence',
+  // Of one virtual server or group.
+  'invalid-virtual-server',
+  'invalid-real-server',
+  'invalid-group-entry',
+  'empty-group',
+  'unknown-group',
+  'group-family',
+  'mixed-group',
+  'family-mismatch',
+  'endless-range',
+])
+
+/**
+ * Selects the errors that may hide a virtual server or a real server. An unknown keyword does not: only its line is lost.
+ * @param trees the configuration as each process of keepalived reads it
+ */
+function selectHidingErrors(
+  diagnostics: readonly Diagnostic[],
+  trees: Readonly<Record<Process, Tree>>,
+): Diagnostic[] {
+  // The health checker only counts the braces of these blocks.
+  const foreign = [trees.parent, trees.vrrp, trees.bfd]
+    .flatMap(({ statements }) => statements)
+    .filter(({ keyword }) => !keyword.startsWith('virtual_server'))
+  return diagnostics.filter(
+    ({ rule, mark }) =>
+      everywhere.has(rule) ||
+      (inVirtualServers.has(rule) && !foreign.some(statement => isInBlock(mark, statement))),
+  )
+}
+
+function isInBlock(mark: Mark | undefined, { words: [keyword], block }: Statement): boolean {
+  const [from, to] = [keyword?.mark, block?.close]
+  if (mark === undefined || from === undefined || to === undefined) return false
+  return from.file === mark.file && to.file === mark.file && from.line < mark.line && mark.line <= to.line
 }

@@ -1,5 +1,8 @@
 import { fix, orElse } from '../../../../core/action.ts'
+import { formatService } from '../../../../core/service.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
+import { parseDaemons, parseThresholds, parseTimeouts } from '../../../../parsers/ipvs/limits.ts'
+import type { Table, TableService } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
 import {
   askIpvsadm,
@@ -8,18 +11,18 @@ import {
   readProcTable,
   readSavedTable,
 } from '../../../../probe/host/ipvs.ts'
+import { askLimits, type Question } from '../../../../probe/host/ipvs-limits.ts'
 import { notFound } from '../../../../probe/host/keepalived.ts'
 import { type ConfigLocation, findKeepalivedOf } from '../../../../probe/host/keepalived-config.ts'
 import { processOf } from '../../../../probe/host/keepalived-process.ts'
 import { isInNamespace, readNetwork } from '../../../../probe/host/processes.ts'
 import { type Failure, failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { nameOf } from '../../compare/compare.ts'
 import type { ExpectedFacts, TableFacts } from '../../facts.ts'
 import type { DriftOptions } from '../../options.ts'
-import { addLimits, addSaved } from './details.ts'
 import { hiddenSettings } from './unchecked.ts'
 
-/** Reads a table that somebody saved. */
 export async function readTableFile(path: string, probes: Probes): Promise<Outcome<TableFacts>> {
   const found = await readSavedTable(path, probes)
   return found.ok ? success(toFacts(found.value, { saved: true })) : found
@@ -92,7 +95,6 @@ function offerProc(problem: Failure, isApart: boolean): Failure {
   return { ...problem, hint: problem.hint === undefined ? [without] : [...problem.hint, orElse(without)] }
 }
 
-/** Where the table of keepalived is. */
 interface TablePlace {
   /** The process in whose network namespace it is. */
   readonly pid?: number
@@ -142,13 +144,13 @@ async function findApart(namespace: string, mayAsk: boolean, probes: Probes): Pr
   return failure('denied', text, hint)
 }
 
-interface Seen {
+interface ProcTable {
   readonly found: FoundTable | 'no-module'
   readonly pid?: number
 }
 
 /** Reads the table of keepalived's network namespace; if that fails, the check's own, unless it is certainly another. */
-async function readProc({ pid, isElsewhere }: TablePlace, probes: Probes): Promise<Outcome<Seen>> {
+async function readProc({ pid, isElsewhere }: TablePlace, probes: Probes): Promise<Outcome<ProcTable>> {
   if (pid !== undefined) {
     const theirs = await readProcTable(pid, probes)
     if (theirs.ok) return success({ found: theirs.value, pid })
@@ -163,4 +165,60 @@ function toFacts(
   about: Pick<TableFacts, 'hz' | 'pid' | 'enter' | 'saved'>,
 ): TableFacts {
   return { from, source: table.source, services: [...table.services.values()], ...about }
+}
+
+/** Adds what only `ipvsadm -Sn` shows to the table of /proc, which alone has the connections. */
+function addSaved(table: TableFacts, { services: saved }: Table): TableFacts {
+  let { hz } = table
+  const services = table.services.map((own): TableService => {
+    const other = own.familyAssumed ? saved.get(formatService({ ...own.service, family: 6 })) : undefined
+    const more = saved.get(formatService(own.service)) ?? other
+    // The table may have changed between the two readings.
+    if (more?.scheduler !== own.scheduler) return own
+    const rate = (own.persistence?.timeout ?? 0) / (more.persistence?.timeout ?? 0)
+    if (Number.isInteger(rate) && rate > 0) hz ??= rate
+    const tunnels = new Map(more.servers.map(each => [nameOf(each), each.tunnel]))
+    return {
+      ...more,
+      persistence: own.persistence && { ...own.persistence, engine: more.persistence?.engine },
+      servers: own.servers.map(each => ({ ...each, tunnel: tunnels.get(nameOf(each)) })),
+    }
+  })
+  return { ...table, services, hz }
+}
+
+/**
+ * Adds what `ipvsadm -Sn` lacks: the thresholds, and what the file sets for the whole of IPVS.
+ * @param enter the words before ipvsadm that lead into the network namespace of the table
+ */
+async function addLimits(
+  table: TableFacts,
+  { timeouts, syncDaemon }: ExpectedFacts,
+  enter: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<TableFacts> {
+  let { unread } = table
+  const ask = async (question: Question) => {
+    const output = await askLimits(question, enter, probes, deadline)
+    if (!output.ok) unread ??= output
+    return output.ok ? output.value : undefined
+  }
+  const [limits, seconds, daemons] = await Promise.all([
+    ask('thresholds'),
+    timeouts && ask('timeouts'),
+    syncDaemon && ask('syncDaemons'),
+  ])
+  const thresholds = parseThresholds(limits ?? '')
+  const services = table.services.map(each => {
+    const own = thresholds.get(formatService(each.service))
+    return { ...each, servers: each.servers.map(server => ({ ...server, ...own?.get(nameOf(server)) })) }
+  })
+  return {
+    ...table,
+    services,
+    timeouts: parseTimeouts(seconds ?? ''),
+    daemons: daemons === undefined ? undefined : parseDaemons(daemons),
+    unread,
+  }
 }

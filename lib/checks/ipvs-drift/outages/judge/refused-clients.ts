@@ -11,7 +11,7 @@ import { report } from '../../rules.ts'
 import { isSuspended } from './outages.ts'
 
 /** A virtual server that sends some clients to real servers of weight 0. */
-interface Refusal {
+interface RefusingService {
   readonly drift: ServiceDrift
   readonly scheduler: string
   readonly fallback: string
@@ -49,11 +49,11 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
   })
 }
 
-function causeOf({ scheduler, refusing }: Refusal): string {
+function causeOf({ scheduler, refusing }: RefusingService): string {
   return [scheduler, ...refusing.map(({ address }) => address)].join()
 }
 
-function findRefusal(drift: ServiceDrift): Refusal | undefined {
+function findRefusal(drift: ServiceDrift): RefusingService | undefined {
   const { expected, found, pairs, strays, sorry } = drift
   const { block } = expected
   const { fallback, skipsUnused } = findScheduler(found?.scheduler ?? '')
