@@ -1,15 +1,37 @@
 import type { Outcome } from '../../probe/outcome.ts'
 import type { Backups } from './backup/facts.ts'
-import type { Reading } from './file/facts.ts'
-import type { TestFacts } from './keepalived-test/facts.ts'
-import type { PeerFacts } from './pair/facts.ts'
+import type { ConfigReading, Remark } from './file/facts.ts'
 
 export interface ConfigFacts {
   readonly path: string
   /** The id that was given, or that of keepalived. undefined for the name of this host. */
   readonly configId?: string
-  readonly reading: Outcome<Reading>
+  readonly reading: Outcome<ConfigReading>
   readonly peer?: PeerFacts
   readonly backup?: Backups
   readonly test?: Outcome<TestFacts>
+}
+
+/** The configuration of the other director. */
+export interface PeerFacts {
+  readonly path: string
+  readonly reading: Outcome<ConfigReading>
+  /** undefined if one of the two could not be compared. */
+  readonly differences?: readonly Remark[]
+  /** Both are one file, read with one id. */
+  readonly same?: true
+  /** Several ids that could be that of the other director. */
+  readonly ids?: readonly string[]
+}
+
+/** The result of `keepalived -t`. */
+export interface TestFacts {
+  readonly exitCode: number | undefined
+  readonly signal: string | undefined
+  /** The user of a script, if it is not root: keepalived before 2.2.8 then ends itself. */
+  readonly scriptUser?: string
+  /** What keepalived reports and no rule of this check does. */
+  readonly remarks: readonly Remark[]
+  /** How many different messages there are in all. */
+  readonly messages: number
 }

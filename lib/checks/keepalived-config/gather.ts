@@ -1,11 +1,11 @@
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import { readFiles } from '../../parsers/keepalived/read-config.ts'
+import { filesOf, readFiles } from '../../parsers/keepalived/read-config.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type ConfigLocation, locateConfig, readLocated } from '../../probe/host/keepalived-config.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { gatherBackup } from './backup/gather.ts'
+import { compareWithBackup } from './backup/gather.ts'
 import type { ConfigFacts } from './facts.ts'
 import { toReading } from './file/gather/remarks.ts'
 import { allowForUnknownFiles } from './file/gather/unknown-files.ts'
@@ -43,21 +43,17 @@ export async function gatherConfig(
   const lint = (where: FilePlace) => lintHost({ ...model, global }, options, where, probes, deadline)
   const found = config.readable ? await lint(place) : []
   const ofHost = isDraft && found.length > 0 ? keepCertain(found, await lint('host'), probes) : found
+  const tested = { path, copy: options.copy, isContained: place !== 'host' }
   return {
     path,
     configId,
     reading: success(toReading(config, ofHost)),
     peer: peer === undefined ? undefined : await gatherPeer(config, peer, options, probes, deadline),
-    backup: backup === undefined ? undefined : await gatherBackup(config, backup, probes, deadline),
-    test: options['keepalived-test']
-      ? await runTest(
-          config,
-          ofHost,
-          { path, copy: options.copy, isContained: place !== 'host' },
-          probes,
-          deadline,
-        )
-      : undefined,
+    backup:
+      backup === undefined
+        ? undefined
+        : await compareWithBackup(filesOf(files.value.sources), backup, probes, deadline),
+    test: options['keepalived-test'] ? await runTest(config, ofHost, tested, probes, deadline) : undefined,
   }
 }
 

@@ -4,7 +4,7 @@ import type { Level } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
 import { judgeBackup } from './backup/judge.ts'
 import type { ConfigFacts } from './facts.ts'
-import type { Reading } from './file/facts.ts'
+import type { ConfigReading } from './file/facts.ts'
 import { judgeId, judgeOmitted, judgeUnnamedCopy, judgeUnreadable, toFinding } from './file/judge.ts'
 import { judgeTest } from './keepalived-test/judge.ts'
 import type { ConfigGiven } from './options.ts'
@@ -35,7 +35,7 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
 }
 
 /** `keepalived.conf is correct: 1 VRRP instance, 1 virtual server with 2 real servers`. */
-function describe(path: string, reading: Reading, findings: readonly Finding[]): string {
+function describe(path: string, reading: ConfigReading, findings: readonly Finding[]): string {
   const { instances, virtualServers, realServers } = reading
   const servers = count(virtualServers, 'virtual server')
   const content = `${count(instances, 'VRRP instance')}, ${servers}${virtualServers === 0 ? '' : ` with ${count(realServers, 'real server')}`}`
@@ -43,7 +43,7 @@ function describe(path: string, reading: Reading, findings: readonly Finding[]):
   return `${path} ${isCorrect ? 'is correct' : 'was read'}: ${content}`
 }
 
-function metricsOf(reading: Reading, findings: readonly Finding[]): Metric[] {
+function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric[] {
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
     findings.filter(each => levelOf(each) === expected).length +

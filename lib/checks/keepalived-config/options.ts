@@ -98,7 +98,6 @@ export const configOptions = {
 
 export type ConfigGiven = Given<typeof configOptions>
 
-/** Options that do not fit together, as a sentence. */
 export function validateConfig(options: ConfigGiven): string | undefined {
   if (options['peer-id'] !== undefined && options.peer === undefined) {
     return '--peer-id requires --peer FILE'

@@ -5,7 +5,6 @@ import { hostRemedies } from './host/remedies.ts'
 import { testRemedies } from './keepalived-test/remedies.ts'
 import { pairRemedies } from './pair/remedies.ts'
 
-/** How to fix each problem that check_keepalived_config reports, by rule. */
 export const remedies: Readonly<Record<string, Remedy>> = {
   ...configRemedies,
   ...hostRemedies,

@@ -10,7 +10,6 @@ import { differenceRules, peerRules } from './pair/rules.ts'
 /** The rules that report no mistake in a configuration. */
 export const checkRules = { ...readingRules, ...peerRules, ...backupRules, ...testRules } as const
 
-/** Every rule of the check. */
 export const rules = { ...checkRules, ...parserRules, ...hostRules, ...differenceRules } as const
 
 export type ConfigRuleId = keyof typeof rules

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/unicast.ts'
+import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/addresses.ts'
 import { spellHint } from '../../../lib/core/action.ts'
 import { say, thisHost } from '../../../lib/core/phrase.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'

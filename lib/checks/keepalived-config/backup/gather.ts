@@ -1,24 +1,16 @@
 import { posix } from 'node:path'
-import { type Config, filesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { BackupFact, Backups } from './facts.ts'
+import type { BackupComparison, BackupFact, Backups } from './facts.ts'
 
 /** A backup is as long as its file, apart from line ends. */
 const backupLimit = 128 * 1024 * 1024
 
-/** Compares the configuration with its backup: a file, or a folder with a backup of each included file. */
-export async function gatherBackup(
-  { files }: Pick<Config, 'files'>,
-  backup: string,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Backups> {
-  return compareWithBackup(filesOf(files.sources), backup, probes, deadline)
-}
-
-/** @param files the main file first, each with its absolute path and its text in latin1 */
+/**
+ * Compares files with their backup: a file, or a folder with a backup of each of them.
+ * @param files the main file first, each with its absolute path and its text in latin1
+ */
 export async function compareWithBackup(
   files: readonly { readonly identity: string; readonly text: string }[],
   backup: string,
@@ -65,11 +57,8 @@ async function readBackup(
   return { path, backup, answer: success({ ...comparison, age }) }
 }
 
-/** How a backup compares with the file in use. */
-type Comparison = Pick<Extract<BackupFact['answer'], { readonly ok: true }>['value'], 'verdict' | 'line'>
-
 /** Compares bytes first, then text without line ends and byte order mark, which editors on Windows change. */
-export function compareBackup(used: Buffer, backup: Buffer): Comparison {
+export function compareBackup(used: Buffer, backup: Buffer): BackupComparison {
   if (used.equals(backup)) return { verdict: 'equal' }
   const [ours, theirs] = [splitLines(used), splitLines(backup)]
   const line = ours.findIndex((each, at) => each !== theirs[at])

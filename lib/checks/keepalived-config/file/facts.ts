@@ -13,7 +13,7 @@ export interface Remark
 }
 
 /** What the check found in a keepalived.conf. */
-export interface Reading {
+export interface ConfigReading {
   readonly configId: string
   /** Words after `@` and `@^`, and whether keepalived reads a line with them. */
   readonly conditions: Readonly<Record<string, boolean>>

@@ -5,8 +5,7 @@ import { count, joinWords } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { ConfigGiven } from '../options.ts'
 import { type ConfigRuleId, report, rules } from '../rules.ts'
-import type { Reading, Remark } from './facts.ts'
-import { listIds } from './facts.ts'
+import { type ConfigReading, listIds, type Remark } from './facts.ts'
 
 export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
   return report(kind === 'missing' ? 'config-missing' : 'config-unreadable', text, {
@@ -22,7 +21,7 @@ export function toFinding({ rule, text, mark, hint, ...facts }: Remark): Finding
 }
 
 /** One finding stands for all omitted remarks of a rule. */
-export function judgeOmitted({ omitted }: Reading): Finding[] {
+export function judgeOmitted({ omitted }: ConfigReading): Finding[] {
   return (Object.entries(omitted) as [ConfigRuleId, number][]).map(([rule, places]) =>
     report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
       values: { places },
@@ -35,7 +34,7 @@ export function judgeOmitted({ omitted }: Reading): Finding[] {
  * else that it seems to lack may be in those lines.
  */
 export function judgeUnnamedCopy(
-  { configId, conditions }: Reading,
+  { configId, conditions }: ConfigReading,
   { copy, 'config-id': given }: ConfigGiven,
   path: string,
 ): Finding | undefined {
@@ -47,7 +46,7 @@ export function judgeUnnamedCopy(
 
 /** If no line is for this id, it is mistyped or that of another director. */
 export function judgeId(
-  { configId, conditions, lines }: Reading,
+  { configId, conditions, lines }: ConfigReading,
   given: string | undefined,
   path: string,
 ): Finding[] {

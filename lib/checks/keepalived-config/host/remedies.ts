@@ -1,6 +1,6 @@
 import type { Step } from '../../../core/remedy.ts'
 import { grantAccess } from '../../remedy-steps.ts'
-import { completeRemedies, log, type Mistake } from '../file/remedies/steps.ts'
+import { addresses, completeRemedies, log, type Mistake } from '../file/remedies/steps.ts'
 import { hostRules } from './rules.ts'
 
 const notRun =
@@ -14,7 +14,6 @@ const onBoth =
   'Do the same on the other director. keepalived tests its scripts only when it loads the configuration.'
 const tryScript = 'Test the new script as root, with lvs-checks try-script NAME.'
 const useFile = 'Move the commands into an executable file that begins with #!/bin/bash, and write its path.'
-const showAddresses = (text: string): Step => ({ run: 'ip -br address show', text })
 const showInterfaces: Step = { run: 'ip -br link', text: 'It shows the interfaces of this host.' }
 const neverCopy =
   'Do not copy the file of the other director unchanged: unicast_src_ip, unicast_peer, priority and router_id must differ.'
@@ -31,7 +30,6 @@ const canBecomeRoot = (when: string): Mistake => ({
   load: 'nothing',
 })
 
-/** How to fix what a configuration names, but the host does not have. */
 export const hostRemedies = completeRemedies(hostRules, {
   'script-missing': {
     means: notRun,
@@ -246,7 +244,7 @@ export const hostRemedies = completeRemedies(hostRules, {
     means:
       'No advert reaches the instance. Since keepalived 2.3.3 it becomes MASTER, even if the other director is MASTER. Older versions keep it in FAULT state, so it takes over no VIP. Often the file was copied from the other director.',
     confirm: [
-      showAddresses('The address in the alarm is missing.'),
+      addresses('The address in the alarm is missing.'),
       log('If keepalived 2.3.2 or older has loaded the file, it contains: bind unicast_src ADDRESS failed.'),
     ],
     fix: 'Write an address of this host into unicast_src_ip, and that of the other director into unicast_peer. On the other director, do the opposite.',
@@ -255,14 +253,14 @@ export const hostRemedies = completeRemedies(hostRules, {
   'bind-address-missing': {
     means:
       'The health checks cannot connect, so keepalived sees no failure of these real servers, or takes out healthy ones. Often somebody has copied the file of the other director.',
-    confirm: [showAddresses('The address in the alarm is missing.')],
+    confirm: [addresses('The address in the alarm is missing.')],
     fix: 'Write the own address of this host after bindto, or remove the line: the kernel then chooses an address.',
   },
   'unicast-peer-here': {
     means:
       'The director sends its adverts to itself, and none to the other director. Both become MASTER and answer for the same VIPs.',
     confirm: [
-      showAddresses('The peer in the alarm is an address of this host.'),
+      addresses('The peer in the alarm is an address of this host.'),
       { run: 'tcpdump -n -i IFACE ip proto 112', text: 'No adverts go to the other director.' },
     ],
     fix: 'Write the address of the other director into unicast_peer, and reload this director first.',

@@ -7,39 +7,37 @@ import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
 const runsNoScript =
   'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'
 
+const cannotRun = {
+  values: declareValues<{ script?: string }>(),
+  breaks: ['tracker'],
+  traits: ['script cannot run'],
+} as const
+
 /** What a configuration names and this host does not have. */
 export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     refusal: 'missing',
     when: 'a script that keepalived should run does not exist or is not a file',
     silence: runsNoScript,
   },
   'script-not-executable': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     refusal: 'not executable',
     when: 'a script that keepalived should run is not executable',
     silence: runsNoScript,
   },
   'script-linked-folder': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
     silence: runsNoScript,
@@ -47,9 +45,7 @@ export const hostRules = {
   },
   'script-interpreter': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
     silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
@@ -94,9 +90,7 @@ export const hostRules = {
   },
   'script-insecure': {
     state: 'WARNING',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     refusal: 'unsafe',
     when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
     silence: 'keepalived disables such a script if it would run as root.',
@@ -121,9 +115,7 @@ export const hostRules = {
   },
   'script-user-missing': {
     state: 'CRITICAL',
-    values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script cannot run'],
+    ...cannotRun,
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
       'keepalived -t names no line for a notify script. It also does not report that the health checks and tracking of these scripts are gone.',

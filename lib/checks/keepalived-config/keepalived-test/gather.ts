@@ -12,13 +12,12 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { installCommand } from '../../../probe/host/install-command.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { TestFacts } from '../facts.ts'
 import type { ConfigDiagnostic } from '../file/facts.ts'
-import { listLimit, listMarks } from '../file/gather/about.ts'
-import { indexNestings } from '../file/gather/enclosing-blocks.ts'
+import { indexNestings, listLimit, listMarks } from '../file/gather/about.ts'
 import { toRemarks } from '../file/gather/remarks.ts'
 import type { CheckedConfig } from '../file/gather/unknown-files.ts'
 import { otherUserOf } from '../host/gather/accounts.ts'
-import type { TestFacts } from './facts.ts'
 
 /** Runs `keepalived -t`, and keeps what no rule of this check reports. */
 export async function runTest(
@@ -28,7 +27,7 @@ export async function runTest(
     path,
     copy,
     isContained,
-  }: { readonly path: string; readonly copy: boolean; readonly isContained?: boolean },
+  }: { readonly path: string; readonly copy: boolean; readonly isContained: boolean },
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<TestFacts>> {
@@ -49,7 +48,6 @@ export async function runTest(
     return failure('malformed', `its output is longer than the limit of ${formatSize(outputLimits.other)}`, [
       look('Run it by hand', 'keepalived -t'),
     ])
-  const { model } = config.read
   const messages = readMessages(`${stdout}\n${stderr}`, path)
   const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, config, copy)
   return success({
@@ -57,7 +55,7 @@ export async function runTest(
     signal,
     messages: messages.length,
     remarks: toRemarks(unreported, [config]).remarks,
-    scriptUser: otherUserOf(model),
+    scriptUser: otherUserOf(config.read.model),
   })
 }
 
@@ -68,7 +66,7 @@ function namesOf({ model: { scripts, instances, syncGroups }, parsed }: ReadConf
 }
 
 /** A message of `keepalived -t`, without its prefix. */
-export interface Message {
+interface TestMessage {
   /** undefined if it names no line. */
   readonly line: number | undefined
   /** As keepalived names it; undefined for the main file, which its parent process does not name. */
@@ -82,8 +80,8 @@ const placed = new RegExp(`^${messagePlace}(.*)$`)
  * Reads the messages of `keepalived -t`. Each of its processes reads the file and reports the same: the parent
  * `(Line 3) …`, its children `(keepalived.conf: Line 3) …`. Each message is returned once.
  */
-export function readMessages(output: string, main: string): Message[] {
-  const known = new Map<string, Message>()
+export function readMessages(output: string, main: string): TestMessage[] {
+  const known = new Map<string, TestMessage>()
   for (const each of output.split('\n')) {
     const whole = each.trim()
     if (whole === '') continue
@@ -93,8 +91,7 @@ export function readMessages(output: string, main: string): Message[] {
       file: file === undefined || posix.basename(file) === posix.basename(main) ? undefined : file,
       text,
     }
-    const key = `${message.file} ${message.line} ${text}`
-    if (!known.has(key)) known.set(key, message)
+    known.getOrInsert(`${message.file} ${message.line} ${text}`, message)
   }
   return [...known.values()]
 }
@@ -126,7 +123,7 @@ const wrongBytes = /^(utf-16|not-text|byte-order-mark(-alone)?|carriage-return|l
  * @param isCopy the file belongs to another host
  */
 export function findUnreported(
-  messages: readonly Message[],
+  messages: readonly TestMessage[],
   diagnostics: readonly ConfigDiagnostic[],
   path: string,
   config: Pick<CheckedConfig, 'read'>,
@@ -140,11 +137,11 @@ export function findUnreported(
   const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))
   const words = new Set([...new Set([...nestings].flat(2))].flatMap(listWords))
   for (const { values } of diagnostics) if (values?.keyword !== undefined) words.add(String(values.keyword))
-  const isReported = ({ line, file, text }: Message) =>
+  const isReported = ({ line, file, text }: TestMessage) =>
     (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||
     equivalents.some(([message, rule]) => message.test(text) && rules.some(each => rule.test(each))) ||
     namesIn(text, known).some(name => words.has(name))
-  const isForeign = ({ text }: Message) =>
+  const isForeign = ({ text }: TestMessage) =>
     ofThisSystem.test(text) || ofScripts.test(text) || (isCopy && ofThisHost.test(text))
   return messages
     .filter(message => !isForeign(message) && !isReported(message))
@@ -169,7 +166,7 @@ function namesIn(text: string, known: ReadonlySet<string>): string[] {
   ]
 }
 
-function toDiagnostic({ line, file, text }: Message, path: string): ConfigDiagnostic {
+function toDiagnostic({ line, file, text }: TestMessage, path: string): ConfigDiagnostic {
   const shown = shorten(clean(admitOfKeepalived(text.slice(0, 2000))), 200)
   return {
     rule: 'keepalived-says',

@@ -1,9 +1,9 @@
 import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
+import type { TestFacts } from '../facts.ts'
 import { toFinding } from '../file/judge.ts'
-import type { TestFacts } from './facts.ts'
-import { report } from './rules.ts'
+import { report } from '../rules.ts'
 
 /** Exit codes of `keepalived -t`. */
 const meanings: Readonly<Record<number, string>> = {

@@ -1,7 +1,5 @@
-import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
 
-/** What `keepalived -t` reports. */
 export const testRules = {
   'keepalived-says': {
     state: 'WARNING',
@@ -15,5 +13,3 @@ export const testRules = {
     reads: ['keepalived -t'],
   },
 } as const satisfies Rules
-
-export const report = makeReporter(testRules)

@@ -8,3 +8,9 @@ export const directors = {
   both: placeholder('pair', 'both directors'),
   theTwo: placeholder('pair', 'the two directors'),
 } as const
+
+export type Side = 'own' | 'peer'
+
+export function opposite(side: Side): Side {
+  return side === 'own' ? 'peer' : 'own'
+}

@@ -2,10 +2,10 @@ import { fix } from '../../../core/action.ts'
 import { type Finding, joinAlike, state } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
+import type { PeerFacts } from '../facts.ts'
 import { toFinding } from '../file/judge.ts'
 import { report, stateOf } from '../rules.ts'
 import { directors } from './directors.ts'
-import type { PeerFacts } from './facts.ts'
 import { differenceRules } from './rules.ts'
 
 export function judgePeer({ path, reading, differences = [], same, ids }: PeerFacts): Finding[] {

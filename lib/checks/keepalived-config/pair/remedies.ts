@@ -1,10 +1,9 @@
 import type { Remedies, Remedy, Step } from '../../../core/remedy.ts'
 import { grantAccess } from '../../remedy-steps.ts'
-import { adverts, checkJob, log, showAccess, table } from '../file/remedies/steps.ts'
+import { addresses, adverts, checkJob, log, showAccess, showVip, table } from '../file/remedies/steps.ts'
 import type { differenceRules, peerRules } from './rules.ts'
 
 const bothMaster = 'Both become MASTER and answer for the same VIPs.'
-const showVip = (text: string): Step => ({ run: 'ip address show to VIP', text })
 const onlyOne = showVip('Run it on both directors: only one of them may have the VIP.')
 const neverCopy =
   'Do not copy the whole file: priority, state, router_id and unicast addresses must stay different.'
@@ -34,7 +33,6 @@ function align(means: string, confirm: readonly Step[], fix: string, never?: str
   }
 }
 
-/** How to fix differences between the configurations of two directors. */
 export const pairRemedies: Remedies<typeof peerRules & typeof differenceRules> = {
   'peer-unreadable': {
     means: 'The check cannot compare the two directors. You would notice a difference at the next failover.',
@@ -200,7 +198,7 @@ export const pairRemedies: Remedies<typeof peerRules & typeof differenceRules> =
         run: 'ipvsadm -L --daemon',
         text: 'Run it on both directors: one has a master daemon, the other a backup daemon, both with the same syncid.',
       },
-      { run: 'ip -br address show', text: 'It shows which interface connects the directors.' },
+      addresses('It shows which interface connects the directors.'),
     ],
     'Write lvs_sync_daemon IFACE INSTANCE id 1 into global_defs on both directors: the same id, and the interface of each host.',
   ),

@@ -9,7 +9,6 @@ import type { Statement } from '../../../../parsers/keepalived/tree.ts'
 import { readSocketAddress } from '../../../../parsers/keepalived/values/address.ts'
 import { rules } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
-import { indexNestings, type Nesting } from './enclosing-blocks.ts'
 
 /** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
 export const listLimit = 2048
@@ -146,4 +145,42 @@ function findKeyword({ line, column }: Mark, nestings: readonly Nesting[]): Valu
   )
   const isValue = (found?.at(-2)?.block?.kind ?? 'statements') !== 'statements'
   return found && { keyword: found.at(isValue ? -2 : -1)?.keyword }
+}
+
+/** A statement after the blocks that enclose it, the outermost first. */
+type Nesting = readonly Statement[]
+
+/**
+ * Finds the blocks that enclose some marks, in one pass over the statements.
+ * @param limit a line keeps at most this many statements
+ * @returns the innermost statements at the line of a mark. A sequence or a definition can put several on one line
+ */
+export function indexNestings(
+  configs: readonly Pick<Config, 'read'>[],
+  marks: readonly Mark[],
+  limit: number,
+): (mark: Mark) => readonly Nesting[] {
+  const files = new Map<string, Map<number, Nesting[]>>()
+  for (const { file, line } of marks) files.getOrInsertComputed(file, () => new Map()).set(line, [])
+  const open: Statement[] = []
+  const visit = (statement: Statement) => {
+    const { file, line } = statement.words[0].mark
+    const { statements = [], close } = statement.block ?? {}
+    open.push(statement)
+    // Inner statements may be in an included file, so no block can be skipped.
+    for (const inner of statements) visit(inner)
+    const lines = files.get(file)
+    const last = close?.file === file ? close.line : line
+    for (let at = line; lines !== undefined && at <= last; at++) {
+      const found = lines.get(at)
+      if (found !== undefined && found.length < limit && !found.at(-1)?.includes(statement))
+        found.push([...open])
+    }
+    open.pop()
+  }
+  for (const { read } of marks.length === 0 ? [] : configs) {
+    const { vrrp, checker, bfd } = read.parsed.trees
+    for (const statement of [vrrp, checker, bfd].flatMap(tree => tree.statements)) visit(statement)
+  }
+  return ({ file, line }) => files.get(file)?.get(line) ?? []
 }

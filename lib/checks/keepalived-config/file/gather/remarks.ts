@@ -4,7 +4,7 @@ import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
 import { type Lines, showLine } from '../../../../parsers/keepalived/file/lines.ts'
 import { type Config, filesOf, linesOf } from '../../../../parsers/keepalived/read-config.ts'
 import { type ConfigRuleId, stateOf } from '../../rules.ts'
-import type { ConfigDiagnostic, Reading, Remark } from '../facts.ts'
+import type { ConfigDiagnostic, ConfigReading, Remark } from '../facts.ts'
 import { addAbout } from './about.ts'
 import type { CheckedConfig } from './unknown-files.ts'
 import { isVersionUnknown } from './version.ts'
@@ -18,7 +18,7 @@ const placeLimit = 6
 export function toReading(
   { files, read, diagnostics }: CheckedConfig,
   more: readonly ConfigDiagnostic[],
-): Reading {
+): ConfigReading {
   const { model, parsed } = read
   return {
     configId: files.configId,
@@ -37,7 +37,7 @@ export function toReading(
 export function toRemarks(
   diagnostics: readonly ConfigDiagnostic[],
   configs: readonly Pick<Config, 'files' | 'read'>[],
-): Pick<Reading, 'remarks' | 'omitted'> {
+): Pick<ConfigReading, 'remarks' | 'omitted'> {
   const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
   const omitted: Partial<Record<ConfigRuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
@@ -48,7 +48,6 @@ export function toRemarks(
   }
 }
 
-/** A problem with the lines it is about, without secrets. */
 function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
   const { rule, text, mark, hint, about, values, related = [] } = conceal(diagnostic, lines)
   const more = related.length - placeLimit

@@ -1,8 +1,7 @@
 import { bfdRules } from '../../../../parsers/keepalived/rules/bfd.ts'
 import { globalRules } from '../../../../parsers/keepalived/rules/global.ts'
-import { adverts, completeRemedies, log } from './steps.ts'
+import { adverts, completeRemedies, log, showVersion } from './steps.ts'
 
-/** How to fix global_defs and the keywords outside of all blocks. */
 export const globalRemedies = completeRemedies(globalRules, {
   'global-value': {
     means: 'keepalived ignores this line, or uses the value that the alarm names.',
@@ -18,7 +17,7 @@ export const globalRemedies = completeRemedies(globalRules, {
   },
   'global-deprecated': {
     means: 'The keyword still works, or does nothing. A later version of keepalived may not know it.',
-    confirm: [{ run: 'keepalived --version', text: 'It shows which version reads the file.' }],
+    confirm: [showVersion],
     fix: 'Use the keyword that the alarm names instead.',
   },
   'global-script': {
@@ -49,7 +48,6 @@ export const globalRemedies = completeRemedies(globalRules, {
   },
 })
 
-/** How to fix a bfd_instance. */
 export const bfdRemedies = completeRemedies(bfdRules, {
   'bfd-instance-lost': {
     means:

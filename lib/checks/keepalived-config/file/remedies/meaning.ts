@@ -1,5 +1,5 @@
 import { meaningRules } from '../../../../parsers/keepalived/rules/meaning.ts'
-import { addresses, completeRemedies, table } from './steps.ts'
+import { addresses, completeRemedies, showVip, table } from './steps.ts'
 
 const dropping = {
   confirm: [
@@ -40,10 +40,7 @@ export const meaningRemedies = completeRemedies(meaningRules, {
     means:
       'keepalived balances this address, but does not bind it. Nobody answers for it, or only a director on which somebody has bound it by hand. After a failover nobody does.',
     confirm: [
-      {
-        run: 'ip address show to VIP',
-        text: 'It shows whether the address is here, and on which interface.',
-      },
+      showVip('It shows whether the address is here, and on which interface.'),
       table('It contains the virtual server.'),
     ],
     fix: [

@@ -1,12 +1,12 @@
 import type { Remedies, Step } from '../../../../core/remedy.ts'
+import { harmlessRules } from '../../../../parsers/keepalived/rules/harmless.ts'
 import type { parserRules } from '../../../../parsers/keepalived/rules.ts'
 import { grantAccess } from '../../../remedy-steps.ts'
 import type { readingRules } from '../rules.ts'
 import { fileRemedies } from './file.ts'
 import { bfdRemedies, globalRemedies } from './global.ts'
-import { harmlessRemedies } from './harmless.ts'
 import { meaningRemedies } from './meaning.ts'
-import { loadSteps, showAccess, testAgain } from './steps.ts'
+import { completeRemedies, loadSteps, showAccess, testAgain } from './steps.ts'
 import { syntaxRemedies } from './syntax.ts'
 import { virtualServerRemedies } from './virtual-server.ts'
 import { vrrpRemedies } from './vrrp.ts'
@@ -22,6 +22,25 @@ const showIncluded: Step = {
 const copyFolder: Step = {
   text: 'Copy the whole folder /etc/keepalived of the director. The check then finds all files below it next to the copy.',
 }
+
+const harmlessRemedies = completeRemedies(harmlessRules, {
+  'no-effect': {
+    means: 'keepalived does the same with and without this line.',
+    fix: 'Remove the line when you next change the file. It is not urgent.',
+    load: 'nothing',
+  },
+  'foreign-comment': {
+    means:
+      'Nothing is wrong yet. But keepalived reads this text, so a brace or a keyword in it has an effect.',
+    fix: 'Begin the comment with # when you next change the file.',
+    load: 'nothing',
+  },
+  'unused-words': {
+    means: 'Nothing is wrong: keepalived works as this line says, but does not need all of it.',
+    fix: 'Remove the words if they confuse you. It is not urgent.',
+    load: 'nothing',
+  },
+})
 
 export const configRemedies: Remedies<typeof readingRules & typeof parserRules> = {
   'config-missing': {

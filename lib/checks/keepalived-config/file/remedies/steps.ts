@@ -64,24 +64,33 @@ export const loadSteps: Readonly<Record<'reload' | 'restart' | 'nothing', readon
   nothing: [],
 }
 
-/** What the kernel balances. */
 export function table(text: string): Step {
   return { run: 'ipvsadm -Ln', text }
 }
 
-/** The addresses of this host. */
 export function addresses(text: string): Step {
   return { run: 'ip -br address show', text }
 }
 
-/** The log of keepalived. */
 export function log(text: string): Step {
   return { run: 'journalctl -u keepalived -n 100 --no-pager', text }
 }
 
-/** The adverts on the network of an instance. */
 export function adverts(text: string): Step {
   return { run: 'tcpdump -nn -v -c 20 -i IFACE ip proto 112 or ip6 proto 112', text }
+}
+
+export function showVip(text: string): Step {
+  return { run: 'ip address show to VIP', text }
+}
+
+export function showCpuTime(text: string): Step {
+  return { run: 'ps -C keepalived -o pid,ppid,time,stat,args', text }
+}
+
+export const showVersion: Step = {
+  run: 'keepalived --version',
+  text: 'It shows which version reads the file.',
 }
 
 export const keepalivedRuns: Step = {

@@ -1,7 +1,7 @@
 import type { Step } from '../../../../core/remedy.ts'
 import { syntaxRules } from '../../../../parsers/keepalived/rules/syntax.ts'
 import { grantAccess } from '../../../remedy-steps.ts'
-import { addresses, completeRemedies, keepalivedRuns, log, neverLoad, table } from './steps.ts'
+import { addresses, completeRemedies, keepalivedRuns, log, neverLoad, showCpuTime, table } from './steps.ts'
 
 const lost = [
   table('If keepalived has already loaded the file, a virtual server is missing.'),
@@ -12,10 +12,13 @@ const showIncludes: Step = {
   run: "grep -rn '^[[:space:]]*include' /etc/keepalived",
   text: 'It shows all includes. A path is relative to the folder of the including file.',
 }
+const lookUpKeyword: Step = {
+  run: 'man keepalived.conf',
+  text: 'It shows whether the keyword exists, and in which block.',
+}
 const neverTry =
   'Do not reload or restart keepalived to see whether it works: it starts, but gives up everything that it no longer finds.'
 
-/** How to fix lines, words, blocks and includes. */
 export const syntaxRemedies = completeRemedies(syntaxRules, {
   'missing-brace': {
     means:
@@ -52,16 +55,12 @@ export const syntaxRemedies = completeRemedies(syntaxRules, {
   },
   'unknown-keyword': {
     means: 'keepalived ignores this line: the default applies, or nothing happens at all.',
-    confirm: [
-      { run: 'man keepalived.conf', text: 'It shows whether the keyword exists, and in which block.' },
-    ],
+    confirm: [lookUpKeyword],
     fix: 'Correct the keyword as the alarm suggests, move the line to its block, or remove it.',
   },
   'keyword-not-checked': {
     means: 'The checks skip this line, and its block if it has one. They cannot tell whether it is correct.',
-    confirm: [
-      { run: 'man keepalived.conf', text: 'It shows whether the keyword exists, and in which block.' },
-    ],
+    confirm: [lookUpKeyword],
     fix: 'Upgrade these checks. Until then, add --keepalived-test to check_keepalived_config.',
     load: 'nothing',
   },
@@ -111,12 +110,7 @@ export const syntaxRemedies = completeRemedies(syntaxRules, {
   'definition-loop': {
     means:
       'keepalived never finishes reading this line, and does not start. If it already runs, it keeps its old configuration and ignores every further reload.',
-    confirm: [
-      {
-        run: 'ps -C keepalived -o pid,ppid,time,stat,args',
-        text: 'The CPU time of the first process grows: it is in the loop.',
-      },
-    ],
+    confirm: [showCpuTime('The CPU time of the first process grows: it is in the loop.')],
     fix: [
       'Make sure that no definition uses its own name, directly or through another one.',
       'If keepalived is already in the loop, systemd kills it after 90 s. Its child processes remove the VIPs before that.',

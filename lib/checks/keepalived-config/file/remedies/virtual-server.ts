@@ -1,5 +1,5 @@
 import { virtualServerRules } from '../../../../parsers/keepalived/rules/virtual-server.ts'
-import { completeRemedies, keepalivedRuns, log, table } from './steps.ts'
+import { completeRemedies, keepalivedRuns, log, showCpuTime, table } from './steps.ts'
 
 const serverMissing = table('The virtual server is missing.')
 const realServerMissing = table('The real server is missing.')
@@ -7,7 +7,6 @@ const servicesMissing = table('Services of the group are missing.')
 const neverUp = table('The real server is missing, or has weight 0.')
 const compareTable = table('Compare the virtual server with the file.')
 
-/** How to fix virtual servers, their groups, real servers and health checks. */
 export const virtualServerRemedies = completeRemedies(virtualServerRules, {
   'invalid-virtual-server': {
     means: 'The service does not exist: the director answers for its address, but refuses the connections.',
@@ -223,12 +222,7 @@ export const virtualServerRemedies = completeRemedies(virtualServerRules, {
   'endless-host': {
     means:
       "keepalived's checker process never gets past this block. It balances no service, and uses all the time of one processor.",
-    confirm: [
-      {
-        run: 'ps -C keepalived -o pid,ppid,time,stat,args',
-        text: 'The CPU time of the checker process grows.',
-      },
-    ],
+    confirm: [showCpuTime('The CPU time of the checker process grows.')],
     fix: 'Write an SMTP_CHECK for each host, with its address after connect_ip. keepalived 2.3.4 reads host blocks again.',
     load: 'restart',
   },
@@ -236,10 +230,7 @@ export const virtualServerRemedies = completeRemedies(virtualServerRules, {
     means:
       "keepalived's checker process adds the first /24 again and again, fills the log, and never gets to the real servers. No service works.",
     confirm: [
-      {
-        run: 'ps -C keepalived -o pid,ppid,time,stat,args',
-        text: 'The CPU time of the checker process grows.',
-      },
+      showCpuTime('The CPU time of the checker process grows.'),
       log('It contains the same services again and again.'),
     ],
     fix: [

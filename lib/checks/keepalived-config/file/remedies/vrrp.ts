@@ -1,14 +1,19 @@
-import type { Step } from '../../../../core/remedy.ts'
 import { vrrpRules } from '../../../../parsers/keepalived/rules/vrrp.ts'
-import { addresses, adverts, completeRemedies, keepalivedRuns, log, neverLoad } from './steps.ts'
+import {
+  addresses,
+  adverts,
+  completeRemedies,
+  keepalivedRuns,
+  log,
+  neverLoad,
+  showVersion,
+  showVip,
+} from './steps.ts'
 
-const showVip = (text: string): Step => ({ run: 'ip address show to VIP', text })
 const left = addresses('If keepalived has ended, VIPs that are still here do harm.')
 const bothAtOnce = 'Reload both directors within seconds: as long as they differ, both are MASTER.'
 const showFault = log('It contains: Entering FAULT STATE.')
-const showVersion: Step = { run: 'keepalived --version', text: 'It shows which version reads the file.' }
 
-/** How to fix VRRP instances, their addresses, and what they track. */
 export const vrrpRemedies = completeRemedies(vrrpRules, {
   'vrrp-block-refused': {
     means:

@@ -1,6 +1,5 @@
 import { type Action, fix } from '../../../../core/action.ts'
-import type { NonEmpty } from '../../../../core/group-alike.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Account, Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
@@ -8,10 +7,10 @@ import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
-type Table = 'passwd' | 'group'
+type AccountFile = 'passwd' | 'group'
 
 /** Whether a user or group exists, as getpwnam(3) and getgrnam(3) answer. */
-export type HasAccount = (table: Table, name: string) => Promise<Outcome<boolean>>
+export type HasAccount = (table: AccountFile, name: string) => Promise<Outcome<boolean>>
 
 /** The default user of scripts. If it does not exist, they run as root, or with script security not at all. */
 const usualUser = 'keepalived_script'
@@ -48,7 +47,7 @@ export async function lintAccounts(model: Model, has: HasAccount): Promise<HostD
     .filter(({ account }) => account !== undefined || hasUsual)
     .flatMap(script => {
       const account = accountOf(script, model)
-      const user: Use = { table: 'passwd', name: account.user, account, script }
+      const user: AccountUse = { table: 'passwd', name: account.user, account, script }
       return account.group === undefined
         ? [user]
         : [user, { ...user, table: 'group', name: account.group } as const]
@@ -57,14 +56,14 @@ export async function lintAccounts(model: Model, has: HasAccount): Promise<HostD
   return (await Promise.all(groups.map(each => lintAccount(each, has)))).flat()
 }
 
-interface Use {
-  readonly table: Table
+interface AccountUse {
+  readonly table: AccountFile
   readonly name: string
   readonly account: Account
   readonly script: Script
 }
 
-async function lintAccount(uses: NonEmpty<Use>, has: HasAccount): Promise<HostDiagnostic[]> {
+async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise<HostDiagnostic[]> {
   const [{ table, name, account, script }] = uses
   const noun = table === 'passwd' ? 'user' : 'group'
   const subject = `${noun} ${quote(name)}`
@@ -109,11 +108,9 @@ const fileLimit = 64 * 1024 * 1024
  * accounts of a directory.
  */
 export function accountsOf(probes: Probes, deadline: Deadline): HasAccount {
-  const files = new Map<Table, Promise<Outcome<ReadonlySet<string>>>>()
+  const files = new Map<AccountFile, Promise<Outcome<ReadonlySet<string>>>>()
   return async (table, name) => {
-    const reading = files.get(table) ?? readNames(table, probes)
-    files.set(table, reading)
-    const file = await reading
+    const file = await files.getOrInsertComputed(table, () => readNames(table, probes))
     if (file.ok && file.value.has(name)) return success(true)
     // getent takes a number for an id, but keepalived does not.
     if (!isName(name)) return file.ok ? success(false) : file
@@ -126,13 +123,16 @@ export function accountsOf(probes: Probes, deadline: Deadline): HasAccount {
   }
 }
 
-async function readNames(table: Table, probes: Probes): Promise<Outcome<ReadonlySet<string>>> {
+async function readNames(table: AccountFile, probes: Probes): Promise<Outcome<ReadonlySet<string>>> {
   const rows = await readRows(table, probes)
   return rows.ok ? success(new Set(rows.value.flatMap(([name = '']) => (name === '' ? [] : name)))) : rows
 }
 
 /** passwd(5), group(5): a line for each, with colons between its fields. */
-async function readRows(table: Table, probes: Probes): Promise<Outcome<readonly (readonly string[])[]>> {
+async function readRows(
+  table: AccountFile,
+  probes: Probes,
+): Promise<Outcome<readonly (readonly string[])[]>> {
   const file = await probes.readFile(`/etc/${table}`, fileLimit)
   if (!file.ok) return file
   const lines = file.value.toString().split('\n')

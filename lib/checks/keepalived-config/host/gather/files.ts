@@ -1,6 +1,8 @@
-import { fix, orElse } from '../../../../core/action.ts'
+import { fix, look, orElse } from '../../../../core/action.ts'
 import { say } from '../../../../core/phrase.ts'
-import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { HmacKey, Model, Script } from '../../../../parsers/keepalived/model.ts'
+import { nameOf } from '../../../../parsers/keepalived/report.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { FileFacts } from '../../../../probe/files/file-facts.ts'
 import { noteGap } from '../../../../probe/gaps.ts'
@@ -10,7 +12,6 @@ import type { Probes } from '../../../../probe/probes.ts'
 import { runInside } from '../../../fit-hints.ts'
 import type { HostDiagnostic } from '../rules.ts'
 import { accountsOf, hasMembers, lintAccounts, runsAsRoot } from './accounts.ts'
-import { lintKeyFiles } from './key-files.ts'
 import { type DescribeFile, lintScripts } from './scripts.ts'
 import { lintSecurity } from './security.ts'
 import { lintTraps } from './traps.ts'
@@ -18,7 +19,7 @@ import { lintTraps } from './traps.ts'
 /** Where keepalived finds its scripts and users: on the host, in a container that does not run, or in `/proc/PID/root`. */
 export type FilePlace = 'host' | 'stopped container' | (string & {})
 
-const subject = 'scripts and users in the container'
+const containerGap = 'scripts and users in the container'
 
 /** The scripts, users and key files of a configuration, as its keepalived sees them. */
 export async function lintFiles(
@@ -30,7 +31,7 @@ export async function lintFiles(
   if (place === 'host') return lintWith(model, probes, deadline)
   if (place === 'stopped container') {
     const hint = [fix('Start the container of keepalived')]
-    if (model.scripts.length > 0) noteGap(subject, failure('missing', 'it is not running', hint), probes)
+    if (model.scripts.length > 0) noteGap(containerGap, failure('missing', 'it is not running', hint), probes)
     return []
   }
   // getent would answer for the host.
@@ -42,7 +43,7 @@ export async function lintFiles(
       fix('Run the check as root'),
       orElse(fix('Mount the scripts and /etc/passwd from the host')),
     ]
-    noteGap(subject, failure('denied', 'this user may not look into it', hint), probes)
+    noteGap(containerGap, failure('denied', 'this user may not look into it', hint), probes)
   }
   const pid = place.split('/')[2] ?? ''
   return seen.map(each => ({
@@ -67,7 +68,7 @@ export function keepCertain(
   if (certain.length < inContainer.length) {
     const text = 'they differ from those of the host, and this file may be for either'
     const hint = [fix('If it is for the container, check it again after keepalived has loaded it')]
-    noteGap(subject, failure('malformed', text, hint), probes)
+    noteGap(containerGap, failure('malformed', text, hint), probes)
   }
   return certain
 }
@@ -92,12 +93,48 @@ async function lintWith(model: Model, probes: Probes, deadline: Deadline): Promi
   ]
 }
 
-/** Asks for each file once. */
 function describeOnce(probes: Probes): DescribeFile {
   const known = new Map<string, Promise<Outcome<FileFacts>>>()
-  return path => {
-    const asked = known.get(path) ?? probes.describeFile(path)
-    known.set(path, asked)
-    return asked
+  return path => known.getOrInsertComputed(path, () => probes.describeFile(path))
+}
+
+/** The sizes in bytes of files that keepalived can read a key from: 32 characters, or `hex:` and 128 digits. */
+const [smallest, largest] = [32, 138]
+
+/**
+ * Files with keys of auth_hmac that keepalived cannot use. Only their attributes matter here. If this user may not see
+ * a file, that is as it should be. No message contains a path: somebody may have written the key there.
+ */
+async function lintKeyFiles({ instances }: Model, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
+  const found = instances.flatMap(({ name, hmac }) =>
+    (hmac?.keys ?? []).map(key => lintKeyFile(key, nameOf(name), hmac?.activeKey === key.id, describeFile)),
+  )
+  return (await Promise.all(found)).flat()
+}
+
+async function lintKeyFile(
+  { id, file, mark }: HmacKey,
+  owner: string,
+  isActive: boolean,
+  describeFile: DescribeFile,
+): Promise<HostDiagnostic[]> {
+  // systemd creates the file of a credential when keepalived starts.
+  if (file === undefined || !file.startsWith('/') || file.startsWith('/run/credentials/')) return []
+  const about = await describeFile(file)
+  const subject = `the file of key ${id}`
+  const facts = { mark, values: { key: id } }
+  const unusable = (problem: string): HostDiagnostic[] => {
+    const effect = isActive ? 'auth_hmac and does not sign its adverts' : 'this key'
+    const text = `${subject} ${problem}: keepalived ignores ${effect} (${owner})`
+    const hint = [look('Check the path after file: on this line')]
+    return [{ rule: 'hmac-key-missing', text, hint, ...facts }]
   }
+  if (!about.ok) return about.kind === 'missing' ? unusable('does not exist') : []
+  const { type, mode, size } = about.value
+  if (type !== 'file') return unusable('is not a regular file')
+  if (size < smallest || size > largest) return unusable(`has ${size} bytes, which cannot be a key`)
+  if ((mode & 0o077) === 0) return []
+  const text = `other users may access ${subject} (mode ${mode.toString(8).padStart(4, '0')}, ${owner})`
+  const hint = [fix('Allow only root to read it', `chmod 600 ${quoteWord(file)}`)]
+  return [{ rule: 'hmac-key-readable', text, hint, ...facts }]
 }

@@ -6,10 +6,9 @@ import type { Probes } from '../../../../probe/probes.ts'
 import { forFirstLook } from '../../../../probe/share.ts'
 import type { ConfigGiven } from '../../options.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { lintSources, listForeignSources } from './bind-addresses.ts'
+import { hasUnicast, lintSources, lintUnicast, listForeignSources } from './addresses.ts'
 import { type FilePlace, lintFiles } from './files.ts'
 import { lintInterfaces } from './interfaces.ts'
-import { hasUnicast, lintUnicast } from './unicast.ts'
 
 /** What the configuration names, but this host does not have. With --copy it belongs to another host. */
 export async function lintHost(

@@ -1,6 +1,5 @@
 import { type Action, fix } from '../../../../core/action.ts'
-import type { NonEmpty } from '../../../../core/group-alike.ts'
-import { groupAlike } from '../../../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { listSome, quote } from '../../../../core/text.ts'
 import type { Model, NamedInterface } from '../../../../parsers/keepalived/model.ts'

@@ -7,7 +7,6 @@ import type { Changeable, FileFacts } from '../../../../probe/files/file-facts.t
 import type { Failure, Outcome } from '../../../../probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
-/** Reads the attributes of a file. */
 export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
 /** Scripts that keepalived cannot run. Each program is reported once, at its first place. */

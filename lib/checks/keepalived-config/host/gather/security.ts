@@ -6,7 +6,7 @@ import type { HostDiagnostic } from '../rules.ts'
 import { type DescribeFile, restrictToRoot, searchProgram } from './scripts.ts'
 
 /** What decides who can become root through a script. */
-export interface Powers {
+interface Powers {
   readonly runsAsRoot: (script: Script) => Promise<boolean>
   /** Whether a user other than root is in a group. */
   readonly hasMembers: (group: number) => Promise<boolean>

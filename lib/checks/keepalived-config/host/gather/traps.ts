@@ -12,10 +12,10 @@ import type { HostDiagnostic } from '../rules.ts'
 import { accountOf } from './accounts.ts'
 import { atScripts, type DescribeFile, searchProgram } from './scripts.ts'
 
-type Asking = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
+type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
 
 /** Returns the text of a script; empty if it is unknown. */
-export type ReadText = (path: string, facts: FileFacts) => Promise<string>
+type ReadText = (path: string, facts: FileFacts) => Promise<string>
 
 export const textLimit = 65_536
 /** A large cluster has the same MISC_CHECK for each real server, with other arguments. */
@@ -26,7 +26,7 @@ const useFile = fix('Move the commands into a file that begins with #!/bin/bash,
 /** Checking scripts that work by hand, but not under keepalived. Nothing is run. */
 export async function lintTraps(
   model: Model,
-  probes: Asking,
+  probes: FileProbes,
   runsAsRoot: (script: Script) => Promise<boolean>,
 ): Promise<HostDiagnostic[]> {
   const tracked = new Set(
@@ -63,7 +63,7 @@ export async function lintTraps(
 export async function findTraps(
   script: Script,
   version: string,
-  probes: Asking,
+  probes: FileProbes,
   readText: ReadText,
   findUser: () => Promise<string>,
 ): Promise<HostDiagnostic[]> {
@@ -73,7 +73,7 @@ export async function findTraps(
   const found = path?.startsWith('/') ? await probes.describeFile(path) : undefined
   if (path === undefined || !found?.ok) return []
   const needsText: boolean = script.keyword === 'script' || script.words.some(word => /^[|&]/.test(word))
-  const source: Source = needsText
+  const source: ShellSource = needsText
     ? await readSource(script.words, path, found.value, probes.describeFile, readText)
     : { text: '', name: '' }
   return [
@@ -130,7 +130,7 @@ export function lacksInterpreter({ firstLine = '' }: FileFacts): boolean {
 }
 
 /** Only a keepalived with libmagic gives a file without #! to a shell. That of Debian lacks the library. */
-async function lintFirstLine(path: string, facts: FileFacts, probes: Asking): Promise<HostDiagnostic[]> {
+async function lintFirstLine(path: string, facts: FileFacts, probes: FileProbes): Promise<HostDiagnostic[]> {
   if (!lacksInterpreter(facts)) return []
   const programs = await Promise.all(installedPrograms.map(each => probes.readFileStart(each, 262_144)))
   const starts: Buffer[] = programs.flatMap(each => (each.ok ? [each.value] : []))
@@ -185,7 +185,7 @@ function lintOperators(words: readonly string[], { firstLine }: FileFacts, sourc
 }
 
 /** The shell commands that a script line runs. */
-interface Source {
+interface ShellSource {
   readonly text: string
   /** undefined for `sh -c`. */
   readonly file?: string
@@ -199,7 +199,7 @@ async function readSource(
   facts: FileFacts,
   describe: DescribeFile,
   readText: ReadText,
-): Promise<Source> {
+): Promise<ShellSource> {
   const name: string = baseName(path)
   if (shells.test(name) && first === '-c') return { text: second, name }
   const given = shells.test(name) && first.startsWith('/') ? await describe(first) : undefined
@@ -213,7 +213,10 @@ async function readSource(
   return { text: await readText(path, facts), file: path, name: own }
 }
 
-async function lintSource(words: readonly string[], { text, file, name }: Source): Promise<HostDiagnostic[]> {
+async function lintSource(
+  words: readonly string[],
+  { text, file, name }: ShellSource,
+): Promise<HostDiagnostic[]> {
   if (!/keepalived|grep/.test(text)) return []
   const { parseTrackedScript } = await import('../../../../parsers/host/tracked-script.ts')
   const own = { name, commandLine: words.join(' '), isInline: file === undefined }

@@ -1,10 +1,11 @@
-import { say } from '../../../../core/phrase.ts'
+import { type Phrase, say } from '../../../../core/phrase.ts'
+import { joinWords } from '../../../../core/text.ts'
 import type { DescribedInstance, DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
-import { directors } from '../directors.ts'
+import type { SyncGroup } from '../../../../parsers/keepalived/model.ts'
+import { directors, opposite, type Side } from '../directors.ts'
 import { contrast, type Difference, difference, missing } from './difference.ts'
-import { compareGroups } from './groups.ts'
 import { compareInstances } from './instances.ts'
-import { matchInstances } from './match.ts'
+import { type InstancePair, matchInstances } from './match.ts'
 import { type Addresses, compareServers } from './servers.ts'
 
 type Global = DescribedModel['global']
@@ -28,7 +29,7 @@ export function compareModels(
   ]
 }
 
-function reportMissing({ name, routerId, mark }: DescribedInstance, has: 'own' | 'peer'): Difference {
+function reportMissing({ name, routerId, mark }: DescribedInstance, has: Side): Difference {
   const subject = routerId === undefined ? name : `${name} (virtual_router_id ${routerId.value})`
   return missing('pair-instance', subject, { has, mark }, ': nobody takes over its VIPs')
 }
@@ -43,7 +44,7 @@ function compareRouterIds({ routerId: own }: Global, { routerId: peer }: Global)
 function compareSyncDaemons(
   { syncDaemon: own }: Global,
   { syncDaemon: peer }: Global,
-  pairs: readonly (readonly [DescribedInstance, DescribedInstance])[],
+  pairs: readonly InstancePair[],
 ): Difference[] {
   const rule = 'pair-sync-daemon'
   if (own === undefined || peer === undefined) {
@@ -69,4 +70,67 @@ function compareSyncDaemons(
   const text = say`${contrast('lvs_sync_daemon uses', network, other)}: these are two networks`
   const hint = say`Use ${same[0] ?? ''} on ${directors.peer}`
   return [difference(rule, text, hint, marks, { own: network, peer: other })]
+}
+
+/** A sync group with its members by the names that they have on this director. */
+interface MatchedGroup extends SyncGroup {
+  readonly names: readonly string[]
+}
+
+/**
+ * Instances that move together on one director have to move together on the other. The names of groups may differ.
+ * Groups of one instance have no effect, and an instance that only one director has is reported elsewhere.
+ */
+function compareGroups(
+  own: DescribedModel,
+  peer: DescribedModel,
+  pairs: readonly InstancePair[],
+): Difference[] {
+  const here = listGroups(own, new Map(pairs.map(([a]) => [a.name, a.name])))
+  const there = listGroups(peer, new Map(pairs.map(([a, b]) => [b.name, a.name])))
+  const [ownKeys, peerKeys] = [new Set(here.map(keyOf)), new Set(there.map(keyOf))]
+  const ownOnly = here.filter(group => !peerKeys.has(keyOf(group)))
+  const peerOnly = there.filter(group => !ownKeys.has(keyOf(group)))
+  return [
+    ...ownOnly.map(group => {
+      const other = peerOnly.find(each => overlaps(each, group))
+      return reportGroups(describeGroup(group, 'own', other), group, other)
+    }),
+    ...peerOnly
+      .filter(group => !ownOnly.some(each => overlaps(each, group)))
+      .map(group => reportGroups(describeGroup(group, 'peer'), undefined, group)),
+  ]
+}
+
+function listGroups({ syncGroups }: DescribedModel, names: ReadonlyMap<string, string>): MatchedGroup[] {
+  return syncGroups
+    .map(group => ({
+      ...group,
+      names: group.members.flatMap(({ value }) => names.get(value) ?? []).toSorted(),
+    }))
+    .filter(group => group.names.length > 1)
+}
+
+function keyOf({ names }: MatchedGroup): string {
+  return names.join(' ')
+}
+
+function overlaps(a: MatchedGroup, b: MatchedGroup): boolean {
+  return a.names.some(name => b.names.includes(name))
+}
+
+function describeGroup({ name, names }: MatchedGroup, has: Side, other?: MatchedGroup): Phrase {
+  const lacks = directors[opposite(has)]
+  const instead = other === undefined ? 'not' : joinWords(other.names)
+  return say`${joinWords(names)} move together on ${directors[has]} (sync group ${name}), but ${instead} on ${lacks}`
+}
+
+function reportGroups(
+  text: Phrase,
+  own: MatchedGroup | undefined,
+  peer: MatchedGroup | undefined,
+): Difference {
+  const hint = 'Give both directors the same vrrp_sync_group'
+  const values = { own: own?.name, peer: peer?.name }
+  return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], values)
 }

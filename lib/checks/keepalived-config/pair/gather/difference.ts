@@ -4,7 +4,7 @@ import { type Phrase, say, spell } from '../../../../core/phrase.ts'
 import type { Values } from '../../../../core/values.ts'
 import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
-import { directors } from '../directors.ts'
+import { directors, opposite, type Side } from '../directors.ts'
 import type { differenceRules } from '../rules.ts'
 
 export type DifferenceRule = keyof typeof differenceRules
@@ -47,17 +47,17 @@ export function difference(
 
 /** Something that only one director has. */
 interface Surplus {
-  readonly has: 'own' | 'peer'
+  readonly has: Side
   readonly mark: Mark | undefined
   /** The block of each director that should contain it. */
-  readonly within?: Readonly<Record<'own' | 'peer', { readonly mark: Mark }>>
+  readonly within?: Readonly<Record<Side, { readonly mark: Mark }>>
   readonly values?: Values
 }
 
 /** `VIP 192.0.2.10 of VI_1 is missing from the other director`. */
 export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus, effect = ''): Difference {
   const { has, mark, within, values } = surplus
-  const lacks = has === 'own' ? 'peer' : 'own'
+  const lacks = opposite(has)
   const place = within?.[lacks].mark
   const marks = has === 'own' ? ([mark, place] as const) : ([place, mark] as const)
   const text = say`${subject} is missing from ${directors[lacks]}${effect}`
@@ -70,7 +70,7 @@ export function pairUp<T>(own: readonly T[], peer: readonly T[], keyOf: (item: T
   const ours = new Map(own.map(item => [keyOf(item), item]))
   const theirs = new Map(peer.map(item => [keyOf(item), item]))
   const both: (readonly [T, T])[] = []
-  const surplus: { readonly item: T; readonly has: 'own' | 'peer' }[] = []
+  const surplus: { readonly item: T; readonly has: Side }[] = []
   for (const [key, item] of ours) {
     const other = theirs.get(key)
     if (other === undefined) surplus.push({ item, has: 'own' })

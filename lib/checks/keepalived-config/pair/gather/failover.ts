@@ -1,3 +1,4 @@
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
@@ -6,7 +7,7 @@ import { explainTrial, type Models, type Trial } from './trials.ts'
 /** Clients give up before so many seconds have passed. */
 const longestDelay = 30
 
-interface Flaw {
+interface FailoverFlaw {
   readonly reason: string
   readonly result: Phrase
   readonly hint: Phrase
@@ -18,14 +19,12 @@ export function compareFailovers(trials: readonly Trial[], models: Models): Diff
     const flaw = findFlaw(trial)
     return flaw === undefined ? [] : { ...trial, ...flaw }
   })
-  return [...Map.groupBy(flawed, ({ reason }) => reason).values()].flatMap(same =>
-    same.slice(0, 1).map(({ failure, course, reason, result, hint }) => {
-      const own = models[failure?.side ?? 'own'].instances.find(({ name }) => name === course.instance)
-      const mark = course.obstacles.find(({ place }) => place !== undefined)?.place?.mark ?? own?.mark
-      const values = { reason, tracker: failure?.tracker?.name }
-      return difference('pair-failover', say`${describeFailure(failure)}, ${result}`, hint, [mark], values)
-    }),
-  )
+  return groupAlike(flawed, ({ reason }) => reason).map(([{ failure, course, reason, result, hint }]) => {
+    const own = models[failure?.side ?? 'own'].instances.find(({ name }) => name === course.instance)
+    const mark = course.obstacles.find(({ place }) => place !== undefined)?.place?.mark ?? own?.mark
+    const values = { reason, tracker: failure?.tracker?.name }
+    return difference('pair-failover', say`${describeFailure(failure)}, ${result}`, hint, [mark], values)
+  })
 }
 
 function describeFailure(failure: Trial['failure']): Phrase {
@@ -36,7 +35,7 @@ function describeFailure(failure: Trial['failure']): Phrase {
     : say`if ${tracker.name} fails on ${directors[side]}`
 }
 
-function findFlaw(trial: Trial): Flaw | undefined {
+function findFlaw(trial: Trial): FailoverFlaw | undefined {
   const { failure, course } = trial
   const { instance, after, isRestless, obstacles } = course
   const group = obstacles.find(each => each.kind === 'sync group')

@@ -1,9 +1,11 @@
 import { familyOf } from '../../../../core/address.ts'
 import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 
+export type InstancePair = readonly [own: DescribedInstance, peer: DescribedInstance]
+
 /** The VRRP instances of two directors that belong together, and those that only one director has. */
 interface Matched {
-  readonly pairs: readonly (readonly [DescribedInstance, DescribedInstance])[]
+  readonly pairs: readonly InstancePair[]
   readonly ownOnly: readonly DescribedInstance[]
   readonly peerOnly: readonly DescribedInstance[]
 }
@@ -44,7 +46,7 @@ export function matchInstances(
   own: readonly DescribedInstance[],
   peer: readonly DescribedInstance[],
 ): Matched {
-  const pairs: (readonly [DescribedInstance, DescribedInstance])[] = []
+  const pairs: InstancePair[] = []
   let [ownOnly, peerOnly] = [own, peer]
   for (const likeness of likenesses) {
     const found = matchBy(likeness, ownOnly, peerOnly)
@@ -61,7 +63,7 @@ function matchBy(
   likeness: (instance: DescribedInstance) => string | undefined,
   own: readonly DescribedInstance[],
   peer: readonly DescribedInstance[],
-): (readonly [DescribedInstance, DescribedInstance])[] {
+): InstancePair[] {
   const others = Map.groupBy(peer, likeness)
   const ours = Map.groupBy(own, likeness)
   return [...ours].flatMap(([key, [first, ...more]]) => {

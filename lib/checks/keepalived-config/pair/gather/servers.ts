@@ -7,13 +7,14 @@ import type {
 import type { Target } from '../../../../parsers/keepalived/model.ts'
 import { listOwnServers } from '../../../../parsers/keepalived/own-servers.ts'
 import { findTwinMarks } from '../../../../parsers/keepalived/twin-marks.ts'
+import type { Side } from '../directors.ts'
 import { contrast, type Difference, difference, missing, pairUp } from './difference.ts'
 
 /** Those of two directors, as far as they are known. */
-export type Addresses = Readonly<Partial<Record<'own' | 'peer', readonly string[]>>>
+export type Addresses = Readonly<Partial<Record<Side, readonly string[]>>>
 
 /** A service of a director: one target of a virtual server. */
-interface Service {
+interface NamedTarget {
   readonly name: string
   readonly server: DescribedVirtualServer
   readonly target: Target
@@ -36,8 +37,7 @@ export function compareServers(
   // Each pair of virtual servers is compared once, however many services they share.
   const seen = new Map<DescribedVirtualServer, Set<DescribedVirtualServer>>()
   const pairs = both.filter(([a, b]) => {
-    const others = seen.get(a.server) ?? new Set()
-    seen.set(a.server, others)
+    const others = seen.getOrInsertComputed(a.server, () => new Set())
     return !others.has(b.server) && others.add(b.server)
   })
   return [
@@ -74,7 +74,7 @@ function nameMark(mark: number, family: 4 | 6): string {
   return `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`
 }
 
-function listServices({ virtualServers }: DescribedModel): Service[] {
+function listServices({ virtualServers }: DescribedModel): NamedTarget[] {
   return virtualServers.flatMap(server =>
     server.targets.map(target => ({ name: nameOf(server, target), server, target })),
   )
@@ -137,13 +137,8 @@ function compareRealServers(
         if (here[key] === there[key]) return []
         const text = contrast(`${describe(here)} has ${setting}`, here[key], there[key])
         const values = { setting, own: here[key], peer: there[key] }
-        return difference(
-          rule,
-          text,
-          `Use the same ${setting} on both directors`,
-          [here.mark, there.mark],
-          values,
-        )
+        const hint = `Use the same ${setting} on both directors`
+        return difference(rule, text, hint, [here.mark, there.mark], values)
       }),
     ),
     ...surplus.map(({ item, has }) => ({
@@ -154,5 +149,5 @@ function compareRealServers(
 }
 
 function endpointOf({ address, port }: DescribedRealServer): string {
-  return port === undefined ? address : formatEndpoint(address, port)
+  return formatEndpoint(address, port)
 }

@@ -6,10 +6,9 @@ import type { Obstacle, VipCourse } from '../../../../simulation/vrrp/course.ts'
 import { play } from '../../../../simulation/vrrp/play.ts'
 import { settle } from '../../../../simulation/vrrp/settle.ts'
 import { listTracked } from '../../../../simulation/vrrp/trackers.ts'
-import { directors } from '../directors.ts'
+import { directors, opposite, type Side } from '../directors.ts'
 import { type Explanation, explainObstacle } from '../explain-obstacle.ts'
 
-export type Side = 'own' | 'peer'
 export type Models = Readonly<Record<Side, DescribedModel>>
 
 /** What happens to some VIPs. */
@@ -22,10 +21,6 @@ export interface Trial {
 const sides = ['own', 'peer'] as const
 /** Each tracker may concern each instance. More would take seconds. */
 export const mostWork = 20_000
-
-function opposite(side: Side): Side {
-  return side === 'own' ? 'peer' : 'own'
-}
 
 export function explainTrial(
   obstacle: Exclude<Obstacle, { kind: 'deaf' }>,

@@ -1,3 +1,4 @@
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { say } from '../../../../core/phrase.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
@@ -5,14 +6,10 @@ import { explainTrial, type Models, type Trial } from './trials.ts'
 
 /** Trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
 export function compareWeights(trials: readonly Trial[], models: Models): Difference[] {
-  const byTracker = Map.groupBy(trials, ({ failure }) => failure?.tracker?.name)
-  return [...byTracker.values()].flatMap(
-    same =>
-      same
-        .values()
-        .map(each => report(each, models))
-        .find(Boolean) ?? [],
-  )
+  return groupAlike(trials, ({ failure }) => failure?.tracker?.name).flatMap(same => {
+    const differences = same.values().map(each => report(each, models))
+    return differences.find(Boolean) ?? []
+  })
 }
 
 function report(trial: Trial, models: Models): Difference | undefined {
