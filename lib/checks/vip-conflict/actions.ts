@@ -1,8 +1,6 @@
 import { type Action, elsewhere, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 
-/** Actions that several rules share. */
-
 export function findByMac(device: string, mac: string | undefined): Action {
   return look('Find the host by its MAC', `tcpdump -nei ${quoteWord(device)} ether host ${mac}`)
 }

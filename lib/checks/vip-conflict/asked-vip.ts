@@ -1,20 +1,16 @@
+import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import { isAnsweredTwice, macsOf, type Round } from '../../parsers/arp/round.ts'
-import type { ConflictFacts, VipFacts, VipPlace } from './facts.ts'
-import { findOwner, type MacOwner } from './mac-owner.ts'
+import { type ConflictFacts, instanceOf, type VipFacts, type VipPlace } from './facts.ts'
+import { findOwner, listForeign, type MacOwner, mergeRouters } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
-import { instanceOf, listForeign, mergeRouters } from './virtual-router.ts'
 
-/** The VIPs that one finding names. */
-export interface NamedVips {
-  /** `192.0.2.10`, `192.0.2.10 and 2001:db8::10` */
+/** A VIP that the check asked for, and the hosts that answered. */
+export interface AskedVip {
+  /** The VIPs that its findings name: `192.0.2.10`, `192.0.2.10 and 2001:db8::10` */
   readonly names: string
   /** The same as a list, for commands. */
   readonly vips: readonly string[]
-}
-
-/** A VIP that the check asked for, and the hosts that answered. */
-export interface AskedVip extends NamedVips {
   readonly vip: VipFacts
   readonly place: VipPlace
   /** The last round of requests. */
@@ -26,8 +22,8 @@ export interface AskedVip extends NamedVips {
   readonly options: ConflictOptions
 }
 
-export function nameVips(vips: readonly string[]): NamedVips {
-  return { names: joinWords(vips, 4), vips }
+export function nameVips(vips: readonly string[]): string {
+  return joinWords(vips, 4)
 }
 
 /** Undefined if the check could not ask for it. */
@@ -35,22 +31,21 @@ export function describeAnswers(
   vip: VipFacts,
   facts: ConflictFacts,
   options: ConflictOptions,
-  named = nameVips([vip.vip]),
+  vips: readonly string[] = [vip.vip],
 ): AskedVip | undefined {
   const round = vip.rounds?.at(-1)
   if (round === undefined || !vip.place.ok) return undefined
   const all = macsOf(round).map(mac => findOwner(mac, facts))
   // A director can answer with two of its MACs.
-  const owners = all.filter(
-    ({ kind, name }, at) => all.findIndex(each => each.kind === kind && each.name === name) === at,
-  )
-  const own = instanceOf(vip.vip, facts)?.vrid
+  const owners = groupAlike(all, ({ kind, name }) => `${kind} ${name}`).map(([first]) => first)
+  const own = instanceOf(vip.vip, facts.instances)?.vrid
   const ofFamily = vip.family === 4 ? '00:00:5e:00:01:' : '00:00:5e:00:02:'
   /** The virtual router of the VIP comes first, and the order does not depend on the time of the answers. */
   const rank = ({ vrid, mac, name }: MacOwner) =>
     `${vrid !== undefined && vrid === own ? 0 : 1}${mac.startsWith(ofFamily) ? 0 : 1}${name}`
   return {
-    ...named,
+    names: nameVips(vips),
+    vips,
     vip,
     place: vip.place.value,
     round,

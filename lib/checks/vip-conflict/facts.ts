@@ -92,6 +92,10 @@ export function allVipsOf({ vips, excluded }: InstanceFacts): readonly string[] 
   return [...vips, ...excluded]
 }
 
+export function instanceOf(vip: string, instances: readonly InstanceFacts[]): InstanceFacts | undefined {
+  return instances.find(each => allVipsOf(each).includes(vip))
+}
+
 /** The instances of --config with this virtual router. Instances in different networks may have the same VRID. */
 export function instancesOf(
   router: Pick<InstanceFacts, 'vrid' | 'family'>,

@@ -8,7 +8,7 @@ import type { InstanceFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
 
 /** What all requests need. */
-export interface Context {
+export interface RequestContext {
   readonly options: ConflictOptions
   readonly probes: Probes
   readonly deadline: Deadline

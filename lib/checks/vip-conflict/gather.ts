@@ -14,13 +14,12 @@ import { chosenFamily } from '../../runtime/cli/common.ts'
 import { listenForVips } from './adverts/gather.ts'
 import { findMacs, identifyHosts, listKnownHosts } from './answers/gather.ts'
 import { allVipsOf, type ConflictFacts, type VipFacts } from './facts.ts'
-import type { Context } from './gather-context.ts'
+import type { RequestContext } from './gather-context.ts'
 import type { ConflictOptions } from './options.ts'
 import { mapSideBySide, planRound } from './plan.ts'
 import { askForVip } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
-import { findPlace } from './requests/gather/place.ts'
-import { findRouted, sortOwnVips } from './requests/gather/routed.ts'
+import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
 
 /** Finds out which hosts hold each VIP. */
 export async function gatherConflict(
@@ -64,7 +63,7 @@ export async function gatherConflict(
   const placed = all.filter(({ vip }) => !routed.some(each => each.vip === vip))
   // Right before the first request: an answer corrects a wrong entry, and a VIP may move at any time.
   const table = await readNeighbours(probes, deadline)
-  const context: Context = { ...beforeRequests, arping, neighbours: table.ok ? table.value : [] }
+  const context: RequestContext = { ...beforeRequests, arping, neighbours: table.ok ? table.value : [] }
 
   const known = listKnownHosts(options, model, peer)
   const directors = known.filter(({ role }) => role === 'director')

@@ -4,8 +4,7 @@ import type { Metric } from '../../core/metric.ts'
 import { type Phrase, say, spell, thisHost } from '../../core/phrase.ts'
 import { count, plural, withVerb } from '../../core/text.ts'
 import { macsOf } from '../../parsers/arp/round.ts'
-import { judgeOtherClusters } from './adverts/judge/other-clusters.ts'
-import { judgeAdverts } from './adverts/judge/senders.ts'
+import { judgeAdverts, judgeOtherClusters } from './adverts/judge.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
 import { judgeOwner, showThisHost } from './answers/judge/directors.ts'
 import { type AskedVip, countHolders, describeAnswers, nameVips } from './asked-vip.ts'
@@ -47,7 +46,7 @@ export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): F
 /** VIPs whose problems have the same facts get one finding: the first is judged again, with the names of all. */
 function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
   const judge = (vip: VipFacts, vips: readonly string[]) => {
-    const asked = describeAnswers(vip, facts, options, nameVips(vips))
+    const asked = describeAnswers(vip, facts, options, vips)
     return asked === undefined ? judgeNotAsked(vip, facts, nameVips(vips)) : judgeAnswers(asked)
   }
   const problems = facts.vips.flatMap(vip =>
@@ -67,7 +66,7 @@ function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
 /** Only the agents of all directors together know who has them. */
 function describeRouted(routed: NonNullable<ConflictFacts['routed']>): Finding[] {
   return [...Map.groupBy(routed, ({ held }) => held)].map(([held, same]) => {
-    const vips = `${plural(same.length, 'VIP', 'VIPs')} ${nameVips(same.map(({ vip }) => vip)).names}`
+    const vips = `${plural(same.length, 'VIP', 'VIPs')} ${nameVips(same.map(({ vip }) => vip))}`
     const text = say`${thisHost} ${held ? 'has' : 'does not have'} the routed ${vips}, which ARP cannot ask for`
     return state('OK', text, { details: ['check_lvs_cluster compares the addresses of all directors'] })
   })
@@ -76,7 +75,7 @@ function describeRouted(routed: NonNullable<ConflictFacts['routed']>): Finding[]
 function describeWithoutVrrp(vips: readonly string[]): Finding {
   if (vips.length === 0)
     return state('OK', say`${thisHost} uses no VRRP, and its file names no VIP: there is nothing to ask for`)
-  const text = say`${thisHost} uses no VRRP, so other directors may have ${nameVips(vips).names} too: the check sent no request`
+  const text = say`${thisHost} uses no VRRP, so other directors may have ${nameVips(vips)} too: the check sent no request`
   const details = [
     'the check only asks for a VIP that is on an interface in its network, or that -H names',
     'check_lvs_director reports a VIP that is missing here',

@@ -1,9 +1,9 @@
 import type { About } from '../../core/finding.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../core/phrase.ts'
 import { clean, listSome } from '../../core/text.ts'
 import { describeOrigin, linkLocalOf, readVirtualMac } from '../../parsers/arp/mac.ts'
-import type { ConflictFacts } from './facts.ts'
-import { instancesOf } from './facts.ts'
+import { type ConflictFacts, instanceOf, instancesOf } from './facts.ts'
 
 /** The host or the virtual router that a MAC belongs to. */
 export interface MacOwner {
@@ -15,7 +15,7 @@ export interface MacOwner {
   readonly shown: Phrase
   /** Its own address, if the check knows one. */
   readonly address?: string
-  /** Of a virtual router. */
+  /** Of a virtual router: with use_vmac a VIP has the MAC of its VRRP instance, whichever director is MASTER. */
   readonly vrid?: number
 }
 
@@ -95,4 +95,23 @@ export function directorsWithoutMac({ hosts }: ConflictFacts): string[] {
     .map(({ name, address }) =>
       clean(address === undefined || address === name ? name : `${name} (${address})`),
     )
+}
+
+/**
+ * Virtual routers that should not answer for the VIP. If its own answers too, the others of the same keepalived.conf may
+ * answer: keepalived sets arp_ignore only for IPv4, so the vmac interfaces of a host answer for each other.
+ */
+export function listForeign(vip: string, owners: readonly MacOwner[], facts: ConflictFacts): MacOwner[] {
+  const own = instanceOf(vip, facts.instances)?.vrid
+  if (own === undefined) return []
+  const routers = owners.filter(({ kind }) => kind === 'virtual')
+  const allowed = routers.some(({ vrid }) => vrid === own) ? facts.instances.map(({ vrid }) => vrid) : []
+  return routers.filter(({ vrid }) => vrid !== undefined && !allowed.includes(vrid))
+}
+
+/** One for each host: the virtual routers of one keepalived.conf count as one, and so do those with the same VRID. */
+export function mergeRouters(owners: readonly MacOwner[], { instances }: ConflictFacts): MacOwner[] {
+  const ours = new Set(instances.map(({ vrid }) => vrid))
+  const keyOf = ({ vrid, mac }: MacOwner) => (vrid !== undefined && ours.has(vrid) ? 'ours' : (vrid ?? mac))
+  return groupAlike(owners, keyOf).map(([first]) => first)
 }

@@ -1,11 +1,9 @@
 import { familyOf } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { parseMac } from '../../parsers/arp/mac.ts'
-import type { Given } from '../../runtime/cli/common.ts'
-import { chosenFamily, families } from '../../runtime/cli/common.ts'
+import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
-import type { Kind } from '../../runtime/cli/option.ts'
-import { many, single, withDefault } from '../../runtime/cli/option.ts'
+import { type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configFile, configIdOption } from '../config-options.ts'
 import { planRound, usualCount } from './plan.ts'
@@ -45,7 +43,6 @@ const hostName: Kind<string> = {
 
 const vip: Kind<string> = { ...address, placeholder: 'VIP' }
 
-/** The name or the path of a program. */
 const program: Kind<string> = {
   placeholder: 'PROGRAM',
   expected: 'the name or the full path of a program',
@@ -124,7 +121,6 @@ export const conflictIdle: readonly Idle<ConflictOptions>[] = [
   { options: ['ndisc6'], when: 'without an IPv6 VIP', applies: options => lacksFamily(options, 6) },
 ]
 
-/** What is wrong with these options together, in one sentence. */
 export function validateConflict(options: ConflictOptions): string | undefined {
   return validateTargets(options) ?? validateNames(options) ?? validateTime(options)
 }

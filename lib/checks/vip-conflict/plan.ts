@@ -1,3 +1,5 @@
+import { Turns } from '../../probe/turns.ts'
+
 /** How many VIPs the check asks for at the same time. */
 const sideBySide = 100
 
@@ -20,12 +22,7 @@ export function planRound(vips: number, count: number, timeout: number): { enoug
 }
 
 /** Works on up to `sideBySide` items at the same time. The results are in the order of the items. */
-export async function mapSideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
-  const results: R[] = []
-  const queue = items.entries()
-  const takeNext = async () => {
-    for (const [at, item] of queue) results[at] = await work(item)
-  }
-  await Promise.all(Array.from({ length: Math.min(sideBySide, items.length) }, takeNext))
-  return results
+export function mapSideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+  const turns = new Turns(sideBySide)
+  return Promise.all(items.map(item => turns.run(() => work(item))))
 }

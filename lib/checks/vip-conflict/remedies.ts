@@ -4,7 +4,6 @@ import { answerRemedies } from './answers/remedies.ts'
 import { requestRemedies } from './requests/remedies.ts'
 import type { conflictRules } from './rules.ts'
 
-/** The remedy for each rule of check_vip_conflict. */
 export const conflictRemedies = {
   ...answerRemedies,
   ...advertRemedies,

@@ -1,5 +1,3 @@
-/** Steps that several remedies of check_vip_conflict share. */
-
 export const onDirectors = {
   run: 'ip address show to VIP',
   text: 'On both directors: exactly one of them should have the VIP.',

@@ -6,7 +6,6 @@ import { advertRules } from './adverts/rules.ts'
 import { answerRules } from './answers/rules.ts'
 import { requestRules } from './requests/rules.ts'
 
-/** What check_vip_conflict can report. */
 export const conflictRules = {
   ...answerRules,
   ...advertRules,

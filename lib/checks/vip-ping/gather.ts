@@ -64,7 +64,6 @@ function isSilent({ target, answer, own }: TargetFacts): boolean {
   return answer.kind === 'unreachable' && parseAddress(target) !== undefined
 }
 
-/** Marks the VIPs that this host has itself. */
 async function markOwn(
   targets: readonly TargetFacts[],
   { hostname }: PingOptions,

@@ -1,5 +1,6 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import type { About, Extras, Finding } from '../../core/finding.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
 import { askingHost, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -92,10 +93,9 @@ export function reportOwnNetwork(
 ): Finding[] {
   const nameCause = ({ firstHop }: TargetFacts) =>
     `${firstHop?.lack} ${firstHop?.route?.gateway} ${firstHop?.route?.device} ${firstHop?.isHeld} ${firstHop?.macs}`
-  const causes = Map.groupBy(targets, nameCause)
-  return [...causes.values()].flatMap(alike => {
+  return groupAlike(targets, nameCause).flatMap(alike => {
     const [first, ...others] = alike
-    const blame = blameOwnHost(first?.firstHop)
+    const blame = blameOwnHost(first.firstHop)
     if (blame === undefined) return []
     const more = others.length === 0 ? '' : ` (also for ${joinWords(others.map(({ target }) => target))})`
     const metrics = alike.flatMap(measure)

@@ -4,7 +4,7 @@ import type { Kind } from '../../runtime/cli/option.ts'
 import { integer } from '../../runtime/cli/option-types.ts'
 
 /** The limits of one state. */
-export interface Limits {
+export interface PingLimits {
   /** Milliseconds. */
   readonly rta: number
   /** Percent. */
@@ -21,7 +21,7 @@ export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 5
  * `RTA,PL%` as in check_ping. The time is in ms unless it ends in `us` or `s`. As in check_icmp, `100` and `20%` keep the
  * other default. A loss above 100 % is never reached.
  */
-export function limits(usual: Limits): Kind<Limits> {
+export function limits(usual: PingLimits): Kind<PingLimits> {
   return {
     placeholder: 'RTA,PL%',
     expected: 'a round trip time and a packet loss, both above 0, such as 200,40% or 100ms,20% or 0.1s,20%',

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../core/address.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { count } from '../../core/text.ts'
 import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
@@ -110,7 +111,6 @@ export const pingOptions = {
 
 export type PingOptions = Given<typeof pingOptions>
 
-/** The size and the source of the packets. */
 export function describePackets({ size, bytes, source }: PingOptions): { size: number; source?: string } {
   return typeof size === 'string'
     ? { size: bytes ?? usualBytes, source: size }
@@ -119,8 +119,8 @@ export function describePackets({ size, bytes, source }: PingOptions): { size: n
 
 /** Each target once, as it was written first. */
 export function withoutRepeats(targets: readonly string[]): string[] {
-  const byName = Map.groupBy(targets, target => target.toLowerCase().replace(/\.$/, ''))
-  return [...byName.values()].flatMap(same => same.slice(0, 1))
+  const byName = groupAlike(targets, target => target.toLowerCase().replace(/\.$/, ''))
+  return byName.map(([first]) => first)
 }
 
 export const pingIdle: readonly Idle<PingOptions>[] = [
@@ -133,7 +133,6 @@ export const pingIdle: readonly Idle<PingOptions>[] = [
   },
 ]
 
-/** Reports options that contradict each other, in one sentence. */
 export function validatePing(options: PingOptions): string | undefined {
   return (
     validateTargets(options) ??

@@ -1,4 +1,4 @@
-import type { Limits } from './option-types.ts'
+import type { PingLimits } from './option-types.ts'
 
 /** Packets to each target, unless -p or -n is given. */
 export const usualPackets = 5
@@ -15,7 +15,7 @@ interface PingTimes {
   readonly packets: number | undefined
   readonly number: number | undefined
   readonly interval: number
-  readonly critical: Limits
+  readonly critical: PingLimits
   readonly timeout: number
 }
 

@@ -91,7 +91,6 @@ export const monitoringHostRemedies = {
   },
 } as const satisfies Readonly<Record<string, Remedy>>
 
-/** The remedies of check_vip_ping. */
 export const pingRemedies = {
   ...monitoringHostRemedies,
   'asked-itself': {

@@ -40,7 +40,6 @@ export const hostRules = {
   'ping-failed': { state: 'UNKNOWN', when: 'ping failed, or its output is not understood' },
 } as const satisfies Rules
 
-/** All rules of check_vip_ping. */
 export const pingRules = {
   ...hostRules,
   'asked-itself': {

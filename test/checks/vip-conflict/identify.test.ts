@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { identifyHosts } from '../../../lib/checks/vip-conflict/answers/gather.ts'
-import type { Context } from '../../../lib/checks/vip-conflict/gather-context.ts'
+import type { RequestContext } from '../../../lib/checks/vip-conflict/gather-context.ts'
 import { makeRound } from '../../../lib/parsers/arp/round.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
@@ -29,7 +29,7 @@ async function identify(before: string | undefined, after: string | undefined, a
       mac,
       state: 'STALE',
     })),
-  } as unknown as Context
+  } as unknown as RequestContext
   const rounds = [
     makeRound(
       answering.map(mac => ({ mac })),

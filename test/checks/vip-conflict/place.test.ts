@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { choosePlace } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
-import { findRouted } from '../../../lib/checks/vip-conflict/requests/gather/routed.ts'
+import { choosePlace, findRouted } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import { ownMacsOf } from '../../../lib/parsers/host/interface.ts'
 import type { Route } from '../../../lib/parsers/host/route.ts'

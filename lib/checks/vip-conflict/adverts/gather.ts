@@ -2,13 +2,13 @@ import { isLoopback } from '../../../parsers/host/interface.ts'
 import { listenForAdverts } from '../../../probe/host/adverts.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { AdvertFacts, VipPlace } from '../facts.ts'
-import type { Context } from '../gather-context.ts'
+import type { RequestContext } from '../gather-context.ts'
 import { mapSideBySide } from '../plan.ts'
 
 /** With --listen: what arrives on the interfaces of the VIPs. */
 export async function listenForVips(
   places: readonly Outcome<VipPlace>[],
-  context: Context,
+  context: RequestContext,
 ): Promise<AdvertFacts[] | undefined> {
   const { listen: seconds } = context.options
   if (seconds === undefined) return undefined
@@ -22,7 +22,7 @@ export async function listenForVips(
 /** Adverts do not arrive on a vmac interface, but on the interface of its instance. */
 function chooseInterfaces(
   places: readonly Outcome<VipPlace>[],
-  { options, instances, interfaces }: Context,
+  { options, instances, interfaces }: RequestContext,
 ): string[] {
   if (options.interface !== undefined) return [options.interface]
   const present = interfaces.ok ? interfaces.value.filter(each => !isLoopback(each)) : []

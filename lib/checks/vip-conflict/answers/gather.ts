@@ -1,10 +1,11 @@
+import { groupAlike } from '../../../core/group-alike.ts'
 import { macsOf } from '../../../parsers/arp/round.ts'
 import { type Interface, ownMacsOf } from '../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
-import type { Context } from '../gather-context.ts'
+import type { RequestContext } from '../gather-context.ts'
 import type { ConflictOptions, NamedHost } from '../options.ts'
 import { mapSideBySide } from '../plan.ts'
 
@@ -53,21 +54,15 @@ export function listKnownHosts(
       .map(address => ({ role: 'realserver' as const, name: address, address })),
   ]
   const taken = new Set(named.map(({ address }) => address))
-  return [
-    ...named,
-    ...configured.filter(({ address }) => {
-      const isNew = !taken.has(address)
-      taken.add(address)
-      return isNew
-    }),
-  ]
+  const distinct = groupAlike(configured, ({ address }) => address).map(([first]) => first)
+  return [...named, ...distinct.filter(({ address }) => !taken.has(address))]
 }
 
 /** Pings the other hosts that are missing from the neighbour table, so that the kernel finds out their MACs. */
 export async function findMacs(
   known: readonly KnownHost[],
   table: readonly Neighbour[],
-  { probes, deadline, interfaces }: Context,
+  { probes, deadline, interfaces }: RequestContext,
 ): Promise<boolean> {
   const found = new Set([
     ...table.flatMap(({ mac, address }) => (mac === undefined ? [] : address)),
@@ -88,7 +83,7 @@ const otherAddressLimit = 20
 export async function identifyHosts(
   known: readonly KnownHost[],
   vips: readonly VipFacts[],
-  context: Context,
+  context: RequestContext,
 ): Promise<Pick<ConflictFacts, 'hosts' | 'ownMacs' | 'otherAddresses'>> {
   const { probes, deadline } = context
   const interfaces = context.interfaces.ok ? context.interfaces.value : []

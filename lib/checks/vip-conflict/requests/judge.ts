@@ -1,18 +1,15 @@
-import type { Hint } from '../../../core/action.ts'
-import { look } from '../../../core/action.ts'
+import { type Hint, look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, type FailureKind, failure } from '../../../probe/outcome.ts'
 import { checkRealServer, findByMac } from '../actions.ts'
-import type { NamedVips } from '../asked-vip.ts'
 import type { ConflictFacts, VipFacts } from '../facts.ts'
 import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from '../mac-owner.ts'
-import type { ConflictRule } from '../rules.ts'
-import { report } from '../rules.ts'
+import { type ConflictRule, report } from '../rules.ts'
 
 /** Why the check could not ask for a VIP, and what the kernel knows about it instead. */
-export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, { names }: NamedVips): Finding[] {
+export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, names: string): Finding[] {
   const reason = findReason(vip)
   if (reason === undefined) return []
   const [rule, { kind, text, hint }] = reason

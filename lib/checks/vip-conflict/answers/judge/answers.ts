@@ -1,27 +1,28 @@
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
-import { type Phrase, say } from '../../../../core/phrase.ts'
+import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, count, plural } from '../../../../core/text.ts'
-import { mayHaveMoved } from '../../../../parsers/arp/round.ts'
+import { macsOf, mayHaveMoved } from '../../../../parsers/arp/round.ts'
 import { quietArp } from '../../../kernel/commands.ts'
 import { setSysctls } from '../../../lasting.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
-import type { VipFacts } from '../../facts.ts'
+import { instanceOf, type VipFacts } from '../../facts.ts'
 import {
   aboutRealServers,
   directorsWithoutMac,
+  findOwner,
   isDirector,
   isRealServer,
   knowsDirectors,
   listMacs,
   listOwners,
   type MacOwner,
+  mergeRouters,
 } from '../../mac-owner.ts'
 import { report } from '../../rules.ts'
-import { instanceOf } from '../../virtual-router.ts'
 import { judgeDirectors, judgeHeldHere } from './directors.ts'
-import { judgeNeighbourEntry } from './neighbour-entry.ts'
 
 /** What is wrong with the answers for a VIP; nothing if one director alone answers. */
 export function judgeAnswers(asked: AskedVip): Finding[] {
@@ -122,7 +123,7 @@ function judgeStrangers(asked: AskedVip): Finding[] {
     const guess = `${hidden.join(' or ')}, whose ${plural(hidden.length, 'MAC is', 'MACs are')}`
     return [explainUnknown(first, names, guess)]
   }
-  const own = foreign.length === 0 ? undefined : instanceOf(vip.vip, facts)
+  const own = foreign.length === 0 ? undefined : instanceOf(vip.vip, facts.instances)
   const expected = own === undefined ? undefined : `virtual router ${own.vrid} of ${clean(own.name)}`
   const { mac, kind, address } = first
   const naming = fix(`If it belongs to the cluster, use --director NAME=${mac} or --realserver NAME=${mac}`)
@@ -174,4 +175,43 @@ function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[])
       look('If both are directors', showAdverts(place.interface)),
     ],
   })
+}
+
+/** Compares this host's neighbour entry, as it was before the first request, with the MAC that answers. */
+function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: AskedVip): Finding[] {
+  const { oldEntry, rounds = [] } = vip
+  const [owner, ...others] = mergeRouters(owners, facts)
+  // A wrong host or a second one is the problem to fix first.
+  if (owner === undefined || others.length > 0 || isRealServer(owner)) return []
+  const mac = oldEntry?.mac
+  // If that MAC answered in any round, the VIP has moved during the check.
+  if (mac === undefined || rounds.some(round => macsOf(round).includes(mac))) return []
+
+  const former = findOwner(mac, facts)
+  const { interface: device } = place
+  const reportStale = (entry: string, text: Phrase, ...actions: Action[]) => {
+    const values = { entry, oldMac: mac, macs: owner.mac, interface: device }
+    return [report('stale-neighbour', text, { about: aboutRealServers([former]), values, actions })]
+  }
+  if (oldEntry?.state.includes('PERMANENT')) {
+    const text = say`${thisHost} has a permanent neighbour entry for ${names} with the MAC of ${former.shown}, but ${owner.shown} answers`
+    const removals = vips.map(address => `ip neigh del ${address} dev ${quoteWord(device)}`)
+    return reportStale('permanent', text, fix('Remove the entry', removals.join('; ')))
+  }
+  const flushes = vips.map(address => `ip neigh flush to ${address}`)
+  const flush = elsewhere(fix('Remove the old entry on routers and other hosts', flushes.join('; ')))
+  if (knowsDirectors(facts, device) && (former.kind === 'unknown' || isRealServer(former))) {
+    const text = say`${former.shown} answered for ${names} before this check, but now only ${owner.shown} answers`
+    const findHost = isRealServer(former) ? checkRealServer(vip.vip) : findByMac(device, mac)
+    return reportStale('wrong host', text, findHost, flush)
+  }
+  if (facts.vips.some(hasMoved)) return []
+  const text = say`${thisHost} missed a failover: it still sent packets for ${names} to ${former.shown}, but ${owner.shown} answers`
+  const refresh = elsewhere(fix('Add vrrp_garp_master_refresh 60 to global_defs on both directors'))
+  return reportStale('former holder', text, refresh, flush)
+}
+
+/** The neighbour table is older than the first request: if one VIP moved in between, others may have moved too. */
+function hasMoved({ rounds = [] }: VipFacts): boolean {
+  return new Set(rounds.map(round => macsOf(round).join())).size > 1 || rounds.some(mayHaveMoved)
 }

@@ -15,10 +15,10 @@ import {
   listMacs,
   listOwners,
   type MacOwner,
+  mergeRouters,
 } from '../../mac-owner.ts'
 import type { ConflictOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
-import { mergeRouters } from '../../virtual-router.ts'
 
 /** Exactly one director should answer, and it should be that of --owner. */
 export function judgeDirectors(asked: AskedVip): Finding[] {

@@ -1,16 +1,18 @@
 import { familyOf } from '../../../../core/address.ts'
+import { isInSubnet } from '../../../../core/subnet.ts'
+import type { ArpingRequest } from '../../../../parsers/arp/arping.ts'
 import { macsOf, type Round } from '../../../../parsers/arp/round.ts'
 import { remaining } from '../../../../probe/deadline.ts'
+import { askArp, askNdisc } from '../../../../probe/host/arp.ts'
 import { glanceArp, glanceNdisc } from '../../../../probe/host/glance.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
-import { allVipsOf, type VipFacts, type VipPlace } from '../../facts.ts'
-import type { Context } from '../../gather-context.ts'
+import { instanceOf, type VipFacts, type VipPlace } from '../../facts.ts'
+import type { RequestContext } from '../../gather-context.ts'
 import { secondsOf, usualCount } from '../../plan.ts'
 import { findPlace } from './place.ts'
-import { makeRequest, sendRequests } from './send.ts'
 
 /**
  * Asks which hosts hold a VIP: a second time unless exactly one does, because the VIP may be moving.
@@ -19,7 +21,7 @@ import { makeRequest, sendRequests } from './send.ts'
 export async function askForVip(
   vip: string,
   place: Outcome<VipPlace>,
-  context: Context,
+  context: RequestContext,
   total: number,
 ): Promise<VipFacts> {
   const facts = { vip, family: familyOf(vip), place }
@@ -42,7 +44,7 @@ export async function askForVip(
 }
 
 /** The second round begins as late as after a complete first one, if the time allows it. */
-function waitForFailover(began: number, { options, deadline }: Context): Promise<void> {
+function waitForFailover(began: number, { options, deadline }: RequestContext): Promise<void> {
   const spare = remaining(deadline) - secondsOf(options.count) * 1000
   return pause(Math.max(0, Math.min(spare, began + options.count * 1000 - deadline.elapsed())), deadline)
 }
@@ -50,7 +52,7 @@ function waitForFailover(began: number, { options, deadline }: Context): Promise
 /** A glance needs a process for each request. With more VIPs, starting them takes longer than it saves. */
 const mostGlances = 32
 
-function mayGlance(total: number, { options, deadline }: Context): boolean {
+function mayGlance(total: number, { options, deadline }: RequestContext): boolean {
   const hasTime = remaining(deadline) >= 2 * secondsOf(usualCount) * 1000
   return deadline.isHurried === true && options.count === usualCount && total <= mostGlances && hasTime
 }
@@ -59,7 +61,7 @@ function mayGlance(total: number, { options, deadline }: Context): boolean {
 async function beginWithGlance(
   vip: string,
   place: VipPlace,
-  context: Context,
+  context: RequestContext,
 ): Promise<Pick<VipFacts, 'place' | 'rounds'> | undefined> {
   const { options, instances, arping, probes, deadline } = context
   const began = deadline.elapsed()
@@ -75,7 +77,7 @@ async function beginWithGlance(
   if (isClear(first, place) && first.replies <= request.count)
     return { place: success(place), rounds: [first] }
   // Two MASTERs hear each other within one advert. A BACKUP takes over after 3.6, so before the second round ends.
-  const { interval = 1 } = instances.find(each => allVipsOf(each).includes(vip)) ?? {}
+  const { interval = 1 } = instanceOf(vip, instances) ?? {}
   const settling = interval > 1 ? 1000 * usualCount : 1_500
   await pause(Math.max(0, began + settling - deadline.elapsed()), deadline)
   return askAgain(vip, place, first, context)
@@ -91,7 +93,7 @@ async function askAgain(
   vip: string,
   earlier: VipPlace,
   first: Round,
-  context: Context,
+  context: RequestContext,
 ): Promise<Pick<VipFacts, 'place' | 'rounds'>> {
   const [before, now] = await findPlaceAgain(vip, earlier, context)
   const second = await sendRequests(vip, before, now)
@@ -105,8 +107,8 @@ async function askAgain(
 async function findPlaceAgain(
   vip: string,
   earlier: VipPlace,
-  context: Context,
-): Promise<[VipPlace, Context]> {
+  context: RequestContext,
+): Promise<[VipPlace, RequestContext]> {
   const now = { ...context, interfaces: await readInterfaces(context.probes, context.deadline) }
   const found = await findPlace(vip, now)
   const isSame = found.ok && found.value.running && found.value.interface === earlier.interface
@@ -120,7 +122,7 @@ const patience = 4
 async function askKernel(
   target: string,
   device: string,
-  { probes, deadline }: Context,
+  { probes, deadline }: RequestContext,
 ): Promise<VipFacts['byKernel']> {
   const reply = await probes.ping({ target, packets: 1, interval: 1, seconds: patience, size: 56 }, deadline)
   const table = await readNeighbours(probes, deadline)
@@ -128,4 +130,47 @@ async function askKernel(
     ? table.value.find(each => each.address === target && each.device === device)
     : undefined
   return { answered: reply.ok && reply.value.received > 0, entry }
+}
+
+/** A request from a VIP would move the clients of that VIP to this host. */
+function makeRequest(vip: string, place: VipPlace, context: RequestContext): ArpingRequest {
+  return {
+    address: vip,
+    interface: place.interface,
+    count: context.options.count,
+    quiet: place.held || place.onLoopback || findSender(vip, place, context) === undefined,
+  }
+}
+
+/** The address that the kernel would send from; undefined if the interface has none, or if it is a VIP. */
+function findSender(
+  vip: string,
+  place: VipPlace,
+  { options, instances, interfaces }: RequestContext,
+): string | undefined {
+  const device = interfaces.ok ? interfaces.value.find(({ name }) => name === place.interface) : undefined
+  const own = device?.addresses.filter(({ family, address }) => family === 4 && address !== vip) ?? []
+  const sender = (own.find(({ address, prefix }) => isInSubnet(vip, address, prefix)) ?? own[0])?.address
+  if (sender === undefined || options.hostname.includes(sender)) return undefined
+  return instanceOf(sender, instances) === undefined ? sender : undefined
+}
+
+/** One round of requests for a VIP. */
+export async function sendRequests(
+  vip: string,
+  place: VipPlace,
+  context: RequestContext,
+): Promise<Outcome<Round>> {
+  const { options, arping, interfaces, probes, deadline } = context
+  const request = makeRequest(vip, place, context)
+  if (familyOf(vip) === 6 || arping === undefined) return askNdisc(options.ndisc6, request, probes, deadline)
+  if (!arping.ok) return arping
+  const round = await askArp(arping.value, request, probes, deadline)
+  if (!round.ok || round.value.gap !== 'first-answer') return round
+  // On a holder, one answer proves the conflict, unless it comes from another interface of this host.
+  const isOwn = (mac: string) => interfaces.ok && interfaces.value.some(each => each.mac === mac)
+  const sender = findSender(vip, place, context)
+  if (sender === undefined || (place.held && !macsOf(round.value).every(isOwn))) return round
+  const all = await askArp(arping.value, { ...request, quiet: false, sender }, probes, deadline)
+  return all.ok && (place.held || all.value.replies > 0) ? all : round
 }

@@ -14,7 +14,7 @@ import type { ConflictOptions } from '../../options.ts'
 import { mapSideBySide } from '../../plan.ts'
 
 /** The files of --config, --peer and --neighbour, as far as they are given. */
-interface ConfigFiles {
+interface ClusterFiles {
   readonly model?: Model
   /** --config is the file of this host's own keepalived, not a copy. */
   readonly isOwn: boolean
@@ -31,7 +31,7 @@ export async function readConfigFiles(
   { config, 'config-id': configId, peer, neighbour }: ConflictOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<ConfigFiles>> {
+): Promise<Outcome<ClusterFiles>> {
   const [own, other, otherClusters] = await Promise.all([
     config === undefined ? undefined : readOwn(config, configId, probes, deadline),
     peer === undefined ? undefined : readModel(peer, undefined, probes, deadline),

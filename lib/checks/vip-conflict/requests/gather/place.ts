@@ -1,16 +1,26 @@
 import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
-import { holdingsOf, type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
+import {
+  holdingsOf,
+  type Interface,
+  isLoopback,
+  isRunning,
+  selectRouted,
+} from '../../../../parsers/host/interface.ts'
 import type { Route } from '../../../../parsers/host/route.ts'
-import { readRoute } from '../../../../probe/host/iproute.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
-import { allVipsOf, type VipPlace } from '../../facts.ts'
-import type { Context } from '../../gather-context.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { forFirstLook } from '../../../../probe/share.ts'
+import { allVipsOf, type ConflictFacts, type InstanceFacts, instanceOf, type VipPlace } from '../../facts.ts'
+import type { RequestContext } from '../../gather-context.ts'
 
 /** Finds the interface to ask for a VIP on. */
 export async function findPlace(
   vip: string,
-  { options, interfaces, instances, probes, deadline }: Omit<Context, 'neighbours' | 'arping'>,
+  { options, interfaces, instances, probes, deadline }: Omit<RequestContext, 'neighbours' | 'arping'>,
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
   // The interface that holds the VIP decides, so no program needs to ask for the route.
@@ -18,7 +28,7 @@ export async function findPlace(
   const route: Outcome<Route> = isHeld
     ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
     : await readRoute(vip, probes, deadline)
-  const configured = instances.find(each => allVipsOf(each).includes(vip))?.interface
+  const configured = instanceOf(vip, instances)?.interface
   return choosePlace(vip, options.interface, configured, interfaces.value, route)
 }
 
@@ -65,7 +75,7 @@ const onDirector = [
 ]
 const withInterface = [fix('Use -I with the interface in the network of the VIP, for example -I eth0')]
 
-export function usesArp(each: Interface): boolean {
+function usesArp(each: Interface): boolean {
   return !isLoopback(each) && !each.flags.includes('NOARP')
 }
 
@@ -110,4 +120,54 @@ function explainRoute(vip: string, route: Outcome<Route>): Outcome<never> {
       ? 'the VIP is on a loopback of this host, and no other interface is in its network'
       : `the route to the VIP is of type ${type}`
   return failure('unreachable', text, withInterface)
+}
+
+/**
+ * Selects the VIPs that are outside the networks of this director by design, as in a cloud.
+ * @param unreachable VIPs for which this host cannot send requests
+ */
+export function findRouted(
+  unreachable: readonly string[],
+  instances: readonly InstanceFacts[],
+  interfaces: readonly Interface[],
+): NonNullable<ConflictFacts['routed']> {
+  if (unreachable.length === 0) return []
+  const outside = new Set(selectRouted(instances.flatMap(allVipsOf), interfaces))
+  // A director that has lost its link or its own address is outside all networks.
+  const isConnected = ({ interface: name, family }: InstanceFacts) =>
+    interfaces.some(
+      each =>
+        (name === undefined || each.name === name) &&
+        isRunning(each) &&
+        each.addresses.some(({ address }) => familyOf(address) === family && !outside.has(address)),
+    )
+  const connected = new Set(instances.filter(isConnected).flatMap(allVipsOf))
+  return unreachable
+    .filter(vip => outside.has(vip) && connected.has(vip))
+    .map(vip => ({ vip, held: holdingsOf(vip, interfaces).length > 0 }))
+}
+
+/**
+ * Sorts the VIPs of a director without VRRP. If one is on an interface in its network, clients find it by ARP, and no other
+ * host may answer. A router brings the packets for the others, and several directors may have them.
+ */
+export async function sortOwnVips(
+  vips: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<{ readonly announced: readonly string[]; readonly others: readonly string[] }>> {
+  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  if (!interfaces.ok) return interfaces
+  const isInNetwork = (vip: string, { addresses }: Interface): boolean =>
+    addresses.some(
+      ({ address, prefix, family }) => prefix < (family === 4 ? 32 : 128) && isInSubnet(vip, address, prefix),
+    )
+  const { announced = [], others = [] } = Object.groupBy(vips, vip =>
+    holdingsOf(vip, interfaces.value).some(
+      each => usesArp(each.interface) && isInNetwork(vip, each.interface),
+    )
+      ? 'announced'
+      : 'others',
+  )
+  return success({ announced, others })
 }

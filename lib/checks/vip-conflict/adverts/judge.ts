@@ -1,15 +1,23 @@
-import { fix, look } from '../../../../core/action.ts'
-import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
-import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
-import { clean, joinWords } from '../../../../core/text.ts'
-import { type Sender, sendAtOnce } from '../../../../parsers/arp/advert.ts'
-import { compareFiles } from '../../../../parsers/log/rejection-troubles.ts'
-import { type AdvertFacts, allVipsOf, type ConflictFacts, instancesOf, type VipFacts } from '../../facts.ts'
-import { directorAt, findOwner } from '../../mac-owner.ts'
-import { rulesOfPrograms } from '../../requests/judge.ts'
-import { report, reportFailure } from '../../rules.ts'
-import { instanceOf } from '../../virtual-router.ts'
-import { adviseVrid } from './other-clusters.ts'
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type About, type Finding, joinAbout, state } from '../../../core/finding.ts'
+import { hostAt, type Phrase, say, spell } from '../../../core/phrase.ts'
+import { clean, quote } from '../../../core/text.ts'
+import { type Sender, sendAtOnce } from '../../../parsers/arp/advert.ts'
+import { compareFiles } from '../../../parsers/log/rejection-troubles.ts'
+import { showAdverts } from '../actions.ts'
+import { nameVips } from '../asked-vip.ts'
+import {
+  type AdvertFacts,
+  allVipsOf,
+  type ConflictFacts,
+  type InstanceFacts,
+  instanceOf,
+  instancesOf,
+  type VipFacts,
+} from '../facts.ts'
+import { directorAt, findOwner } from '../mac-owner.ts'
+import { rulesOfPrograms } from '../requests/judge.ts'
+import { report, reportFailure } from '../rules.ts'
 
 /** What is wrong with the adverts that --listen heard on one interface. */
 export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[] {
@@ -131,8 +139,8 @@ function judgeSilence(
   })
   if (silent.length === 0) return []
   const about = { vips: silent.map(({ vip }) => vip) }
-  const names = joinWords(about.vips, 4)
-  const interval = Math.max(...silent.map(({ vip }) => instanceOf(vip, facts)?.interval ?? 1))
+  const names = nameVips(about.vips)
+  const interval = Math.max(...silent.map(({ vip }) => instanceOf(vip, facts.instances)?.interval ?? 1))
   const needed = Math.ceil(3 * interval + 1)
   const values = { interface: device, listened: seconds, interval }
   if (seconds < needed) {
@@ -148,9 +156,12 @@ function judgeSilence(
 }
 
 /** Only the directors receive unicast adverts: then silence proves nothing. */
-function isAdvertised({ vip, rounds }: VipFacts, senders: readonly Sender[], facts: ConflictFacts): boolean {
-  const instance = instanceOf(vip, facts)
-  const { instances } = facts
+function isAdvertised(
+  { vip, rounds }: VipFacts,
+  senders: readonly Sender[],
+  { instances }: ConflictFacts,
+): boolean {
+  const instance = instanceOf(vip, instances)
   const isUnicast = instance?.unicast ?? (instances.length > 0 && instances.every(({ unicast }) => unicast))
   if (isUnicast) return true
   const masters = senders.filter(({ priority }) => priority > 0)
@@ -159,4 +170,40 @@ function isAdvertised({ vip, rounds }: VipFacts, senders: readonly Sender[], fac
   // The VIP may be in virtual_ipaddress_excluded: then other adverts of its host are enough.
   const macs = rounds?.at(-1)?.answers.map(({ mac }) => mac) ?? []
   return masters.some(({ addresses, mac }) => addresses.includes(vip) || macs.includes(mac))
+}
+
+/** VRIDs that this cluster and one of --neighbour both use. */
+export function judgeOtherClusters({ instances, otherClusters }: ConflictFacts): Finding[] {
+  return otherClusters.flatMap(({ file, instances: read }) => {
+    if (!read.ok) return reportFailure('file-unreadable', '--neighbour: ', read, { file })
+    return instances.flatMap(own =>
+      read.value.filter(other => conflicts(own, other)).map(other => explainConflict(own, other, file)),
+    )
+  })
+}
+
+/** Two files with a common VIP belong to one cluster, which must share its VRID. */
+function conflicts(own: InstanceFacts, other: InstanceFacts): boolean {
+  const isSame = (field: 'vrid' | 'family' | 'interface' | 'group') => own[field] === other[field]
+  if (!isSame('vrid') || !isSame('family') || !isSame('interface') || !isSame('group')) return false
+  if (own.unicast || other.unicast) return false
+  return !allVipsOf(own).some(vip => allVipsOf(other).includes(vip))
+}
+
+function explainConflict(own: InstanceFacts, other: InstanceFacts, file: string): Finding {
+  const show = (each: InstanceFacts) => `${clean(each.name)} (${allVipsOf(each)[0] ?? 'no VIP'})`
+  const network = own.interface === undefined ? 'in one network' : `on ${clean(own.interface)}`
+  const text = `${show(own)} and ${show(other)} of ${quote(file)} both use VRID ${own.vrid} ${network}, expected different VRIDs`
+  return report('vrid-twice', text, {
+    about: { instances: [own.name], vips: allVipsOf(own) },
+    values: { vrid: own.vrid, file, otherInstance: other.name },
+    actions: adviseVrid(own.interface ?? 'eth0'),
+  })
+}
+
+function adviseVrid(device: string): Action[] {
+  return [
+    elsewhere(fix('Change virtual_router_id on both directors of one cluster')),
+    look('VRIDs in use', showAdverts(device)),
+  ]
 }
