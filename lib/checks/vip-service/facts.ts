@@ -6,7 +6,6 @@ import type { OwnAddress } from '../../probe/host/own-address.ts'
 import type { ConnectionFacts, Timed } from '../../probe/net/connection-facts.ts'
 import type { Failure } from '../../probe/outcome.ts'
 
-/** The service to ask. */
 export interface AskedService {
   /** The VIP, or its name. */
   readonly host: string
@@ -63,12 +62,11 @@ export interface TcpAttempt extends Conversation, Partial<Timed> {
 }
 
 /** One redirect that was followed. */
-export interface Hop {
+export interface Redirect {
   readonly status: number
   readonly to: string
 }
 
-/** A text that was searched for. */
 interface Sought {
   readonly text: string
   readonly found: boolean
@@ -91,7 +89,7 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   readonly status?: number
   readonly statusLine?: string
   readonly headers?: readonly (readonly [string, string])[]
-  readonly hops: readonly Hop[]
+  readonly hops: readonly Redirect[]
   /** Why the last redirect was not followed. */
   readonly redirectProblem?: string
   readonly bodyBytes?: number

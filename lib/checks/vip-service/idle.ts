@@ -1,5 +1,4 @@
-import type { Given } from '../../runtime/cli/common.ts'
-import { idleOnMetrics } from '../../runtime/cli/common.ts'
+import { type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'

@@ -5,7 +5,13 @@ import type { RequestResult } from '../../core/observed.ts'
 import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
 import { blameOwnHost, isUnclaimed } from '../vip-ping/judge-own-host.ts'
-import { hasFailed, nameVip, type RealServerVerdict, type Verdict } from './connection/judge.ts'
+import {
+  type AttemptVerdict,
+  hasFailed,
+  hostOf,
+  nameVip,
+  type RealServerVerdict,
+} from './connection/judge.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { judgeDns } from './dns/judge.ts'
 import { type DnsGiven, nameServerOf } from './dns/options.ts'
@@ -21,7 +27,7 @@ import { judgeHttp } from './http/judge.ts'
 import { adviseOnFlaws } from './http/judge-flaws.ts'
 import type { HttpGiven } from './http/options.ts'
 import { addressOf, portOf } from './http/request.ts'
-import type { ServiceOptions } from './options.ts'
+import { type ServiceOptions, withoutTls } from './options.ts'
 import { judgeRealServers } from './real-servers/judge.ts'
 import { report, withholdsAnswer } from './rules.ts'
 import { judgeTcp } from './tcp/judge.ts'
@@ -33,28 +39,24 @@ import { nameCommonCause } from './udp/judge-datagrams.ts'
 import type { UdpGiven } from './udp/options.ts'
 import { findMedianTime, isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
 import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
-import { withoutTls } from './without-tls.ts'
 
-/** The verdict on an HTTP service, asked through its VIP and at its real servers. */
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
   const vip = { host: addressOf(options), port: portOf(options) }
   const about = describeService(vip, facts)
   return adviseOnFlaws(judgeService(vip, facts, options, judgeHttp, judgeSample), facts, about)
 }
 
-/** The same for a TCP service. */
 export function judgeTcpService(facts: ServiceFacts<TcpAttempt>, options: TcpGiven): Finding {
   return judgeService(vipOf(options), facts, options, judgeTcp, judgeSample)
 }
 
-/** The same for a UDP service. */
 export function judgeUdpService(facts: UdpFacts, options: UdpGiven): Finding {
   const { healthCheck, firstHop } = facts
   const expected = { ...withoutTls(options), healthCheck, isVipUnclaimed: isUnclaimed(firstHop) }
   return judgeService({ ...vipOf(options), protocol: 'UDP' }, facts, expected, judgeUdp)
 }
 
-/** The same for a name server. Over UDP and TCP, it is two virtual servers. */
+/** Over UDP and TCP, a name server is two virtual servers. */
 export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
   const expected = { ...withoutTls(options), question: facts.question }
   const vip = nameServerOf(options)
@@ -86,7 +88,7 @@ function prefixLabels(prefix: string, finding: Finding): Finding {
   }
 }
 
-type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: About) => Verdict
+type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: About) => AttemptVerdict
 
 /** @param judgeCertificate for the connections that only read the certificate */
 function judgeService<Attempt extends Conversation, Options extends ServiceOptions>(
@@ -113,7 +115,7 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
   }
   const asked = throughVip.map(each => judgeAttempt(nameCause(each, firstHop)))
   const direct = realServers.map(each => {
-    const address = findAddress(parseEndpoint(each.endpoint)?.host ?? each.endpoint, [each])
+    const address = findAddress(hostOf(each.endpoint), [each])
     const verdict = judge(each, options, { host: address, ...about, realServers: [address] })
     return { name: each.endpoint, address, ...judgeAttempt(each, verdict) }
   })
@@ -136,7 +138,7 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
 
 function observeRequest(
   { state }: Finding,
-  throughVip: readonly Verdict[],
+  throughVip: readonly AttemptVerdict[],
   direct: readonly RealServerVerdict[],
 ): RequestResult {
   const servers = direct.flatMap(({ name, address, finding, seconds }) => {

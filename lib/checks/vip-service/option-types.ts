@@ -63,14 +63,14 @@ export const header: Kind<readonly [name: string, value: string]> = {
 }
 
 /** What -H names: a host with an optional port, or a whole URL. */
-export interface Site extends Endpoint {
+interface HostOrUrl extends Endpoint {
   /** True for https:. */
   readonly secure?: boolean
   readonly path?: string
 }
 
 /** The host of a URL with an optional port, like -H of check_http, or the URL itself. */
-export const site: Kind<Site> = {
+export const site: Kind<HostOrUrl> = {
   placeholder: 'HOST|URL',
   expected:
     'a host, an endpoint or a URL such as www.example.com, 192.0.2.10:8080 or https://www.example.com/health',
@@ -85,7 +85,7 @@ export const site: Kind<Site> = {
   },
 }
 
-function parseUrl(text: string): Site | undefined {
+function parseUrl(text: string): HostOrUrl | undefined {
   const url = /^https?:\/\//i.test(text) ? URL.parse(text) : null
   const host = parseHost(url?.hostname ?? '')
   // Credentials in a URL would appear in the output: they have their own options.
@@ -178,7 +178,6 @@ export const age: Kind<number> = {
   },
 }
 
-/** `user:password`. */
 export const credentials: Kind<string> = {
   placeholder: 'USER:PASSWORD',
   expected: 'USER:PASSWORD',

@@ -1,6 +1,7 @@
 import { warnsFirst } from '../../core/range.ts'
+import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { flag, many, maybe, single, withDefault } from '../../runtime/cli/option.ts'
+import { flag, many, maybe, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
 import { certificateDays, tlsVersion } from './option-types.ts'
@@ -66,6 +67,14 @@ export const proxyOptions = {
   }),
 } as const
 
+export type ProxyChoice = Partial<Values<typeof proxyOptions>>
+
+/** The version of the PROXY protocol, if the options ask for it. */
+export function proxyVersionOf(options: ProxyChoice): ProxyVersion | undefined {
+  if (options['proxy-protocol'] === '2') return 2
+  return options['proxy-protocol'] === '1' || options['haproxy-protocol'] ? 1 : undefined
+}
+
 export const tlsOptions = {
   ssl: maybe(tlsVersion, {
     short: 'S',
@@ -104,7 +113,19 @@ export type ServiceOptions = Given<
   typeof serviceOptions & typeof tlsOptions & ReturnType<typeof certificateOption>
 >
 
-/** Reports thresholds that contradict each other, in one sentence. */
+/** The options of a mode without TLS, for the code that all modes share. */
+export function withoutTls<T extends Given<typeof serviceOptions>>(options: T): T & ServiceOptions {
+  return {
+    ...options,
+    ssl: undefined,
+    'no-verify': false,
+    'ca-cert': undefined,
+    'client-cert': undefined,
+    'private-key': undefined,
+    certificate: undefined,
+  }
+}
+
 export function checkThresholds(options: ServiceOptions): string | undefined {
   const { warning, critical, certificate } = options
   const stray = checkConfigId(options)

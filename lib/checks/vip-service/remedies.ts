@@ -10,7 +10,6 @@ import { tlsRemedies } from './tls/remedies.ts'
 import { udpRemedies } from './udp/remedies.ts'
 import { vipRemedies } from './vip/remedies.ts'
 
-/** From each alarm of check_vip_service to its remedy. */
 export const serviceRemedies = {
   ...connectionRemedies,
   ...httpRemedies,

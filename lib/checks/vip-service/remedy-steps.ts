@@ -1,5 +1,3 @@
-/** Steps of several remedies. */
-
 export const compareServers = {
   run: 'check_vip_service -H VIP --connections 10 --realserver RIP',
   text: 'Run this on the monitoring host, with --realserver for each real server. Add the options of your check, such as --tcp or --dns. It shows whether the director or a real server is at fault.',

@@ -10,7 +10,6 @@ import { tlsRules } from './tls/rules.ts'
 import { udpRules } from './udp/rules.ts'
 import { vipRules } from './vip/rules.ts'
 
-/** All rules of check_vip_service. */
 export const serviceRules = {
   ...connectionRules,
   ...httpRules,
@@ -37,9 +36,5 @@ export const serverRules = {
   refused: { ...connectionRules.refused, stateOption: undefined },
   'certificate-untrusted': tlsRules['certificate-untrusted'],
   status: httpRules.status,
-  content: {
-    ...httpRules.content,
-    traits: ['wrong content', 'answered'],
-    when: 'an expected text is missing from the page or its headers',
-  },
+  content: { ...httpRules.content, when: 'an expected text is missing from the page or its headers' },
 } as const satisfies Rules

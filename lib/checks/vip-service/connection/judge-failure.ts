@@ -1,17 +1,16 @@
 import { type Action, fix } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, group, withoutMetrics } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import type { Failure, FailureKind } from '../../../probe/outcome.ts'
-import type { Conversation } from '../facts.ts'
+import type { Conversation, HttpAttempt, TcpAttempt } from '../facts.ts'
 import type { HttpGiven } from '../http/options.ts'
-import { usesTls } from '../http/request.ts'
-import type { ServiceOptions } from '../options.ts'
+import { type TlsChoice, usesTls } from '../http/request.ts'
+import { type ProxyChoice, proxyVersionOf, type ServiceOptions } from '../options.ts'
 import type { serverRules } from '../rules.ts'
 import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { endOf, judgeCertificate } from '../tls/judge/certificate.ts'
-import { adviseTls } from '../tls/judge/tls-advice.ts'
-import { type Addressee, measureTime, type Verdict } from './judge.ts'
-import { adviseProxy } from './proxy-advice.ts'
+import { type Addressee, type AttemptVerdict, measureTime } from './judge.ts'
 
 const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
   timeout: 'no-answer',
@@ -56,7 +55,7 @@ export function judgeFailure(
   attempt: Conversation,
   trouble: Failure,
   options: HttpGiven | TcpGiven,
-): Verdict {
+): AttemptVerdict {
   const { connection, firstConnection } = attempt
   const proxyAdvice = adviseProxy(attempt, options)
   const advice = adviseTls(attempt, options) ?? trouble.hint ?? adviseTcp(attempt, options)
@@ -74,4 +73,42 @@ export function judgeFailure(
   if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }
   const both = [failed, certificate].map(withoutMetrics)
   return { finding: group('the connection and its certificate', both, { metrics }), reason }
+}
+
+/** What to do if the server seems to take the header of the PROXY protocol for an invalid request. */
+export function adviseProxy(
+  { status, trouble, connection }: Partial<HttpAttempt>,
+  options: ProxyChoice,
+): Action[] | undefined {
+  if (proxyVersionOf(options) === undefined) return undefined
+  const isRejected =
+    trouble === undefined
+      ? status === 400
+      : connection !== undefined && connection.tls === undefined && trouble.kind !== 'timeout'
+  const option = options['proxy-protocol'] === undefined ? '--haproxy-protocol' : '--proxy-protocol'
+  return isRejected ? [fix(`If this port does not expect the PROXY protocol, remove ${option}`)] : undefined
+}
+
+/** Ports with TLS from the first byte (IANA), and 8443 and its like for servers that may not open 443. */
+const tlsPorts = /443$|^(?:465|563|636|853|989|99[0-5]|5061|5671|8883)$/
+
+/** How nginx, Apache, Go and Tomcat answer a request without TLS. */
+const demandsTls =
+  /plain HTTP request was sent to HTTPS|speaking plain HTTP to an SSL|HTTP request to an HTTPS server|requires TLS/
+
+/** The first bytes of a TLS alert. */
+const tlsAlert = '\x15\x03'
+
+/** What to do if the server seems to expect TLS, but the check did not use it. */
+export function adviseTls(
+  attempt: Partial<HttpAttempt> & TcpAttempt,
+  options: TlsChoice,
+): Action[] | undefined {
+  const { endpoint, trouble, connection, excerpt, received, hops = [] } = attempt
+  if (usesTls(options) || hops.length > 0) return undefined
+  if (demandsTls.test(excerpt ?? received ?? '') || received?.startsWith(tlsAlert))
+    return [fix('This port speaks TLS: add -S')]
+  const port = parseEndpoint(endpoint)?.port
+  const isCut = trouble !== undefined && connection !== undefined
+  return isCut && tlsPorts.test(`${port}`) ? [fix(`Port ${port} usually speaks TLS: add -S`)] : undefined
 }

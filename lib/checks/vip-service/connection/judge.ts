@@ -7,8 +7,7 @@ import { overload } from '../../../probe/overload.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report, type serviceRules } from '../rules.ts'
 
-/** The verdict on one attempt. */
-export interface Verdict {
+export interface AttemptVerdict {
   readonly finding: Finding
   /** What is wrong, without subject and figures, so that equal problems of many attempts can be counted. */
   readonly reason: string
@@ -24,8 +23,11 @@ export interface Verdict {
   readonly isSilent?: true
 }
 
+/** What is wrong with the content of an answer. */
+export type Complaint = Pick<AttemptVerdict, 'finding' | 'reason'>
+
 /** The verdict on a real server that was asked directly. */
-export interface RealServerVerdict extends Verdict {
+export interface RealServerVerdict extends AttemptVerdict {
   /** `192.0.2.11:80` */
   readonly name: string
   readonly address: string
@@ -37,6 +39,10 @@ export interface Addressee {
   readonly name: Phrase
   /** Adds what the finding is about. */
   readonly report: Reporter<typeof serviceRules>
+}
+
+export function hostOf(endpoint: string): string {
+  return parseEndpoint(endpoint)?.host ?? endpoint
 }
 
 export function isAboutUdp(about: About | undefined): boolean {
@@ -112,7 +118,7 @@ export function judgeAnswer(
   well: Finding,
   judged: readonly Finding[],
   reasons: Readonly<Partial<Record<string, string>>>,
-): Verdict {
+): AttemptVerdict {
   const first = judged.find(each => each.state !== 'OK')
   const all: typeof reasons = { 'cannot-ask': overload.text, ...reasons }
   return { finding: combineProblems(well, judged), reason: all[first?.rule ?? ''] ?? '' }

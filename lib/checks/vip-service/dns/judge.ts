@@ -4,7 +4,7 @@ import { say } from '../../../core/phrase.ts'
 import { joinWords, quote } from '../../../core/text.ts'
 import type { DnsQuestion } from '../../../parsers/dns/message.ts'
 import { isPeersFault } from '../../../probe/outcome.ts'
-import { type Addressee, describeServer, type Verdict } from '../connection/judge.ts'
+import { type Addressee, type AttemptVerdict, type Complaint, describeServer } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { judgeReply } from '../udp/judge-datagrams.ts'
@@ -12,21 +12,19 @@ import type { DnsAnswer, DnsAttempt } from './facts.ts'
 import { chosenCodes, type DnsGiven, needsRecords } from './options.ts'
 
 /** The options, and the question that was asked. */
-export interface DnsExpectation extends DnsGiven, ServiceOptions {
+interface DnsExpectation extends DnsGiven, ServiceOptions {
   readonly question: DnsQuestion | undefined
 }
 
-type Problem = Pick<Verdict, 'finding' | 'reason'>
-
 /** Judges one query. @param about has `host` if the server is not a VIP */
-export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: About): Verdict {
+export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: About): AttemptVerdict {
   const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble, answer } = attempt
   if (trouble !== undefined)
     return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
   if (answer === undefined) throw new Error('an attempt has neither an answer nor a failure')
   const answers: string = `answers ${expected.question?.name} ${expected.question?.type} with ${describeAnswer(answer)}`
-  const problem: Problem | undefined =
+  const problem: Complaint | undefined =
     judgeCode(server, answers, answer, expected) ??
     judgeTruncation(server, attempt, expected) ??
     judgeRecords(server, answers, answer, expected)
@@ -53,7 +51,7 @@ function judgeCode(
   answers: string,
   { rcode }: DnsAnswer,
   expected: DnsGiven,
-): Problem | undefined {
+): Complaint | undefined {
   const codes: readonly string[] = chosenCodes(expected) ?? ['NOERROR']
   if (codes.includes(rcode)) return undefined
   const advice: Action | undefined = codes.includes('NOERROR') ? adviceOnCodes[rcode] : undefined
@@ -72,7 +70,7 @@ function judgeTruncation(
   { name, report }: Addressee,
   { answer, answeredFrom, tcpTrouble }: DnsAttempt,
   expected: DnsGiven,
-): Problem | undefined {
+): Complaint | undefined {
   if (!answer?.isTruncated || !needsRecords(expected) || answeredFrom !== undefined) return undefined
   const reason: string =
     tcpTrouble === undefined
@@ -91,9 +89,9 @@ function judgeRecords(
   answers: string,
   answer: DnsAnswer,
   expected: DnsExpectation,
-): Problem | undefined {
+): Complaint | undefined {
   const { found, unexpected, records, unread } = answer
-  const complain = (reason: string, ending: string): Problem => ({
+  const complain = (reason: string, ending: string): Complaint => ({
     finding: report('dns-answer', say`${name} ${answers}, ${ending}`),
     reason,
   })

@@ -1,9 +1,8 @@
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
 import { choice, port } from '../../../runtime/cli/option-types.ts'
-import { checkThresholds, serviceOptions } from '../options.ts'
+import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions } from '../tcp/options.ts'
-import { withoutTls } from '../without-tls.ts'
 import { queryName, recordData, recordType, responseCode } from './option-types.ts'
 
 /** The options of `check_vip_service --dns`. They have the letters and names of check_dig, and some of check_dns. */
@@ -88,7 +87,6 @@ export function needsRecords(options: DnsGiven): boolean {
   return options.answer.length > 0 || (options.query !== undefined && chosenCodes(options) === undefined)
 }
 
-/** Reports options that contradict each other, in one sentence. */
 export function validateDns(options: DnsGiven): string | undefined {
   const { answer, rcode } = options
   if (options.hostname === undefined) return 'the host is missing: use -H VIP'

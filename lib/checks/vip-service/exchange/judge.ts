@@ -1,10 +1,10 @@
 import { type Action, fix, look, orElse } from '../../../core/action.ts'
-import type { About, Finding } from '../../../core/finding.ts'
+import type { About } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
 import { type Protocol, productNames, type Standing } from '../../../parsers/exchange/standing.ts'
 import { isBlocked, unblock } from '../../blocked-host.ts'
-import type { Addressee } from '../connection/judge.ts'
+import type { Addressee, Complaint } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 const subjects: Readonly<Record<Protocol, string>> = { ...productNames, smtp: 'the mail server' }
@@ -22,7 +22,7 @@ export function judgeStanding(
   { kind, words = '', isReadOnly }: Standing,
   options: TcpGiven,
   about: About,
-): { readonly finding: Finding; readonly reason: string } | undefined {
+): Complaint | undefined {
   const subject: string = subjects[protocol]
   const judge = (
     rule: Parameters<Addressee['report']>[0],

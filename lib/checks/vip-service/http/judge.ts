@@ -8,22 +8,20 @@ import { count, quote, shorten } from '../../../core/text.ts'
 import { admitStatus, admitUrl } from '../../../parsers/foreign/door.ts'
 import {
   type Addressee,
+  type AttemptVerdict,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
-  type Verdict,
 } from '../connection/judge.ts'
-import { judgeFailure } from '../connection/judge-failure.ts'
-import { adviseProxy } from '../connection/proxy-advice.ts'
+import { adviseProxy, adviseTls, judgeFailure } from '../connection/judge-failure.ts'
 import type { HttpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
-import { adviseTls } from '../tls/judge/tls-advice.ts'
 import type { HttpGiven } from './options.ts'
 import { asksForPage, followsRedirects, formatLink, isRedirect, virtualHostOf } from './request.ts'
 
 /** Judges one request. @param about has `host` if the server is not a VIP */
-export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): Verdict {
+export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): AttemptVerdict {
   const server = describeVirtualHost(attempt, options, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
   const certificate = judgeCertificate(server, attempt, options)

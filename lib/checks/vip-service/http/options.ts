@@ -232,7 +232,6 @@ export const httpDeclined = {
   '--state-regex': 'use --state content=STATE',
 } as const
 
-/** Reports options that contradict each other, in one sentence. */
 export function validateHttp(options: HttpGiven): string | undefined {
   if (options.hostname === undefined && options['IP-address'] === undefined) {
     return 'the host is missing: use -H NAME, -I VIP, or both'

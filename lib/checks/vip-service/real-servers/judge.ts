@@ -13,22 +13,22 @@ import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import {
+  type AttemptVerdict,
   formatSeconds,
   hasFailed,
   measureTime,
   type RealServerVerdict,
-  type Verdict,
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
 import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
-import { adviseWalk, type Way } from '../vip/judge/way.ts'
+import { adviseWalk, type WayToVip } from '../vip/judge/way.ts'
 
 /** The verdict on all connections through the VIP, and on each of them. */
-interface VipVerdict extends Way, VirtualService {
+interface VipVerdict extends WayToVip, VirtualService {
   readonly finding: Finding
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly AttemptVerdict[]
 }
 
 /** These findings about the VIP need no comparison with real servers that work. */

@@ -5,21 +5,20 @@ import { quote } from '../../../core/text.ts'
 import { admit } from '../../../parsers/foreign/door.ts'
 import {
   type Addressee,
+  type AttemptVerdict,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
-  type Verdict,
 } from '../connection/judge.ts'
-import { judgeFailure } from '../connection/judge-failure.ts'
+import { adviseTls, judgeFailure } from '../connection/judge-failure.ts'
 import { describeStanding, judgeStanding } from '../exchange/judge.ts'
 import type { TcpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
-import { adviseTls } from '../tls/judge/tls-advice.ts'
 import { chosenStates, type TcpGiven } from './options.ts'
 
 /** Judges one conversation. @param about has `host` if the server is not a VIP */
-export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About): Verdict {
+export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About): AttemptVerdict {
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, expected)
   const { finding: certificate, reason: expiry } = judgeCertificate(server, attempt, expected) ?? {}

@@ -124,7 +124,6 @@ export function usesLogin({ protocol, 'auth-file': path }: TcpGiven): boolean {
   return path !== undefined && protocol !== undefined && protocol !== 'smtp'
 }
 
-/** Reports options that contradict each other, in one sentence. */
 export function validateTcp(options: TcpGiven): string | undefined {
   if (vipOf(options).port === 0) return `the port is missing: use ${options.hostname ? '' : '-H VIP '}-p PORT`
   if (options.delay >= options.timeout)

@@ -5,10 +5,10 @@ import { matchesReply, usualUdpPayload } from '../../../parsers/keepalived/udp-c
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Ask, askService } from '../gather.ts'
+import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
 import { unescapeText } from '../tcp/gather.ts'
 import { vipOf } from '../tcp/options.ts'
-import { withoutTls } from '../without-tls.ts'
 import type { UdpAttempt, UdpFacts } from './facts.ts'
 import { expectsAnswer, type UdpGiven } from './options.ts'
 

@@ -7,11 +7,13 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import {
   type Addressee,
+  type AttemptVerdict,
+  type Complaint,
   formatSeconds,
   hasFailed,
+  hostOf,
   judgeAnswer,
   judgeTime,
-  type Verdict,
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
@@ -21,15 +23,14 @@ import type { DatagramAttempt } from './facts.ts'
 /**
  * The verdict on an answer: its source, its content and its time.
  * @param answers `answers 'pong'`
- * @param content what is wrong with it
  */
 export function judgeReply(
   server: Addressee,
   { endpoint, connection, answeredFrom, lost, totalMs, lostMs }: DatagramAttempt,
   options: ServiceOptions,
   answers: string,
-  content: Pick<Verdict, 'finding' | 'reason'> | undefined,
-): Verdict {
+  content: Complaint | undefined,
+): AttemptVerdict {
   const seconds: number | undefined = totalMs === undefined ? undefined : totalMs / 1000
   const repeated: string = lost ? `, after ${lost} lost ${plural(lost, 'datagram', 'datagrams')}` : ''
   const text: Phrase = say`${server.name} ${answers} in ${formatSeconds(seconds)}${repeated}`
@@ -59,10 +60,6 @@ function reportSource({ name, report }: Addressee, asked: string, answeredFrom: 
     about: { ...finding.about, realServers: findSenders(asked, [answeredFrom]) },
     actions: adviseOnSource(asked, [answeredFrom]),
   }
-}
-
-function hostOf(endpoint: string): string {
-  return parseEndpoint(endpoint)?.host ?? endpoint
 }
 
 function nameSources(sources: readonly string[]): Phrase {
@@ -101,15 +98,15 @@ const toleratedShare: number = 0.1
 export function nameCommonCause(
   { name, endpoint, about }: VirtualService,
   connected: Finding,
-  verdicts: readonly Verdict[],
+  verdicts: readonly AttemptVerdict[],
 ): Finding {
   if (connected.rule !== 'connections-failed') return connected
-  const failed: Verdict[] = verdicts.filter(({ finding }) => hasFailed(finding))
+  const failed: AttemptVerdict[] = verdicts.filter(({ finding }) => hasFailed(finding))
   const { metrics, clients, values } = connected
   // The name of the VIP may be a host name.
   const [host, port] = [about.vips?.[0] ?? endpoint, parseEndpoint(endpoint)?.port]
   const asked: string = formatEndpoint(host, port)
-  const share = (part: readonly Verdict[]): string => `${part.length} of ${verdicts.length}`
+  const share = (part: readonly AttemptVerdict[]): string => `${part.length} of ${verdicts.length}`
   if (hasFailed(connected)) {
     if (!failed.every(({ finding }) => statementsOf(finding).some(isWrongSource))) return connected
     const sources: string[] = [...new Set(failed.flatMap(each => each.answeredFrom ?? []))].sort()
@@ -124,9 +121,9 @@ export function nameCommonCause(
       values,
     })
   }
-  const silent: Verdict | undefined = verdicts.find(({ isSilent }) => isSilent)
+  const silent: AttemptVerdict | undefined = verdicts.find(({ isSilent }) => isSilent)
   if (silent !== undefined && failed.length === 0) return { ...silent.finding, metrics }
-  const repeated: Verdict[] = verdicts.filter(({ lost }) => lost)
+  const repeated: AttemptVerdict[] = verdicts.filter(({ lost }) => lost)
   if (repeated.length < fewestLosses || repeated.length <= toleratedShare * verdicts.length) return connected
   const command: string = `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}/udp`
   return report(

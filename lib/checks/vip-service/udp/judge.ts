@@ -6,7 +6,7 @@ import { say } from '../../../core/phrase.ts'
 import { describeRange, type Range } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import { admit, withheld } from '../../../parsers/foreign/door.ts'
-import { type Addressee, describeServer, measureTime, type Verdict } from '../connection/judge.ts'
+import { type Addressee, type AttemptVerdict, describeServer, measureTime } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { chosenStates } from '../tcp/options.ts'
@@ -15,13 +15,13 @@ import { judgeReply } from './judge-datagrams.ts'
 import type { UdpGiven } from './options.ts'
 
 /** The options, and what the facts add to them. */
-export interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts, 'healthCheck'> {
+interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts, 'healthCheck'> {
   /** No host answers ARP for the VIP, so its silence is a failure in any case. */
   readonly isVipUnclaimed: boolean
 }
 
 /** Judges one exchange. @param about has `host` if the server is not a VIP */
-export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): Verdict {
+export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): AttemptVerdict {
   const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble } = attempt
   if (trouble === undefined) {
@@ -42,7 +42,7 @@ export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: A
   return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
 }
 
-function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): Verdict {
+function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): AttemptVerdict {
   const text = say`${name} does not refuse the datagram, but no answer confirms that the service works`
   const how: string = expected.healthCheck
     ? 'add payload and require_reply to the UDP_CHECK'

@@ -1,9 +1,8 @@
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
 import { choice, port, range, text } from '../../../runtime/cli/option-types.ts'
-import { checkThresholds, serviceOptions } from '../options.ts'
+import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'
-import { withoutTls } from '../without-tls.ts'
 import { datagramText, hexBytes, hexPattern, mostDatagramBytes } from './option-types.ts'
 
 const section = 'Datagram'
@@ -74,7 +73,6 @@ export function expectsAnswer(options: UdpGiven): boolean {
   return options.expect.length > 0 || options['expect-hex'] !== undefined || options.size !== undefined
 }
 
-/** Reports options that contradict each other, in one sentence. */
 export function validateUdp(options: UdpGiven): string | undefined {
   const { send, 'send-hex': sendHex } = options
   if (options.hostname === undefined) return 'the host is missing: use -H VIP'

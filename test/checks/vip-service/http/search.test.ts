@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { search } from '../../../../lib/checks/vip-service/http/gather/search.ts'
+import { search } from '../../../../lib/checks/vip-service/http/gather/gather.ts'
 import { world } from '../../../../lib/runtime/real-probes.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 

@@ -7,11 +7,12 @@ import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Target } from '../../../../probe/net/target.ts'
 import type { Failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { proxyVersionOf } from '../../connection/proxy-version.ts'
-import type { Hop, HttpAttempt, ServiceFacts } from '../../facts.ts'
+import type { HttpAttempt, Redirect, Searched, ServiceFacts, SoughtPattern } from '../../facts.ts'
 import { type Ask, askService, mostAtOnce } from '../../gather.ts'
+import { proxyVersionOf } from '../../options.ts'
 import { askTcp } from '../../tcp/gather.ts'
 import type { HttpGiven } from '../options.ts'
+import { compilePattern } from '../posix-pattern.ts'
 import { addressOf, asksForPage, portOf, virtualHostOf } from '../request.ts'
 import {
   buildHttpsRequest,
@@ -22,7 +23,6 @@ import {
   formatUrl,
   nextStep,
 } from './http-request.ts'
-import { isSearched, search } from './search.ts'
 import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
 
 /** All connections together keep so many pages of --max-body in memory. */
@@ -71,7 +71,7 @@ async function followRedirects(
     maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
   }
   const endpoint = formatEndpoint(target.host, target.port)
-  const hops: Hop[] = []
+  const hops: Redirect[] = []
   let step = firstStep(options, target, secrets.query)
   let firstConnection: ConnectionFacts | undefined
   let earlierFlaws: HttpAttempt['flaws']
@@ -130,7 +130,7 @@ function findFailedParts(body: Buffer): string | undefined {
   return parts === null ? undefined : listSome(parts, 2)
 }
 
-function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {
+function explainFailure(failure: Failure, hops: readonly Redirect[]): Failure {
   const last = hops.at(-1)
   return last === undefined ? failure : { ...failure, text: `redirected to ${last.to}: ${failure.text}` }
 }
@@ -146,4 +146,50 @@ function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['hea
       room -= name.length + value.length
       return room > 0 || (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
     })
+}
+
+function isSearched(options: HttpGiven): boolean {
+  const texts = options['header-string'].length + options.string.length + options['not-string'].length
+  return texts > 0 || (options.regex ?? options.eregi) !== undefined
+}
+
+/**
+ * Searches an answer. Texts are compared as bytes, so that the encoding of the page does not matter; the pattern is tried
+ * on the page as UTF-8.
+ * @param ms the time for each pattern
+ */
+export async function search(
+  reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
+  options: HttpGiven,
+  probes: Pick<Probes, 'match'>,
+  ms: number,
+): Promise<Searched> {
+  const inPage = (text: string) => ({
+    text,
+    found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
+  })
+  const inHead = (text: string) => ({
+    text,
+    found: reply.headers.some(([name, value]) =>
+      `${name}: ${value}`.toLowerCase().includes(text.toLowerCase()),
+    ),
+  })
+  const searched = {
+    headers: options['header-string'].map(inHead),
+    strings: options.string.map(inPage),
+    notStrings: options['not-string'].map(inPage),
+  }
+  const { regex, eregi, linespan } = options
+  const patterns: SoughtPattern[] = []
+  for (const [text, anyCase] of [
+    [regex, false],
+    [eregi, true],
+  ] as const) {
+    const expression = text === undefined ? undefined : compilePattern(text, { linespan, anyCase })
+    if (text === undefined || expression === undefined) continue
+    const matched = await probes.match(expression, reply.body.toString('utf8'), ms)
+    patterns.push(matched.ok ? { text, found: matched.value } : { text, found: false, problem: matched.text })
+  }
+  const [pattern, secondPattern] = patterns
+  return { ...searched, pattern, secondPattern }
 }

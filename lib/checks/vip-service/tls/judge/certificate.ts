@@ -5,7 +5,7 @@ import { say } from '../../../../core/phrase.ts'
 import { describeRange } from '../../../../core/range.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Expiry, TlsFacts } from '../../../../probe/net/connection-facts.ts'
-import type { Addressee, Verdict } from '../../connection/judge.ts'
+import type { Addressee, AttemptVerdict } from '../../connection/judge.ts'
 import type { Conversation } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 
@@ -14,7 +14,7 @@ export function judgeCertificate(
   { name, report }: Addressee,
   { connection, firstConnection = connection }: Conversation,
   { certificate: limits }: ServiceOptions,
-): Verdict | undefined {
+): AttemptVerdict | undefined {
   const tls = firstConnection?.tls
   if (limits === undefined || tls === undefined) return undefined
   const { subject, daysLeft, validTo } = endOf(tls)
@@ -59,13 +59,13 @@ function describeDaysLeft(daysLeft: number): string {
 const rules = ['certificate-expires', 'certificate-untrusted']
 
 /** Only its certificate is wrong. */
-export function hasBadCertificate({ finding, tls }: Verdict): boolean {
+export function hasBadCertificate({ finding, tls }: AttemptVerdict): boolean {
   return finding.state !== 'OK' && tls !== undefined && rules.includes(finding.rule ?? '')
 }
 
 /** `1 of 2 certificates expired 3 days ago`; undefined if all connections got the same one, or if something else is wrong too. */
-export function countCertificates(verdicts: readonly Verdict[]): string | undefined {
-  const identify = ({ tls }: Verdict) =>
+export function countCertificates(verdicts: readonly AttemptVerdict[]): string | undefined {
+  const identify = ({ tls }: AttemptVerdict) =>
     `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo} ${tls?.expiringIssuer?.validTo}`
   const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
   const [first] = failed

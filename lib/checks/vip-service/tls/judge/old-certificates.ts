@@ -1,5 +1,4 @@
 import { elsewhere, fix, look } from '../../../../core/action.ts'
-import { parseEndpoint } from '../../../../core/endpoint.ts'
 import {
   type About,
   type Finding,
@@ -10,7 +9,13 @@ import {
 import { hostAt, joinPhrases, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
 import { severity, worst } from '../../../../core/state.ts'
 import { joinWords, plural } from '../../../../core/text.ts'
-import { describeServer, hasFailed, type RealServerVerdict, type Verdict } from '../../connection/judge.ts'
+import {
+  type AttemptVerdict,
+  describeServer,
+  hasFailed,
+  hostOf,
+  type RealServerVerdict,
+} from '../../connection/judge.ts'
 import { judgeFailure } from '../../connection/judge-failure.ts'
 import type { Conversation } from '../../facts.ts'
 import type { HttpGiven } from '../../http/options.ts'
@@ -22,7 +27,7 @@ import { countCertificates, describeEnd, endOf, hasBadCertificate, judgeCertific
 
 /** Reports bad certificates under the rule of the first one. */
 function reportCertificates(
-  bad: readonly Verdict[],
+  bad: readonly AttemptVerdict[],
   text: Phrase,
   facts: Omit<ProblemFacts, 'case' | 'state' | 'metric'>,
 ): Finding {
@@ -41,7 +46,7 @@ function reportCertificates(
  * through the VIP have reached makes no difference.
  */
 export function judgeCertificates(
-  vip: readonly Verdict[],
+  vip: readonly AttemptVerdict[],
   realServers: readonly RealServerVerdict[],
   about: About,
 ): Finding | undefined {
@@ -52,7 +57,7 @@ export function judgeCertificates(
   const parts = [...Map.groupBy(bad, describe)].map(
     ([what, alike]) => say`${hasOf(alike, good.length > 0)} ${what}`,
   )
-  const hosts = joinWords(bad.map(({ name }) => parseEndpoint(name)?.host ?? name))
+  const hosts = joinWords(bad.map(({ name }) => hostOf(name)))
   const [text, hint] =
     good.length === 0
       ? [joinPhrases(parts, ', '), `Renew the certificate, copy it to ${hosts}, and reload the service there`]
@@ -60,7 +65,7 @@ export function judgeCertificates(
           say`${joinPhrases(parts, ', ')}, but ${good.length > 3 ? `the other ${good.length} have` : hasOf(good)} a valid one`,
           `Copy the valid certificate to ${hosts}, and reload the service there`,
         ]
-  const isRejected = ({ finding, tls }: Verdict) =>
+  const isRejected = ({ finding, tls }: AttemptVerdict) =>
     finding.rule === 'certificate-untrusted' || (tls !== undefined && endOf(tls).daysLeft < 0)
   const rejected = bad.filter(isRejected).length
   return reportCertificates(bad, text, {
@@ -71,7 +76,7 @@ export function judgeCertificates(
   })
 }
 
-function describe({ tls, reason, finding }: Verdict): string {
+function describe({ tls, reason, finding }: AttemptVerdict): string {
   if (finding.rule !== 'certificate-expires' || tls === undefined)
     return `a certificate that clients reject (${reason})`
   return `a certificate that ${describeEnd(tls)}`
@@ -84,7 +89,11 @@ function hasOf(servers: readonly RealServerVerdict[], still = false): Phrase {
 }
 
 /** The verdict on a connection that has only read the certificate. */
-export function judgeSample(attempt: Conversation, options: HttpGiven | TcpGiven, about: About): Verdict {
+export function judgeSample(
+  attempt: Conversation,
+  options: HttpGiven | TcpGiven,
+  about: About,
+): AttemptVerdict {
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
   return judgeCertificate(server, attempt, options) ?? { finding: state('OK', attempt.endpoint), reason: '' }
@@ -105,8 +114,8 @@ const findProcess = look(
 export function judgeSamples(
   vip: VirtualService,
   answered: Finding,
-  asked: readonly Verdict[],
-  samples: readonly Verdict[],
+  asked: readonly AttemptVerdict[],
+  samples: readonly AttemptVerdict[],
   limits: ServiceOptions,
 ): Finding {
   if (samples.length === 0) return answered

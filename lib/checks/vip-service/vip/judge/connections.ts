@@ -12,7 +12,13 @@ import type { Metric } from '../../../../core/metric.ts'
 import type { Impact } from '../../../../core/rule.ts'
 import { severity, worst } from '../../../../core/state.ts'
 import { count, shorten } from '../../../../core/text.ts'
-import { formatSeconds, hasFailed, isAboutUdp, measureTime, type Verdict } from '../../connection/judge.ts'
+import {
+  type AttemptVerdict,
+  formatSeconds,
+  hasFailed,
+  isAboutUdp,
+  measureTime,
+} from '../../connection/judge.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import { countCertificates } from '../../tls/judge/certificate.ts'
@@ -34,7 +40,7 @@ export interface VirtualService {
  */
 export function judgeConnections(
   vip: VirtualService,
-  verdicts: readonly Verdict[],
+  verdicts: readonly AttemptVerdict[],
   options: ServiceOptions,
   actions?: readonly Action[],
 ): Finding {
@@ -63,14 +69,14 @@ function addReason(finding: Finding, symptom: string): Finding {
 }
 
 /** Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams. */
-export function isRefusedOverUdp(verdicts: readonly Verdict[]): boolean {
+export function isRefusedOverUdp(verdicts: readonly AttemptVerdict[]): boolean {
   const rules = verdicts.map(({ finding }) => finding.rule)
   const isUdp = isAboutUdp(verdicts[0]?.finding.about)
   return isUdp && rules.includes('refused') && rules.every(rule => rule === 'refused' || rule === 'no-answer')
 }
 
 /** What the connections through a VIP show about its clients, and why they fail. */
-export function sumUp(verdicts: readonly Verdict[]): {
+export function sumUp(verdicts: readonly AttemptVerdict[]): {
   readonly clients: Impact
   readonly values: ConnectionValues
 } {
@@ -103,10 +109,9 @@ export function sumUp(verdicts: readonly Verdict[]): {
   return { clients: countWith('slow') > 0 ? 'slow' : 'nothing yet', values }
 }
 
-/** Judges the share of connections that fail. */
 export function judgeShare(
   { name: vip, about }: VirtualService,
-  tried: readonly Verdict[],
+  tried: readonly AttemptVerdict[],
   options: ServiceOptions,
   actions: readonly Action[] | undefined,
 ): Finding {
@@ -140,17 +145,17 @@ export function judgeShare(
 }
 
 /** The shortest first. */
-function listTimes(verdicts: readonly Verdict[]): number[] {
+function listTimes(verdicts: readonly AttemptVerdict[]): number[] {
   return verdicts.flatMap(({ seconds }) => seconds ?? []).toSorted((one, other) => one - other)
 }
 
-export function findMedianTime(verdicts: readonly Verdict[]): number | undefined {
+export function findMedianTime(verdicts: readonly AttemptVerdict[]): number | undefined {
   const times: number[] = listTimes(verdicts)
   return times[Math.floor((times.length - 1) / 2)]
 }
 
 /** `192.0.2.10:80: 2 of 8 connections failed (connection refused)` */
-export function describeFailures(vip: string, verdicts: readonly Verdict[]): string {
+export function describeFailures(vip: string, verdicts: readonly AttemptVerdict[]): string {
   const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
   const failed = tried.filter(each => each.finding.state !== 'OK')
   const certificates = countCertificates(tried)
@@ -160,7 +165,7 @@ export function describeFailures(vip: string, verdicts: readonly Verdict[]): str
 }
 
 /** `2 x connection refused, 1 x 404 Not Found`, the most frequent first; a single reason without its number. */
-function countReasons(failed: readonly Verdict[]): string {
+function countReasons(failed: readonly AttemptVerdict[]): string {
   const groups = groupByFrequency(failed, ({ reason }) => reason)
   const counted = groups.map(([reason, { length }]) =>
     groups.length === 1 ? reason : `${length} x ${reason}`,
@@ -174,7 +179,7 @@ function groupByFrequency<T, Key>(items: readonly T[], keyOf: (item: T) => Key):
 }
 
 /** One finding for each reason, as evidence. */
-function showExamples(failed: readonly Verdict[]): Finding[] {
+function showExamples(failed: readonly AttemptVerdict[]): Finding[] {
   const examples = new Map(failed.toReversed().map(({ reason, finding }) => [reason, finding]))
   return [...examples.values()].toReversed().slice(0, 10).map(withoutMetrics)
 }

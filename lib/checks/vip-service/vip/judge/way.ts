@@ -1,5 +1,4 @@
 import { type Action, elsewhere, look } from '../../../../core/action.ts'
-import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, withoutMetrics } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import type { FirstHop } from '../../../../probe/host/first-hop.ts'
@@ -10,19 +9,18 @@ import {
   reportAskedItself,
   suspectOwnHost,
 } from '../../../vip-ping/judge-own-host.ts'
-import type { Verdict } from '../../connection/judge.ts'
+import { type AttemptVerdict, hostOf } from '../../connection/judge.ts'
 import type { Conversation, OwnVip } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
-/** The way of the packets to the VIP. */
-export interface Way {
+export interface WayToVip {
   /** No connection through the VIP was made. */
   readonly isUnheard: boolean
   /** The director refuses all connections: it has no real server for them. */
-  readonly isRefused?: boolean
+  readonly isRefused: boolean
   readonly firstHop?: FirstHop
-  readonly isUdp?: boolean
+  readonly isUdp: boolean
 }
 
 /** `no route to host` and `no answer` have a cause if the VIP should be on a link of this host, but nobody answers for it. */
@@ -40,7 +38,7 @@ export function nameCause<Attempt extends Conversation>(
 export function reportOwnNetwork(
   { text, hint }: OwnFault,
   vip: Finding,
-  realServers: readonly Verdict[],
+  realServers: readonly AttemptVerdict[],
   about: About,
 ): Finding {
   const children = [vip, ...realServers.map(({ finding }) => finding)].map(withoutMetrics)
@@ -50,8 +48,8 @@ export function reportOwnNetwork(
 /** What to do next if the VIP fails and the real servers were not asked. */
 export function adviseNext(
   vip: string,
-  verdicts: readonly Verdict[],
-  way: Way,
+  verdicts: readonly AttemptVerdict[],
+  way: WayToVip,
   { realserver, config, 'on-directors': isLocal }: ServiceOptions,
 ): Action[] | undefined {
   if (verdicts.every(({ isSilent }) => isSilent)) return undefined
@@ -73,7 +71,7 @@ export function adviseNext(
   return [look(`${add} ${question}`)]
 }
 
-function adviseOnDirector(vip: string, { firstHop, isUdp }: Way): Action[] {
+function adviseOnDirector(vip: string, { firstHop, isUdp }: WayToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   const command = `check_lvs_realserver --local-service ${quoteWord(isUdp ? `${vip}/udp` : vip)} --firewall`
   return [suspectOwnHost(firstHop) ?? [], elsewhere(look('Run on the active director', command))].flat()
@@ -83,9 +81,9 @@ function adviseOnDirector(vip: string, { firstHop, isUdp }: Way): Action[] {
 const isCut = ['no-answer', 'broken-off']
 
 /** Leads to the hop where the packets stop. */
-export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] {
+export function adviseWalk(vip: string, { firstHop, isRefused }: WayToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
-  if (isRefused === true)
+  if (isRefused)
     return [
       elsewhere(look('Run on the active director', 'check_ipvs_drift')),
       elsewhere(look('If it finds nothing, run there', 'check_lvs_director --firewall')),
@@ -95,7 +93,7 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] 
   if (suspicion !== undefined) return [suspicion, walk]
   // Another host in the network of the VIP may answer for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
-  const { host } = parseEndpoint(vip) ?? { host: vip }
+  const host = hostOf(vip)
   const conflict = look('If it finds nothing, run on this host', `check_vip_conflict -H ${quoteWord(host)}`)
   return isNear ? [walk, elsewhere(conflict)] : [walk]
 }
@@ -104,7 +102,11 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] 
  * Whether the answer of a VIP on this host shows nothing about clients. Without IPVS, a program on this host answers clients
  * too, such as HAProxy. So its answer counts, but not its silence if there are real servers.
  */
-function isMisleading({ quiet, ipvs }: OwnVip, vip: Finding, realServers: readonly Verdict[]): boolean {
+function isMisleading(
+  { quiet, ipvs }: OwnVip,
+  vip: Finding,
+  realServers: readonly AttemptVerdict[],
+): boolean {
   // Then no client can get an answer either.
   const isOutage = realServers.length > 0 && realServers.every(({ finding }) => finding.state === 'CRITICAL')
   if (isOutage) return false
@@ -117,7 +119,7 @@ function isMisleading({ quiet, ipvs }: OwnVip, vip: Finding, realServers: readon
 export function judgeOwnVip(
   own: OwnVip | undefined,
   vip: Finding,
-  realServers: readonly Verdict[],
+  realServers: readonly AttemptVerdict[],
   about: About,
 ): Finding {
   if (own === undefined || !isMisleading(own, vip, realServers)) return vip
