@@ -12,3 +12,9 @@ export interface Losses {
   /** Links of bonds that are down, or that have been down lately. */
   readonly links: readonly (BondedLink & { readonly rise?: Rise })[]
 }
+
+/** RFC 8200. The kernel removes IPv6 from an interface whose MTU is smaller. */
+export const smallestIpv6Mtu = 1280
+
+/** Percent of the connection tracking table. A table that is nearly full is full at the next peak. */
+export const conntrackLimits = { warning: 80, critical: 95 } as const

@@ -4,9 +4,9 @@ import type { Candidate } from '../../parsers/keepalived/candidate.ts'
 import type { GlobalModel, SyncDaemon } from '../../parsers/keepalived/model.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import type { Launch } from '../../probe/host/second-keepalived.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { Losses } from '../kernel/facts.ts'
-import type { SecondKeepalivedFacts } from './daemon/facts.ts'
 import type { RemoteFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
@@ -181,4 +181,15 @@ export interface InterfaceFacts {
   readonly state: 'up' | 'down' | 'no-carrier' | 'unknown'
   /** Its first addresses, without VIPs. */
   readonly addresses?: readonly { readonly address: string; readonly prefix: number }[]
+}
+
+export interface SecondKeepalivedFacts {
+  /** How the keepalived was started that the check looks at. */
+  readonly own: Launch
+  readonly others: readonly SecondKeepalived[]
+}
+
+export interface SecondKeepalived extends Launch {
+  /** The VIPs, virtual servers and VRIDs that both manage; undefined if the check cannot know them. */
+  readonly shared?: Outcome<readonly string[]>
 }

@@ -18,10 +18,9 @@ import { errorsMetric, judgeLog } from './log/judge/log.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge/packet-filter.ts'
 import { judgePath } from './path/judge/path.ts'
-import { judgeInstances } from './roles/judge/instances.ts'
+import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instances.ts'
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
 import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
-import { summarizeRoles, vipMetrics } from './roles/judge/summary.ts'
 
 /** The verdict on a director, seen from itself or from the monitoring host. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {

@@ -4,7 +4,7 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { duration, file, host, port, range } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configIdOption, leaderScriptOption, pidFile } from '../config-options.ts'
-import { conntrackLimits } from '../kernel/limits.ts'
+import { conntrackLimits } from '../kernel/facts.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 
 export interface ExpectedRole {

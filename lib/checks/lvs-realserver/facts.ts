@@ -2,26 +2,25 @@ import type { ProgramFacts } from '../../balancers/program.ts'
 import type { Tunnel } from '../../core/tunnel.ts'
 import type { ArpRule } from '../../parsers/firewall/arp-rules.ts'
 import type { ArpSettings, InterfaceSetting } from '../../parsers/host/arp-settings.ts'
+import type { Flaw } from '../../parsers/host/boot/script-flaw.ts'
 import type { FouPort } from '../../parsers/host/fou-port.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import type { Load } from '../../parsers/host/load.ts'
 import type { LocalRoute } from '../../parsers/host/local-route.ts'
-import type { DefaultRoute } from '../../parsers/host/route.ts'
+import type { DefaultRoute, TableRoute } from '../../parsers/host/route.ts'
 import type { Socket } from '../../parsers/host/socket.ts'
 import type { Method } from '../../parsers/keepalived/model.ts'
 import type { Unit } from '../../probe/host/idle-units.ts'
 import type { ListeningProgram } from '../../probe/host/listeners.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
+import type { Backups } from '../keepalived-config/backup/facts.ts'
 import type { Losses } from '../kernel/facts.ts'
-import type { FirewallFacts } from '../packet-filter/facts.ts'
-import type { Unread } from '../packet-filter/unread.ts'
+import type { FirewallFacts, Unread } from '../packet-filter/facts.ts'
 import type { NotifyScript } from '../standby-script.ts'
 import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
-import type { WayBack } from './gateway/facts.ts'
 import type { ServicePort } from './option-types.ts'
 import type { PathFacts } from './path/facts.ts'
-import type { ScriptFacts } from './vip-script/facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */
 export type RealServerFacts =
@@ -156,6 +155,18 @@ export interface LocalFacts {
   readonly ownNamespace?: string
 }
 
+/** How answers can return through the directors without a default route to them. */
+export interface WayBack {
+  /** It leads to the directors: for the network of the clients, or in a table that a routing rule selects. */
+  readonly route?: TableRoute
+  /** The directors also translate the address of the client. undefined if no connection can show that. */
+  readonly usesSnat?: boolean
+  /** The default route leads to the active director. Its health checks come from its own address. */
+  readonly director?: 'own address' | 'other address'
+  /** There is no default route, but hosts of other networks have used this host lately. */
+  readonly hasLostClients?: boolean
+}
+
 export interface OwnVip {
   readonly address: string
   /** `with a script`: keepalived runs it when the VIP arrives. `unknown`: the addresses or keepalived.conf are unreadable. */
@@ -216,4 +227,12 @@ export interface RemoteFacts {
 /** Empty if they cannot be read: the topic `interfaces` reports that. */
 export function interfacesOf({ interfaces }: Pick<LocalFacts, 'interfaces'>): readonly Interface[] {
   return interfaces.ok ? interfaces.value : []
+}
+
+/** The script that adds the VIPs to a real server. The facts contain nothing of its text. */
+export interface ScriptFacts {
+  readonly path: string
+  readonly script: Outcome<{ readonly flaw?: Flaw | undefined }>
+  /** With --backup. */
+  readonly backups?: Backups | undefined
 }

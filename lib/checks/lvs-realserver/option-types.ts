@@ -41,7 +41,7 @@ export const vipWithPort: Kind<ServicePort & { readonly vip: string }> = {
 }
 
 /** Ranges for the averages over 1, 5 and 15 minutes. */
-export type LoadRanges = readonly [Range, Range, Range]
+type LoadRanges = readonly [Range, Range, Range]
 
 /** One range for all three averages, or three ranges as in check_load. */
 export const loadRanges: Kind<LoadRanges> = {

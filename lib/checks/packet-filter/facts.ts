@@ -1,4 +1,24 @@
+import { type Action, fix } from '../../core/action.ts'
 import type { FirewallReading } from '../../probe/host/firewall.ts'
-import type { Outcome } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
+
+/**
+ * What every user can find out about rules of one kind that the check has not read. `likely`: the kernel has such a rule.
+ * `possible`: nothing shows that it has none.
+ */
+export type Unread = 'likely' | 'possible'
+
+const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
+
+/** Why the check does not know all rules. */
+export function explainUnread(firewall: FirewallFacts): Failure {
+  const problem = firewall === 'not asked' ? undefined : firewall.ok ? firewall.value.gap : firewall
+  return problem ?? failure('denied', 'only root may read the packet filter', [useFirewall])
+}
+
+/** The first step if a rule that the check has not read may decide. */
+export function hintToRead(firewall: FirewallFacts): Action {
+  return explainUnread(firewall).hint?.[0] ?? useFirewall
+}

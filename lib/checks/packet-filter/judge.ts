@@ -1,8 +1,11 @@
+import { spellAction } from '../../core/action.ts'
 import { type Finding, makeReporter } from '../../core/finding.ts'
 import { follow } from '../../parsers/firewall/follow.ts'
 import { matchAll, trace } from '../../parsers/firewall/match.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import type { Condition, Ruleset } from '../../parsers/firewall/ruleset.ts'
+import type { Failure } from '../../probe/outcome.ts'
+import type { CommonValues } from '../../runtime/cli/common.ts'
 import { findBlockades, type Journey } from './packet-to-follow.ts'
 import { packetFilterRules } from './rules.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
@@ -109,4 +112,18 @@ export function judgeLimits<J extends Journey>(
       })
     })
   })
+}
+
+/** The generated calls excuse this rule. Then it must not take the first line from the result, but it still shows the way out. */
+export function reportUnreadable(
+  { text, hint = [] }: Failure,
+  { state }: Pick<CommonValues, 'state'>,
+): Finding {
+  if (state.findLast(({ rule }) => rule === 'firewall-unreadable')?.state !== 'OK')
+    return report('firewall-unreadable', `the packet filter rules are unknown: ${text}`, { actions: hint })
+  const actions = hint.slice(0, 1)
+  const sentence: string = [`the packet filter was not checked: ${text}`, ...actions.map(spellAction)].join(
+    '. ',
+  )
+  return { ...report('firewall-unreadable', sentence, { actions }), state: 'OK', clients: 'nothing yet' }
 }

@@ -2,7 +2,7 @@ import type { Rules } from '../../core/rule.ts'
 import { declareValues } from '../../core/values.ts'
 
 /** Where and how the packet filter stops a packet. */
-export interface StopValues {
+interface StopValues {
   readonly filterRule?: string
   readonly chain?: string
   readonly how?: string

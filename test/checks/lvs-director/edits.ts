@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import type { SecondKeepalived } from '../../../lib/checks/lvs-director/daemon/facts.ts'
 import type {
   DirectorFacts,
   ExpectedInstance,
   InterfaceFacts,
   LocalFacts,
+  SecondKeepalived,
 } from '../../../lib/checks/lvs-director/facts.ts'
 import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.ts'
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'

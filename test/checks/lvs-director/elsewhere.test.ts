@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findElsewhere } from '../../../lib/checks/lvs-director/roles/gather/vip-takeover.ts'
+import { findElsewhere } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
 import type { PingReply } from '../../../lib/probe/net/ping.ts'
 import { type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listSelfAddressed } from '../../../lib/checks/lvs-director/log/own-adverts.ts'
+import { listSelfAddressed } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { findTroubles, line } from '../../parsers/log/support.ts'
 
 const [own, other] = ['192.0.2.2', '192.0.2.3']

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { selectOwnServices } from '../../../lib/checks/lvs-director/path/gather/own-services.ts'
+import { selectOwnServices } from '../../../lib/checks/lvs-director/path/gather/path.ts'
 import type { PathRequest } from '../../../lib/checks/lvs-director/path/gather/request.ts'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import type { Deadline } from '../../../lib/probe/deadline.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/stopped-programs.ts'
+import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
 import type { Script } from '../../../lib/parsers/keepalived/model.ts'
 import type { Trouble } from '../../../lib/parsers/log/event.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'

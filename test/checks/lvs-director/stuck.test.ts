@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
-import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/stuck.ts'
+import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/troubles.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { line } from '../../parsers/log/support.ts'
 import { probesThatAnswer } from '../../support/probes.ts'

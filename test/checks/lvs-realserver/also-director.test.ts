@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { gatherDirector } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
-import { listUnshared } from '../../../lib/checks/lvs-realserver/also-director/unshared.ts'
+import { listUnshared } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import type { DescribedVirtualServer } from '../../../lib/parsers/keepalived/configuration.ts'
 import { within } from '../../support/deadline.ts'

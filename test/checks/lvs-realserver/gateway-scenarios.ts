@@ -1,5 +1,4 @@
-import type { LocalFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { WayBack } from '../../../lib/checks/lvs-realserver/gateway/facts.ts'
+import type { LocalFacts, WayBack } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { known, replace, scene } from './edit-facts.ts'

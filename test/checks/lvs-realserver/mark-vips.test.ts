@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findMarkVips } from '../../../lib/checks/lvs-realserver/expected/mark-vips.ts'
+import { findMarkVips } from '../../../lib/checks/lvs-realserver/expected/gather.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import { modelOf } from '../../support/keepalived-config.ts'
 

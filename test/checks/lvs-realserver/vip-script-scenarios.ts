@@ -1,5 +1,5 @@
 import type { BackupFact } from '../../../lib/checks/keepalived-config/backup/facts.ts'
-import type { ScriptFacts } from '../../../lib/checks/lvs-realserver/vip-script/facts.ts'
+import type { ScriptFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import type { Flaw } from '../../../lib/parsers/host/boot/script-flaw.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'

@@ -15,6 +15,7 @@ import type { LastRun } from '../../../probe/host/log-request.ts'
 import { explainSilence } from '../../../probe/host/log-silence.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { ExpectedInstance, InterfaceFacts, LocalFacts } from '../facts.ts'
 import { type DirectorOptions, usual } from '../options.ts'
 import { countCauses, describeCause } from './causes.ts'
 import { digestRoles } from './digest-roles.ts'
@@ -169,4 +170,41 @@ function findFlappingServers(changes: readonly ServerChange[]): FlappingServer[]
     }
   })
   return hosts.toSorted((one, other) => other.removals - one.removals).slice(0, keptServers)
+}
+
+/** Which old lines matter: those of the running keepalived, or else those of the last one since the boot. */
+export function describeLastRun(
+  { now, uptime, keepalived }: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>,
+  instances: readonly ExpectedInstance[],
+): LastRun | undefined {
+  if (!keepalived.ok) return undefined
+  const { running } = keepalived.value
+  if (running === undefined)
+    return uptime.ok ? { pids: [], since: now - uptime.value * 1000, isSearched: true } : undefined
+  return {
+    pids: [running.parent, ...running.children.filter(({ role }) => role === 'vrrp')].map(
+      ({ pid }) => running.ownPids?.[pid] ?? pid,
+    ),
+    since: 0,
+    // Only the log shows the state of a tracker. Without one, the search is not worth its time.
+    isSearched: instances.some(
+      ({ scripts = [], candidate }) => scripts.length > 0 || (candidate?.trackers.length ?? 0) > 0,
+    ),
+  }
+}
+
+/**
+ * The names of the instances that send adverts to other directors and to themselves. Templates often write all directors
+ * into unicast_peer. keepalived logs each of its own adverts, and ignores it.
+ */
+export function listSelfAddressed(
+  instances: readonly Pick<ExpectedInstance, 'name' | 'peers' | 'source'>[],
+  interfaces: readonly Pick<InterfaceFacts, 'addresses'>[],
+): ReadonlySet<string> {
+  const own = new Set(interfaces.flatMap(({ addresses = [] }) => addresses.map(({ address }) => address)))
+  const found = instances.filter(({ peers = [], source }) => {
+    const isOwn = (peer: string): boolean => peer === source || own.has(peer)
+    return peers.some(isOwn) && !peers.every(isOwn)
+  })
+  return new Set(found.map(({ name }) => name))
 }

@@ -5,11 +5,11 @@ import { hostAt, placeholder, say } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { keepFilterRule, setSysctls } from '../../lasting.ts'
 import type { DirectorFacts, LocalFacts, Target } from '../facts.ts'
-import { reportUnreadableSetting } from '../settings/judge.ts'
+import { isHolder } from '../interfaces/director-links.ts'
+import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
 import { withoutForecast } from '../words.ts'
 import { report } from './rules.ts'
-import { isHolder } from './standby.ts'
 
 /** This host is a director of the service. As MASTER it has the VIP, and its answers need no other director. */
 export function isBalancedHere({ vip }: Pick<Target, 'vip'>, { director }: LocalFacts): boolean {

@@ -6,8 +6,7 @@ import { readModules } from '../../../probe/host/modules.ts'
 import { readTextFile } from '../../../probe/host/text-file.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { FirewallFacts } from '../../packet-filter/facts.ts'
-import { explainUnread } from '../../packet-filter/unread.ts'
+import { explainUnread, type FirewallFacts } from '../../packet-filter/facts.ts'
 import type { ArpFilter } from '../facts.ts'
 
 /** Rules for ARP can replace the settings. If this user may not read them, the modules of the kernel show whether there are any. */

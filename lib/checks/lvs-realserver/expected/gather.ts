@@ -1,8 +1,11 @@
 import { fix } from '../../../core/action.ts'
-import { isOfLoopback } from '../../../core/address.ts'
+import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Interface } from '../../../parsers/host/interface.ts'
+import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
+import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { noteGap } from '../../../probe/gaps.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
@@ -12,7 +15,6 @@ import { chosenFamily } from '../../../runtime/cli/common.ts'
 import { findStandbyScript } from '../../standby-script.ts'
 import type { Expected } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { findMarkVips } from './mark-vips.ts'
 import { listLikely, type Named, targetLimit, targetsOfModel, targetsOfOptions } from './targets.ts'
 
 export async function listExpected(
@@ -63,4 +65,42 @@ function selectOwn(addresses: readonly string[], { virtualServers }: Model): Rea
     realServers.some(({ address }) => others.has(address)),
   )
   return isListed ? others : new Set(addresses)
+}
+
+interface MarkVips {
+  readonly vips: readonly string[]
+  /** VIPs of the file that this host does not have, and that no other virtual server explains. */
+  readonly others: readonly string[]
+}
+
+/**
+ * The VIPs behind the firewall marks of this host. Only the packet filter of a director names them, but they are usually VIPs of
+ * the same file. undefined if that leaves a choice.
+ */
+export function findMarkVips(
+  model: DescribedModel,
+  interfaces: readonly Interface[],
+  { marks, targets }: Expected,
+): MarkVips | undefined {
+  const services = model.virtualServers.flatMap(block => servicesOf(block).take(2_000).toArray())
+  const families = services.flatMap(each =>
+    each.kind === 'fwmark' && marks.includes(each.mark) ? each.family : [],
+  )
+  const named = new Set(services.flatMap(each => (each.kind === 'address' ? each.address : [])))
+  const all = [...new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))].filter(
+    vip => families.includes(familyOf(vip)),
+  )
+  const free = all.filter(vip => !named.has(vip))
+  const own = new Set(interfaces.flatMap(each => each.addresses.map(({ address }) => address)))
+  const candidates = free.length > 0 ? free : all
+  const held = candidates.filter(vip => own.has(vip))
+  if (held.length > 0) return { vips: held, others: free.filter(vip => !own.has(vip)) }
+  // A router may send this address to the VIP of the directors.
+  const hasOtherVip = interfaces
+    .flatMap(each => (isLoopback(each) || each.flags.includes('NOARP') ? each.addresses : []))
+    .some(
+      ({ address, scope }) =>
+        scope !== 'link' && !isLoopbackAddress(address) && !targets.some(({ vip }) => vip === address),
+    )
+  return candidates.length === 1 && !hasOtherVip ? { vips: candidates, others: [] } : undefined
 }

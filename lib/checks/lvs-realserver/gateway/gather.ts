@@ -5,9 +5,9 @@ import { readClients } from '../../../probe/host/clients.ts'
 import { askIp, readDefaultRoutes } from '../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { Expected, LocalFacts, Target } from '../facts.ts'
+import type { Expected, LocalFacts, Target, WayBack } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
-import { listBehindNat, listReachable, type WayBack } from './facts.ts'
+import { listBehindNat, listReachable } from './behind-nat.ts'
 
 /** Seconds for a connection to a VIP. The kernel repeats a lost SYN after one second. */
 const connectSeconds = { usual: 1.3, overloaded: 4 }

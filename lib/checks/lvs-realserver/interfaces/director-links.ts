@@ -1,6 +1,6 @@
 import { familyOf } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
-import { type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+import { type Holding, type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
 
 /** Interfaces that unpack packets, as iproute2 names their kinds. */
 const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']
@@ -54,4 +54,9 @@ export function findFacing(
   const near = links.filter(each => isInNetwork(vip, each) || rips.some(rip => hasAddress(each, rip)))
   const global = links.filter(each => listGlobal(each).some(address => familyOf(address) === familyOf(vip)))
   return (near.length > 0 ? near : global).map(({ name }) => name)
+}
+
+/** The active director has the VIP on an interface that clients reach. A real server has it on lo, a dummy interface or a tunnel. */
+export function isHolder(holdings: readonly Holding[]): boolean {
+  return holdings.some(({ interface: own }) => !isLoopback(own) && own.kind !== 'dummy' && !isTunnel(own))
 }

@@ -1,7 +1,7 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
 import { declareValues } from '../../../core/values.ts'
-import { conntrackLimits } from '../../kernel/limits.ts'
+import { conntrackLimits } from '../../kernel/facts.ts'
 import { kernelRules } from '../../kernel/rules.ts'
 
 interface WayValues {

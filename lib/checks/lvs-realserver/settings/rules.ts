@@ -1,5 +1,6 @@
-import { makeReporter } from '../../../core/finding.ts'
+import { type Finding, makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import type { Failure } from '../../../probe/outcome.ts'
 
 export const settingsRules = {
   'settings-unreadable': {
@@ -9,4 +10,9 @@ export const settingsRules = {
   },
 } as const satisfies Rules
 
-export const report = makeReporter(settingsRules)
+const report = makeReporter(settingsRules)
+
+/** @param subject comes before the reason: `the ARP settings are unknown` */
+export function reportUnreadableSetting(subject: string, { text, hint }: Failure): Finding {
+  return report('settings-unreadable', `${subject}: ${text}`, { actions: hint })
+}

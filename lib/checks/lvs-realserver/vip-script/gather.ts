@@ -4,7 +4,7 @@ import { findFlaw, scriptLimit } from '../../../probe/host/script-flaw.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { compareWithBackup } from '../../keepalived-config/backup/gather.ts'
-import type { ScriptFacts } from './facts.ts'
+import type { ScriptFacts } from '../facts.ts'
 
 /** Reads the script, but never runs it. */
 export async function gatherScript(

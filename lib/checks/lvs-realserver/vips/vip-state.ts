@@ -4,8 +4,8 @@ import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '../../../parsers/host/local-route.ts'
-import { aboutTargets } from '../about.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
+import { aboutTargets } from '../words.ts'
 
 /** A VIP of the expected services, and its state on this host. */
 export interface Vip {

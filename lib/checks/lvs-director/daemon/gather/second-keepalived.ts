@@ -11,7 +11,7 @@ import {
 } from '../../../../probe/host/second-keepalived.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { SecondKeepalivedFacts } from '../facts.ts'
+import type { SecondKeepalivedFacts } from '../../facts.ts'
 
 type Only = Keepalived['arguments']['only']
 

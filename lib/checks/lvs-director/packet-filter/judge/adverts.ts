@@ -1,11 +1,21 @@
+import { type Action, fix, orElse, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say } from '../../../../core/phrase.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
-import { follow } from '../../../../parsers/firewall/follow.ts'
+import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
+import { matchAll, trace } from '../../../../parsers/firewall/match.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { findZoneOf } from '../../../packet-filter/owners.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
-import { describeRule, ruleOfStop, valuesOfStop } from '../../../packet-filter/words.ts'
+import {
+  describeRule,
+  hintToPass,
+  isManagedByUfw,
+  ruleOfStop,
+  valuesOfStop,
+} from '../../../packet-filter/words.ts'
 import type { DirectorView, InstanceView } from '../../director-view.ts'
 import {
   type AdvertJourney,
@@ -15,7 +25,6 @@ import {
   listPeers,
 } from '../adverts-to-follow.ts'
 import { report } from '../rules.ts'
-import { hintForAdverts } from './advert-hints.ts'
 
 /** Which adverts the filter drops. `first`: those that connection tracking does not take for answers. */
 type Loss = 'all' | 'first' | 'by chance'
@@ -43,7 +52,7 @@ export function judgeAdverts(view: DirectorView, ruleset: Ruleset): Finding[] {
 }
 
 /** A problem that only exists if another director sends its adverts from one of these networks. */
-export interface SenderProblem {
+interface SenderProblem {
   readonly instance: string
   readonly senders: readonly string[]
   readonly finding: Finding
@@ -147,4 +156,60 @@ function describeEffect({ direction, loss, isMaster }: LostAdvert, instances: re
   return isMaster
     ? `${withVerb(instances, 'stays', 'stay')} MASTER here even if another director is MASTER too`
     : `${names} may become MASTER here although another director is MASTER`
+}
+
+type Adverts = readonly [AdvertJourney, ...AdvertJourney[]]
+
+/** The action that lets these adverts pass. firewalld and ufw would remove a rule that they do not know. */
+function hintForAdverts(stop: Stop, adverts: Adverts, ruleset: Ruleset): Action[] {
+  const [{ packet, hooks, peer }] = adverts
+  const isIncoming = hooks.includes('input')
+  const endsAllOthers = stop.isMissing || stop.rule?.conditions.every(({ on }) => on === 'in') === true
+  const zone = isIncoming && endsAllOthers ? findZone(stop, packet, ruleset) : undefined
+  if (zone !== undefined) {
+    const add = `--zone=${quoteWord(zone)} --add-protocol=${packet.protocol}`
+    return [runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)]
+  }
+  if (stop.isMissing && isManagedByUfw(stop.chain)) return hintForUfw(adverts, isIncoming)
+  // One rule must fit all these adverts, and stay right if the addresses of the directors change.
+  const { family, protocol } = packet
+  const isKnown = isIncoming && peer !== undefined
+  const toAllow = (each: AdvertJourney): Packet => ({
+    family,
+    protocol,
+    source: isKnown ? each.peer : undefined,
+  })
+  return hintToPass(stop, [toAllow(adverts[0]), ...adverts.map(toAllow)])
+}
+
+/** The zone of firewalld that a packet arrives in. */
+function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset): string | undefined {
+  const traced = trace(packet)
+  return ruleset
+    .filter(each => each.table === table && /^(?:filter_)?INPUT_(?:ZONES|POLICIES)$/.test(each.name))
+    .flatMap(({ rules }) => rules)
+    .filter(({ conditions }) => {
+      const match = matchAll(conditions, traced)
+      return match === 'yes' || (match === 'maybe' && conditions.every(({ on }) => on === 'in'))
+    })
+    .flatMap(({ actions }) => actions)
+    .map(each => ('chain' in each ? findZoneOf({ name: each.chain }) : undefined))
+    .find(zone => zone !== undefined)
+}
+
+/** Older versions of ufw do not know the protocol vrrp. A multicast group of VRRP gets nothing else anyway. */
+function hintForUfw(adverts: Adverts, isIncoming: boolean): Action[] {
+  const [{ packet, peer: first }] = adverts
+  const places = new Set(
+    adverts.map(({ peer, packet: { address } }) =>
+      isIncoming && peer !== undefined ? `from ${peer}` : `to ${address}`,
+    ),
+  )
+  const allow = (protocol: string) =>
+    [...places].map(place => `ufw allow ${isIncoming ? 'in' : 'out'} ${protocol}${place}`).join('; ')
+  if (first === undefined) return [runCommand(allow(''))]
+  return [
+    runCommand(allow(`proto ${packet.protocol} `)),
+    orElse(fix('Allow all protocols, if ufw does not know this one', allow(''))),
+  ]
 }

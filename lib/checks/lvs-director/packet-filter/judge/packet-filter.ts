@@ -2,9 +2,9 @@ import type { Action } from '../../../../core/action.ts'
 import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import type { Stop } from '../../../../parsers/firewall/follow.ts'
-import { judgeLimits } from '../../../packet-filter/judge.ts'
+import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { judgeLimits, reportUnreadable } from '../../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
-import { reportUnreadable } from '../../../packet-filter/unreadable.ts'
 import {
   describePacketFilter,
   describeRule,
@@ -16,14 +16,12 @@ import {
 import type { NotifyScript } from '../../../standby-script.ts'
 import { type DirectorView, findAwaitedScript, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
-import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
+import { type DirectorJourney, listCopies, listJourneys } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService, nameService, nameServices } from '../services.ts'
 import { judgeAdverts } from './adverts.ts'
-import { judgeClosing } from './closing.ts'
-import { judgeCopies } from './copies.ts'
 import { judgeMarks } from './marks.ts'
-import { hintForTracking, isLostByTracking } from './tracking-hints.ts'
+import { hintForTracking, isLostByTracking, judgeClosing } from './tracking.ts'
 
 /** Follows the packets of clients, health checks and adverts. Only --firewall demands that the check can read the rules. */
 export function judgePacketFilter(view: DirectorView): Finding[] {
@@ -182,4 +180,20 @@ function describeStop(
   if (kind === 'answer') return say`drops answers of ${servers} to ${clients}`
   if (kind === 'discovery') return `drops neighbour discovery for ${clients}`
   return `drops packets of clients to ${services}`
+}
+
+/** Missing copies do no harm until the next failover. */
+function judgeCopies({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
+  return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
+    const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'
+    const forecast = placeholder('forecast', ': clients will lose them at a failover')
+    const text = say`the packet filter drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
+    return report(ruleOfStop(stop), text, {
+      variant: 'sync-daemon',
+      case: 'for the sync daemon',
+      clients: 'nothing yet',
+      values: { ...valuesOfStop(stop), direction },
+      actions: hintToPass(stop, [journeys[0].packet]),
+    })
+  })
 }

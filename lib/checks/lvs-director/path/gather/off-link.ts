@@ -6,7 +6,7 @@ import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { OffLink, RealServer } from '../facts.ts'
-import { addAlike } from './same-route.ts'
+import { addAlike } from './real-servers.ts'
 
 /** If a whole network is behind a router, a few of its real servers show it. */
 const limit = 8

@@ -1,21 +1,23 @@
+import { familyOf } from '../../../../core/address.ts'
+import { holdingsOf } from '../../../../parsers/host/interface.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
+import type { Table, TableService } from '../../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
+import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readIpvsLimits } from '../../../../probe/host/ipvs-limits.ts'
+import { findOtherOwner } from '../../../../probe/host/ipvs-owners.ts'
+import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks } from '../../../kernel/gather.ts'
 import type { Holding } from '../../facts.ts'
 import type { PathFacts } from '../facts.ts'
 import { findWayBack, gatherAnswers } from './answers.ts'
-import { findDuplicateAddress } from './duplicate-address.ts'
-import { findUnrouted } from './local-routes.ts'
-import { selectOwnServices } from './own-services.ts'
 import { findLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
-import { findSilentLinks } from './silent-links.ts'
-import { findWays, listUsed } from './ways.ts'
+import { findDuplicateAddress, findSilentLinks, findWays, listUsed } from './ways.ts'
 
 /** So many real servers show which interfaces lead to them. */
 const sample = 200
@@ -94,4 +96,33 @@ function compareUses({ expected: { realServers = [] }, table, restless = [] }: P
     complete: addresses.filter(isComplete),
     partial: addresses.filter(address => !isComplete(address)),
   }
+}
+
+/** The table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of this cluster. */
+export async function selectOwnServices(
+  { table, expected: { realServers = [] }, pid }: PathRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Table> {
+  const configured = new Set(realServers.map(({ address }) => address))
+  const isKnown = ({ servers }: TableService) => servers.every(({ address }) => configured.has(address))
+  const all = [...table.services.values()]
+  if (pid !== undefined || all.every(isKnown)) return table
+  const owned = new Set((await findOtherOwner(all, probes, deadline))?.services)
+  const services = [...table.services].filter(([key, service]) => !owned.has(key) || isKnown(service))
+  return { ...table, services: new Map(services) }
+}
+
+/** IPv4 VIPs that are on an interface, although the kernel does not accept packets for them. */
+async function findUnrouted(
+  vips: readonly Holding[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Holding[]> {
+  const four = vips.filter(({ address }) => familyOf(address) === 4)
+  const local = four.length === 0 ? undefined : await readLocalAddresses('/proc/net', probes)
+  const missing = local?.ok ? four.filter(({ address }) => !local.value.includes(address)) : []
+  // They may just have moved to the other director.
+  const now = missing.length === 0 ? undefined : await readInterfaces(probes, deadline)
+  return now?.ok ? missing.filter(({ address }) => holdingsOf(address, now.value).length > 0) : []
 }

@@ -1,11 +1,13 @@
 import { familyOf } from '../../../../core/address.ts'
+import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { ExpectedFacts } from '../../facts.ts'
-import type { PathSettings } from '../facts.ts'
+import { readSetting } from '../../../kernel/gather.ts'
+import type { ExpectedFacts, ExpectedInstance } from '../../facts.ts'
+import type { PathSettings, VmacSettings } from '../facts.ts'
 
 export async function readPathSettings(
   { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
@@ -68,4 +70,32 @@ async function countLocalPorts(
     return sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1)
   }, 0)
   return { localPorts: to - from + 1 - reserved, ...(reserved > 0 ? { reservedPorts: reserved } : {}) }
+}
+
+/** Skips a vmac that does not exist. */
+export async function readVmacs(
+  instances: readonly ExpectedInstance[],
+  probes: Pick<Probes, 'readFile'>,
+): Promise<VmacSettings[]> {
+  const found: VmacSettings[] = []
+  for (const { name, interface: below, ownInterface: vmac, usesVmac, vips } of instances) {
+    const hasIpv4 = vips.some(({ address, device }) => device === vmac && familyOf(address) === 4)
+    if (!usesVmac || !hasIpv4 || vmac === undefined || below === undefined) continue
+    const [rpFilter, arpIgnore, arpFilter, arpIgnoreBelow] = await Promise.all([
+      readSetting(vmac, 'rp_filter', probes),
+      readSetting(vmac, 'arp_ignore', probes),
+      readSetting(vmac, 'arp_filter', probes),
+      readSetting(below, 'arp_ignore', probes),
+    ])
+    if (!rpFilter.ok || !arpIgnore.ok || !arpFilter.ok || !arpIgnoreBelow.ok) continue
+    found.push({
+      instance: name,
+      interface: vmac,
+      rpFilter: effective(rpFilter.value),
+      arpIgnore: effective(arpIgnore.value),
+      arpFilter: effective(arpFilter.value),
+      arpIgnoreBelow: effective(arpIgnoreBelow.value),
+    })
+  }
+  return found
 }

@@ -1,15 +1,23 @@
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
+import { macsOf } from '../../../../parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import { isPermanent, type Neighbour } from '../../../../parsers/host/neighbour.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
-import type { Deadline } from '../../../../probe/deadline.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { noteGap } from '../../../../probe/gaps.ts'
+import { askWhoAnswers } from '../../../../probe/host/first-hop.ts'
 import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
+import { readLink } from '../../../../probe/host/link.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { VirtualAnswers, WayFacts } from '../facts.ts'
+import { locateVips, roleOf } from '../../roles/vip-locations.ts'
+import { vipsOf } from '../../words.ts'
+import type { PathFacts, VirtualAnswers, WayFacts } from '../facts.ts'
+import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
-import { addAlike } from './same-route.ts'
 
 /** If a whole network is lost, a few of its real servers show it. */
 const limit = 8
@@ -130,4 +138,69 @@ async function isStrayHere(address: string, probes: Probes, deadline: Deadline):
   const { findOwnAddresses } = await import('../../../../probe/host/own-address.ts')
   const own = (await findOwnAddresses([address], probes, deadline)).get(address)
   return own?.ordinary === false ? true : undefined
+}
+
+/**
+ * Interfaces with a carrier on which nothing arrives, although several hosts should send: real servers that this host looks for,
+ * or a MASTER.
+ * @param working the interfaces to real servers that pass their health checks
+ */
+export async function findSilentLinks(
+  { expected, vips }: PathRequest,
+  ways: readonly WayFacts[],
+  working: ReadonlySet<string>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
+  const near = ways.filter(
+    ({ network }) => network?.isRunning && !network.isWithoutArp && !working.has(network.interface),
+  )
+  const found = [...Map.groupBy(near, ({ network }) => network?.interface ?? '')].map(async ([link, own]) => {
+    const backup = expected.instances.find(
+      each => each.interface === link && roleOf(locateVips(each, vips)) === 'BACKUP',
+    )
+    const hosts = own.filter(({ address }) => familyOf(address) === 4)
+    const wait = 1_500 * (backup?.advertInterval ?? 1)
+    if ((backup === undefined && hosts.length < 2) || remaining(deadline) < wait + 3_000) return []
+    const count = () => readLink(link, 'statistics/rx_packets', probes)
+    const before = await count()
+    // A packet filter on a real server lets ARP pass.
+    const asked = hosts
+      .slice(0, 2)
+      .map(({ address }) => askWhoAnswers({ address, device: link }, probes, deadline))
+    const [answers] = await Promise.all([Promise.all(asked), pause(wait, deadline)])
+    const isAsked = backup !== undefined || answers.every(macs => macs?.length === 0)
+    return isAsked && before !== undefined && before === (await count()) ? [link] : []
+  })
+  return (await Promise.all(found)).flat()
+}
+
+/** Milliseconds that an ARP request and the rest of the check need. */
+const arpMs = 2_500
+
+/** If real servers fail, asks who else has the address from which this host checks them. */
+export async function findDuplicateAddress(
+  { expected }: PathRequest,
+  ways: readonly WayFacts[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PathFacts['twin']> {
+  const vips = new Set(vipsOf(expected.instances))
+  const [own] = ways.flatMap(({ route }) => {
+    const { source, device, type } = route.ok ? route.value : {}
+    const isOwn = type === 'unicast' && source !== undefined && familyOf(source) === 4 && !vips.has(source)
+    return isOwn && device !== undefined ? { address: source, interface: device } : []
+  })
+  if (own === undefined || remaining(deadline) < arpMs) return undefined
+  const { askArp, findArping } = await import('../../../../probe/host/arp.ts')
+  const arping = await findArping('arping', probes, deadline)
+  const round = arping.ok
+    ? await askArp(arping.value, { ...own, count: 1, quiet: true }, probes, deadline)
+    : arping
+  if (!round.ok && round.kind === 'malformed') noteGap(`other hosts with ${own.address}`, round, probes)
+  const macs = round.ok ? macsOf(round.value) : []
+  // This host may hear itself on another interface.
+  const interfaces = macs.length === 0 ? undefined : await readInterfaces(probes, deadline)
+  const mac = macs.find(each => interfaces?.ok && interfaces.value.every(link => link.mac !== each))
+  return mac === undefined ? undefined : { address: own.address, mac }
 }

@@ -6,10 +6,12 @@ import {
   ownMacsOf,
   selectRouted,
 } from '../../../../parsers/host/interface.ts'
+import type { Model } from '../../../../parsers/keepalived/model.ts'
+import { listNeededVips, listVipsWithoutVrrp } from '../../../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readDevices } from '../../../../probe/host/devices.ts'
-import { readInterfaces } from '../../../../probe/host/iproute.ts'
-import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
+import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
+import { readLocalAddresses, selectLocal } from '../../../../probe/host/local-addresses.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSettled } from '../../../../probe/second-look.ts'
@@ -28,6 +30,7 @@ import { findIpv6Losses, findMisplacedVips } from '../../path/gather/ipv6.ts'
 import { findOffLink } from '../../path/gather/off-link.ts'
 import { findLocalServers } from '../../path/gather/real-servers.ts'
 import { vipsOf } from '../../words.ts'
+import type { MissingVip, OwnVips } from '../facts.ts'
 import { isChangingRole, locateVips, roleOf } from '../vip-locations.ts'
 
 /** Milliseconds until a failover is complete. */
@@ -161,4 +164,30 @@ function interfacesOf(instances: readonly ExpectedInstance[]): ReadonlySet<strin
       [own, vmac, ...trackedInterfaces].flatMap(name => name ?? []),
     ),
   )
+}
+
+/** Each question to the kernel starts a process. */
+const mostAsked = 20
+
+/** IPVS only sees packets that the kernel delivers to this host. undefined if the director uses VRRP. */
+export async function gatherOwnVips(
+  model: Model,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OwnVips | undefined> {
+  const vips = listVipsWithoutVrrp(model)
+  if (vips === undefined) return undefined
+  const held = new Set(await selectLocal(vips, probes))
+  const needed = listNeededVips(model)
+  const missing: MissingVip[] = []
+  for (const address of needed.filter(each => !held.has(each)).slice(0, mostAsked)) {
+    // A rule may lead to a local route in another table.
+    const route = await readRoute(address, probes, deadline)
+    if (!route.ok) {
+      if (route.kind === 'unreachable') missing.push({ address })
+    } else if (route.value.type === 'local') held.add(address)
+    else missing.push({ address, link: route.value.gateway === undefined ? route.value.device : undefined })
+  }
+  const hasQuorumScript: boolean = model.scripts.some(({ keyword }) => keyword.startsWith('quorum_'))
+  return { held: [...held], missing, ...(hasQuorumScript && { hasQuorumScript }) }
 }

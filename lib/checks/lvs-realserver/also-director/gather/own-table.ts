@@ -1,6 +1,7 @@
 import { isOfLoopback } from '../../../../core/address.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
+import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
 import { hasMulticastReceiver } from '../../../../parsers/host/sync-sockets.ts'
 import { formatPlace, isRecent } from '../../../../parsers/ipvs/connections.ts'
 import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
@@ -14,8 +15,7 @@ import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { DirectorFacts, Loop } from '../../facts.ts'
-import { isHolder } from '../standby.ts'
-import { findUnlisted } from './unlisted.ts'
+import { isHolder } from '../../interfaces/director-links.ts'
 
 const socketLimit = 64 * 1024 * 1024
 /** A failover may leave one or two connections that have just begun. */
@@ -109,4 +109,45 @@ async function findLoop(
   const neighbours = await readNeighbours(probes, deadline)
   const mac = neighbours.ok ? neighbours.value.find(({ address }) => address === director)?.mac : undefined
   return { vips: [...new Set(sent.map(({ vip }) => vip))], director, mac, connections: sent.length }
+}
+
+/** The other real servers of each VIP, by their addresses. */
+type OtherServers = ReadonlyMap<string, readonly string[]>
+
+/** Each address costs one ping. */
+const mostPinged: number = 16
+/** The MAC address of VRRP does not show which host has it. */
+const virtualMac: RegExp = /^00:00:5e:/i
+
+/**
+ * The VIPs whose active director is not a real server in the table of this standby. Then each director probably lists only
+ * itself, and the standby gets no clients.
+ */
+async function findUnlisted(servers: OtherServers, probes: Probes, deadline: Deadline): Promise<string[]> {
+  const addresses: string[] = [...new Set([...servers].flat(2))]
+  if (addresses.length === 0 || addresses.length > mostPinged) return []
+  // The kernel learns the MAC address even if the host drops ping.
+  await Promise.all(
+    addresses.map(each =>
+      probes.ping({ target: each, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline),
+    ),
+  )
+  const neighbours = await readNeighbours(probes, deadline)
+  if (!neighbours.ok) return []
+  return [...servers].flatMap(([vip, others]) => (isHeldByStranger(vip, others, neighbours.value) ? vip : []))
+}
+
+/** On another interface, the active director would have another MAC address. */
+export function isHeldByStranger(
+  vip: string,
+  servers: readonly string[],
+  neighbours: readonly Pick<Neighbour, 'address' | 'device' | 'mac'>[],
+): boolean {
+  const holder = neighbours.find(({ address, mac }) => address === vip && mac !== undefined)
+  if (holder?.mac === undefined || virtualMac.test(holder.mac)) return false
+  return servers.every(server =>
+    neighbours.some(
+      ({ address, device, mac }) => address === server && device === holder.device && mac !== holder.mac,
+    ),
+  )
 }

@@ -1,26 +1,27 @@
 import { familyOf, parseAddress } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
-import type { Interface } from '../../../../parsers/host/interface.ts'
+import { formats } from '../../../../parsers/host/formats.ts'
+import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
 import { isPermanent } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
+import { listListeners, processLimit } from '../../../../probe/host/listeners.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { findSlowLinks, readConntrack, readSetting } from '../../../kernel/gather.ts'
+import { smallestIpv6Mtu } from '../../../kernel/facts.ts'
+import { findSlowLinks, readConntrack, readDisableIpv6, readSetting } from '../../../kernel/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
-import type { Beyond, PathFacts } from '../facts.ts'
+import type { Beyond, Ipv6Facts, OpenFiles, PathFacts } from '../facts.ts'
 import type { Served } from './choose-clients.ts'
 import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
-import { findMissingIpv6 } from './ipv6.ts'
-import { findBusyProcesses } from './open-files.ts'
-import { type Routing, readRouting } from './routing.ts'
-import { type BehindNat, gatherWays } from './ways.ts'
+import { type BehindNat, gatherWays, type Routing, readRouting } from './ways.ts'
 
-export interface PathRequest {
+interface PathRequest {
   readonly targets: readonly Target[]
   /** IPv6 VIPs that this host probably serves too. */
   readonly likely: readonly string[]
@@ -171,4 +172,69 @@ async function findCrowdedConntrack(probes: Probes): Promise<PathFacts['conntrac
   const { count, max } = (await readConntrack(probes)) ?? {}
   if (!count?.ok || !max?.ok || max.value <= 0 || count.value * 2 <= max.value) return undefined
   return { count: count.value, max: max.value }
+}
+
+interface Ipv6Request {
+  /** VIPs that the kernel does not accept. */
+  readonly missing: readonly string[]
+  /** VIPs that this host probably serves, although it has no address for their services. */
+  readonly likely: readonly string[]
+  readonly interfaces: readonly Interface[]
+  /** The interfaces to the directors. */
+  readonly links: readonly Interface[]
+}
+
+/** Why IPv6 VIPs cannot work on this host; undefined if IPv6 is on. */
+async function findMissingIpv6(
+  { missing, likely, interfaces, links }: Ipv6Request,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Ipv6Facts | undefined> {
+  const vips = [...new Set([...missing, ...likely])]
+  if (vips.length === 0) return undefined
+  const settings = await Promise.all(
+    ['lo', ...links.map(({ name }) => name)].map(async name => {
+      const setting = await readDisableIpv6(name, probes)
+      return [name, setting.ok ? setting.value : setting.kind === 'missing' ? undefined : 0] as const
+    }),
+  )
+  const off = settings.filter(([, value]) => value !== 0)
+  if (off.length === 0) {
+    // IPv6 is on, and the VIP is here: the address of the real server has been lost.
+    const bare = links.filter(
+      each => !each.addresses.some(({ family, scope }) => family === 6 && scope === 'global'),
+    )
+    const held = likely.filter(vip => holdingsOf(vip, interfaces).length > 0)
+    const lacking = bare.map(({ name }) => name)
+    return held.length === 0 || lacking.length === 0
+      ? undefined
+      : { vips: held, disabled: {}, narrow: {}, lacking }
+  }
+  const narrow = links
+    .filter(({ mtu }) => mtu > 0 && mtu < smallestIpv6Mtu)
+    .map(({ name, mtu }) => [name, mtu])
+  return { vips, disabled: Object.fromEntries(off), narrow: Object.fromEntries(narrow) }
+}
+
+/** The most open files that are counted. */
+const countLimit = 200_000
+
+/** Processes of the service that have hardly any file descriptor left. Only root can see this. */
+async function findBusyProcesses(
+  targets: readonly Target[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly OpenFiles[]> {
+  if (!(await probes.listFolder('/proc/1/fd', countLimit)).ok) return []
+  const ports = new Set(targets.flatMap(({ service }) => (service?.protocol === 'TCP' ? service.port : [])))
+  const processes = (await listListeners(ports, probes, deadline)).flatMap(each => each.processes)
+  const found = new Map(processes.map(({ pid, name }) => [pid, name]))
+  const counted = [...found].slice(0, processLimit).map(async ([pid, name]): Promise<OpenFiles[]> => {
+    const [open, limits] = await Promise.all([
+      probes.listFolder(`/proc/${pid}/fd`, countLimit),
+      readKernelFile(`/proc/${pid}/limits`, 65_536, formats.limits, probes),
+    ])
+    const most = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])
+    return open.ok && open.value.length >= most * 0.9 ? [{ pid, name, open: open.value.length, most }] : []
+  })
+  return (await Promise.all(counted)).flat()
 }

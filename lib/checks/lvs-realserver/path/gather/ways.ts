@@ -1,19 +1,28 @@
+import { familyOf } from '../../../../core/address.ts'
+import { effective } from '../../../../parsers/host/arp-settings.ts'
 import type { Client } from '../../../../parsers/host/clients.ts'
-import { type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
+import { formats } from '../../../../parsers/host/formats.ts'
+import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
+import { parseRouteGet, type Route } from '../../../../parsers/host/route.ts'
+import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readClients } from '../../../../probe/host/clients.ts'
+import { askIp } from '../../../../probe/host/iproute.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { readRoutesFor } from '../../../../probe/host/routes.ts'
+import { readKernelFile } from '../../../../probe/host/sources.ts'
+import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { readSetting } from '../../../kernel/gather.ts'
 import { fewClients } from '../../../packet-filter/gather.ts'
 import type { Way } from '../facts.ts'
-import { makeAsker } from './ask-kernel.ts'
 import { chooseClients, type Question, type Served } from './choose-clients.ts'
-import type { Routing } from './routing.ts'
 
 /** An address behind NAT. Its VIP stands for clients in the network of the VIP. */
 export type BehindNat = Served & { readonly vip: string | undefined }
 
-export interface WaysRequest {
+interface WaysRequest {
   /** With DR and TUN: the VIPs that are in use here. */
   readonly served: readonly Served[]
   readonly behindNat: readonly BehindNat[]
@@ -98,4 +107,90 @@ function nearVips(behindNat: readonly BehindNat[], routing: Routing): Question[]
     const unknown = { isKnown: false, isNear: false, clients: 0, all: 0 }
     return { ...unknown, client: vip, served: address, link: link.name, special }
   })
+}
+
+/** The main routing tables, read from /proc: they answer most questions without a process for each address. */
+export interface Routing {
+  /** The most specific route; undefined without one, or if the table cannot be read. */
+  readonly find: (address: string) => RouteEntry | undefined
+  /** There are other tables, so a policy rule may decide instead. */
+  readonly hasPolicies: boolean
+  /** Families with routes of the types blackhole, unreachable or prohibit. */
+  readonly refusing: ReadonlySet<4 | 6>
+}
+
+/** @param addresses those of the services: the check needs only the routes of their families */
+export async function readRouting(
+  addresses: readonly string[],
+  probes: Pick<Probes, 'readFile' | 'readFileStart'>,
+): Promise<Routing> {
+  const [routes, tables] = await Promise.all([
+    readRoutesFor(addresses, probes),
+    readKernelFile('/proc/net/fib_triestat', 1_000_000, formats.routingTables, probes),
+  ])
+  const refusing = routes.filter(({ device }) => device === undefined)
+  return {
+    find: makeRouter(routes),
+    // Each table has a title: `Main:`, `Local:`, `Id 100:` (fib_triestat_seq_show() in net/ipv4/fib_trie.c).
+    hasPolicies: tables.ok && /^Id \d/m.test(tables.value),
+    refusing: new Set(refusing.map(({ network }) => (network.includes(':') ? 6 : 4))),
+  }
+}
+
+/** States of neighbours that have answered, or that need not. `FAILED` may be from last week. */
+const present = ['REACHABLE', 'STALE', 'DELAY', 'PROBE', 'NOARP']
+
+/** Asks the kernel what it does with the packets of clients, and with the answers. */
+function makeAsker(
+  interfaces: readonly Interface[],
+  probes: Probes,
+  deadline: Deadline,
+): (question: Question) => Promise<Way> {
+  const asked = new Map<string, Promise<string | undefined>>()
+  let first: ReturnType<typeof readNeighbours> | undefined
+  const get = (words: readonly string[]): Promise<Outcome<Route>> =>
+    askIp(['-j', 'route', 'get', ...words], parseRouteGet, probes, deadline)
+
+  /**
+   * The state of a neighbour. If it is not known to be there, ping makes the kernel look for it. The kernel never looks for a
+   * permanent entry, so there only an answer counts.
+   */
+  const findNeighbour = async (address: string, device: string): Promise<string | undefined> => {
+    const find = async (all: ReturnType<typeof readNeighbours>) => {
+      const neighbours = await all
+      if (!neighbours.ok) return undefined
+      return neighbours.value.find(each => each.address === address && each.device === device)?.state
+    }
+    first ??= readNeighbours(probes, deadline)
+    const state = await find(first)
+    if (state !== undefined && present.includes(state)) return state
+    const target = address.startsWith('fe80') ? `${address}%${device}` : address
+    const reply = await probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline)
+    if (reply.ok && reply.value.received > 0) return 'REACHABLE'
+    return find(readNeighbours(probes, deadline))
+  }
+
+  return async question => {
+    const { client, served, link, isKnown, isTunnelled, waitsFor } = question
+    const vrf = interfaces.find(({ name }) => name === link)?.vrf
+    const setting = familyOf(served) === 6 ? undefined : await readSetting(link, 'rp_filter', probes)
+    const rpFilter = setting?.ok === true && effective(setting.value) > 0 ? setting.value : undefined
+    const isAsked = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
+    const [answer, arrival] = await Promise.all([
+      get([client, 'from', served]),
+      isAsked ? get([served, 'from', client, 'iif', link]) : undefined,
+    ])
+    const way = { ...question, arrival, rpFilter, vrf, answer }
+    const { device, gateway, type } = answer.ok ? answer.value : {}
+    if (device === undefined || type !== 'unicast') return way
+    const leaving = interfaces.find(({ name }) => name === device)
+    if (leaving !== undefined && (!isRunning(leaving) || leaving.kind === 'dummy'))
+      return { ...way, isDead: true }
+    // The client is there: its packets have just arrived. But if it waits, its MAC address may be wrong.
+    if (gateway === undefined && device === link && waitsFor === undefined) return way
+    const [hop, key] = [gateway ?? client, `${gateway ?? client} ${device}`] as const
+    const state = asked.get(key) ?? findNeighbour(hop, device)
+    asked.set(key, state)
+    return { ...way, nextHop: await state }
+  }
 }

@@ -6,17 +6,17 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '../../../kernel/commands.ts'
+import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/facts.ts'
 import { judgeSlowLink } from '../../../kernel/judge.ts'
-import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import { keepNetwork, setSysctls } from '../../../lasting.ts'
-import { impactOf } from '../../about.ts'
 import type { Target } from '../../facts.ts'
+import { impactOf } from '../../words.ts'
 import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 import { findGateway, judgeWays } from './ways.ts'
 
 /** Where packets stop on this host, in the order of their way. */
-export interface PathVerdict {
+interface PathVerdict {
   readonly arriving: readonly Finding[]
   readonly serving: readonly Finding[]
   readonly leaving: readonly Finding[]

@@ -3,7 +3,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap } from '../../../../probe/gaps.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { explainUnread } from '../../../packet-filter/unread.ts'
+import { explainUnread } from '../../../packet-filter/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type LocalFacts,
@@ -15,9 +15,9 @@ import {
 import { listVips } from '../../vips/vip-state.ts'
 import { countDropped, findPolicyRoutes, findSigns, isForwarding, selectLocal } from './signs.ts'
 
-export type Host = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
+type Host = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
 
-export interface Redirects {
+interface Redirects {
   /** The same targets, each with its redirect if it needs one. */
   readonly targets: readonly Target[]
   readonly doubt?: RedirectDoubt

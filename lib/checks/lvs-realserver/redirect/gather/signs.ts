@@ -13,7 +13,7 @@ import { failure } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readConntrack } from '../../../kernel/gather.ts'
-import type { Unread } from '../../../packet-filter/unread.ts'
+import type { Unread } from '../../../packet-filter/facts.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**

@@ -1,13 +1,57 @@
 import { type Action, fix } from '../../../../core/action.ts'
+import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { keepFilterRule } from '../../../lasting.ts'
-import type { Blockade } from '../../../packet-filter/packet-to-follow.ts'
-import { hintToPass, isManagedByFirewalld, isManagedByUfw } from '../../../packet-filter/words.ts'
+import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
+import {
+  describeRule,
+  hintToPass,
+  isManagedByFirewalld,
+  isManagedByUfw,
+  valuesOfStop,
+} from '../../../packet-filter/words.ts'
+import { type DirectorView, holdsVips } from '../../director-view.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
-import { type DirectorJourney, into } from '../packets-to-follow.ts'
+import { type DirectorJourney, into, listRemote } from '../packets-to-follow.ts'
+import { report } from '../rules.ts'
+import { aboutService, nameServices } from '../services.ts'
+
+/**
+ * Connection tracking forgets each packet that IPVS takes. It accepts an ACK as the start of a connection, but never a FIN.
+ * @param journeys those of services whose other packets pass the filter
+ */
+export function judgeClosing(
+  view: DirectorView,
+  ruleset: Ruleset,
+  journeys: readonly DirectorJourney[],
+  facts: PacketFilterFacts,
+): Finding[] {
+  const asksForState = ruleset.some(({ rules }) =>
+    rules.some(({ conditions }) => conditions.some(({ on }) => on === 'state' || on === 'any')),
+  )
+  if (facts.conntrack !== false || !asksForState) return []
+  // Connection tracking sees the answers of a service on this host. So at least one real server must be elsewhere.
+  const closing = journeys
+    .filter(({ kind, service }) => kind === 'next' && listRemote(service, facts).length > 0)
+    .map(each => ({ ...each, packet: { ...each.packet, states: ['invalid'], flags: ['fin', 'ack'] } }))
+    .filter(each => isLostByTracking(ruleset, each))
+  return findBlockades(ruleset, closing, each => nameServices([each])).map(blockade => {
+    const { stop, journeys: stopped } = blockade
+    const isServing = stopped.some(({ service }) => holdsVips(view, service.address))
+    const effect = isServing
+      ? 'their connections stay open'
+      : 'their connections will stay open after a failover'
+    const text = `the packet filter drops each FIN from clients of ${nameServices(stopped)}${describeRule(stop)}: ${effect}`
+    return report('firewall-drops-fin', text, {
+      about: joinAbout(stopped.map(({ service }) => aboutService(service))),
+      values: valuesOfStop(stop),
+      actions: hintForTracking(blockade, ruleset, facts),
+    })
+  })
+}
 
 /** The TCP packets to one address or network. Without ports: all of them. */
 interface Target {

@@ -1,0 +1,136 @@
+/** What the host and its network show about the troubles in the log. */
+
+import { familyOf } from '../../../../core/address.ts'
+import { formats } from '../../../../parsers/host/formats.ts'
+import { parseVrrpSockets } from '../../../../parsers/host/parse-sockets.ts'
+import type { Script } from '../../../../parsers/keepalived/model.ts'
+import type { Trouble } from '../../../../parsers/log/event.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { explainHiding, listProcesses } from '../../../../probe/host/processes.ts'
+import { readKernelFile } from '../../../../probe/host/sources.ts'
+import { findUnstarted, hasUnitFile, readServiceState } from '../../../../probe/host/systemd.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
+import type { LogFacts } from '../../log/facts.ts'
+import type { StoppedProgram, StuckInstance, VipElsewhere } from '../facts.ts'
+import { failedScriptsOf, findOtherVips } from '../vip-locations.ts'
+
+/** If many instances track the same script, a few of them show what happened. */
+const mostVips = 8
+/** The kernel looks for a neighbour for three seconds before ping reports that the host is unreachable. */
+const patience = 4
+
+/**
+ * Asks who answers for the VIPs of instances whose tracked scripts fail, one VIP of each, and for all VIPs of instances whose
+ * MASTER has other VIPs. A VIP on this host, also one on lo, always answers itself, so it is not asked.
+ */
+export async function findElsewhere(
+  { instances }: Pick<ExpectedFacts, 'instances'>,
+  { holdings }: NetworkFacts,
+  log: LogFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<VipElsewhere[]> {
+  const vips = instances.flatMap(instance => {
+    const isHere = instance.vips.some(({ address }) => holdings.some(holding => holding.address === address))
+    if (isHere) return []
+    // A link-local address also needs an interface.
+    const asked = instance.vips.flatMap(({ address }) => (address.startsWith('fe80:') ? [] : [address]))
+    if (findOtherVips(instance, log) !== undefined) return asked
+    return failedScriptsOf(instance, log).length > 0 ? asked.slice(0, 1) : []
+  })
+  return Promise.all(vips.slice(0, mostVips).map(address => askFor(address, probes, deadline)))
+}
+
+async function askFor(address: string, probes: Probes, deadline: Deadline): Promise<VipElsewhere> {
+  const request = { target: address, packets: 1, interval: 1, seconds: patience, size: 56 }
+  const ping = await probes.ping(request, deadline)
+  if (!ping.ok) return { address, answeredBy: 'unknown' }
+  if (ping.value.received > 0) return { address, answeredBy: 'another host' }
+  // A packet filter on the director that has the VIP may report the same, but from the VIP itself.
+  const isMissing = ping.value.notices.some(
+    ({ from, text }) =>
+      from !== address && /^Destination (?:Host Unreachable|unreachable: Address unreachable)/.test(text),
+  )
+  return { address, answeredBy: isMissing ? 'nobody' : 'unknown' }
+}
+
+const mostScripts = 5
+
+/** Commands that only ask whether a program runs. */
+const forProcess = /^(?:killall -0|pkill -0(?: -x)?|pgrep(?: -x)?|pidof(?: -[sq])*) (\w[\w.-]{0,39})$/
+const forUnit = /^systemctl(?: -q| --quiet)? is-active(?: -q| --quiet)? (\w[\w.@-]{0,59}?)(?:\.service)?$/
+
+/**
+ * The programs that failed scripts look for, if they really do not run. Such a script also fails if its user may not send
+ * the signal, or if the name is wrong.
+ */
+export async function findStoppedPrograms(
+  scripts: readonly Script[],
+  lasting: readonly Trouble[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<StoppedProgram[] | undefined> {
+  const failed = new Set(lasting.flatMap(({ id, subject }) => (id === 'script-failed' ? subject : [])))
+  const found: StoppedProgram[] = []
+  for (const { name: script = '', words } of scripts
+    .filter(({ name }) => failed.has(name))
+    .slice(0, mostScripts)) {
+    const command = [words[0]?.split('/').at(-1), ...words.slice(1)].join(' ')
+    const [, program] = forProcess.exec(command) ?? []
+    const [, unit] = forUnit.exec(command) ?? []
+    if (program !== undefined && (await isAbsent(program, probes)))
+      found.push({ script, program, hasUnit: await hasUnitFile(`${program}.service`, probes) })
+    const state = unit === undefined ? undefined : await readServiceState(`${unit}.service`, probes, deadline)
+    if (unit !== undefined && state?.ok && ['inactive', 'failed'].includes(state.value))
+      found.push({ script, program: unit, hasUnit: true })
+  }
+  const withUnits = found.map(async each => {
+    const unstarted = each.hasUnit
+      ? await findUnstarted(`${each.program}.service`, false, probes, deadline)
+      : undefined
+    return { ...each, ...(unstarted && { unstarted }) }
+  })
+  return found.length === 0 ? undefined : Promise.all(withUnits)
+}
+
+async function isAbsent(program: string, probes: Probes): Promise<boolean> {
+  const processes = await listProcesses(probes)
+  if (!processes.ok || (await explainHiding(probes)) !== undefined) return false
+  // The kernel keeps 15 characters of a name.
+  return !processes.value.some(({ name, state }) => state !== 'Z' && name.includes(program.slice(0, 15)))
+}
+
+/** Milliseconds that keepalived gets to open its sockets. The log is exact to a second. */
+const settling = 2_000
+
+/** Finds instances that are BACKUP on an interface that was deleted and created again, but that have no socket for adverts. */
+export async function findStuck(
+  instances: readonly ExpectedInstance[],
+  log: LogFacts,
+  now: number,
+  probes: Probes,
+): Promise<StuckInstance[]> {
+  const deletions = (log.lasting ?? []).filter(({ id }) => id === 'link-deleted')
+  const stuck: StuckInstance[] = []
+  for (const { name, interface: device, ownInterface, source, group, peers = [] } of instances) {
+    const deleted =
+      deletions.find(({ subject }) => subject === device) ??
+      deletions.find(({ subject }) => subject === ownInterface)
+    const { last } = log.instances.find(({ instance }) => instance === name) ?? {}
+    if (deleted?.subject === undefined || last?.to !== 'BACKUP' || now - last.time < settling) continue
+    const file: string = familyOf(group ?? peers[0] ?? '') === 6 ? 'raw6' : 'raw'
+    const table = await readKernelFile(`/proc/net/${file}`, 1_000_000, formats.sockets, probes)
+    if (table.ok && lacksSocket(parseVrrpSockets(table.value), group === undefined ? source : undefined))
+      stuck.push({ instance: name, device: deleted.subject, deleted: deleted.time })
+  }
+  return stuck
+}
+
+/** The table does not show interfaces. So the sockets of other instances can only be told apart by unicast_src_ip. */
+function lacksSocket(addresses: readonly string[], source: string | undefined): boolean {
+  const isBound = (address: string): boolean => address !== '0.0.0.0' && address !== '::'
+  return (
+    addresses.length === 0 || (source !== undefined && addresses.some(isBound) && !addresses.includes(source))
+  )
+}

@@ -1,0 +1,26 @@
+import { familyOf, parseAddress } from '../../../core/address.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { Target } from '../facts.ts'
+
+/** If no address is known, it is IPv4. */
+export function listBehindNat(targets: readonly Target[], family: 4 | 6): Target[] {
+  return targets.filter(
+    ({ method, vip = '', rip = vip }) => method === 'NAT' && (parseAddress(rip)?.family ?? 4) === family,
+  )
+}
+
+/** A gateway is in a network of the real server; one of IPv6 may be link-local. */
+export function listReachable(
+  gateways: readonly string[],
+  served: readonly Target[],
+  family: 4 | 6,
+  interfaces: readonly Interface[],
+): string[] {
+  const rips = new Set(served.flatMap(({ rip }) => rip ?? []))
+  const own = interfaces.flatMap(each => each.addresses.filter(({ address }) => rips.has(address)))
+  const isNear = (gateway: string) => own.some(({ address, prefix }) => isInSubnet(gateway, address, prefix))
+  return gateways.filter(
+    each => familyOf(each) === family && (rips.size === 0 || /^fe[89ab]/.test(each) || isNear(each)),
+  )
+}
