@@ -4,7 +4,6 @@ import { file, text } from '../runtime/cli/option-types.ts'
 /** A keepalived.conf, as for keepalived -f. */
 export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
 
-/** The pid file of a keepalived. */
 export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
 
 /** The id that selects lines with `@ID`, as for keepalived -i. */
@@ -38,7 +37,6 @@ export function configOptionsFor(section: string, help: string) {
   } as const
 }
 
-/** The problem if there is an id without a file, as a sentence. */
 export function checkConfigId(options: {
   readonly config: string | undefined
   readonly 'config-id': string | undefined

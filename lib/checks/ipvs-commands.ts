@@ -41,14 +41,9 @@ export function putServer(
   letter: '-a' | '-e',
   service: Service,
   name: string,
-  {
-    method,
-    tunnel,
-    weight,
-    upper,
-    lower,
-  }: Pick<RealServer, 'method' | 'tunnel' | 'weight' | 'upper' | 'lower'>,
+  server: Pick<RealServer, 'method' | 'tunnel' | 'weight' | 'upper' | 'lower'>,
 ): string {
+  const { method, tunnel, weight, upper, lower } = server
   const forward = { DR: '-g', NAT: '-m', TUN: '-i' }[method]
   const words = [`ipvsadm ${letter} ${nameTarget(service)} -r ${name} ${forward} -w ${weight}`]
   if (tunnel !== undefined) words.push(`--tun-type ${tunnel.type}`)

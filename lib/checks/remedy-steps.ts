@@ -76,8 +76,3 @@ export const whoMayRead: Step = {
   run: 'namei -l /etc/keepalived/keepalived.conf',
   text: 'Find the folder or file that is missing, or that the user of the check cannot open.',
 }
-
-export const showGlobalAddresses: Step = {
-  run: 'ip -br address',
-  text: 'Each interface, its state and its addresses.',
-}

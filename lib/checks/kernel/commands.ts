@@ -4,7 +4,6 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { sysctlName } from '../../parsers/host/arp-settings.ts'
 import type { Setting } from '../lasting.ts'
 
-/** Doubles the connection tracking table. */
 export function largerConntrack(limit: number): Setting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]
 }

@@ -148,7 +148,6 @@ export function isWithoutModule({ facts, expected }: DirectorView): boolean {
   return facts.ipvs?.ok === true && facts.ipvs.value.noModule && (expected?.virtualServers ?? 0) > 0
 }
 
-/** The hint that leads to the network namespace of IPVS. */
 export function hintToEnter({ expected, keepalived }: DirectorView): Action[] {
   const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
   const enter =

@@ -20,7 +20,7 @@ import { findLosses } from '../kernel/losses.ts'
 import type { FirewallFacts } from '../packet-filter/facts.ts'
 import { mayReadPacketFilter, readPacketFilter } from '../packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
-import { findOriginal, findOtherConfig, gatherExpected, isNewer } from './daemon/gather/expected.ts'
+import { findOriginal, findOtherConfig, gatherExpected } from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import type { LocalFacts } from './facts.ts'
@@ -61,10 +61,8 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
 
 async function readLocal(options: DirectorOptions, probes: Probes, deadline: Deadline): Promise<LocalFacts> {
   const pidFile = options['pid-file']
-  const located = await locateConfig(
-    { config: options.config, configId: options['config-id'], pidFile },
-    probes,
-  )
+  const given = { config: options.config, configId: options['config-id'], pidFile }
+  const located = await locateConfig(given, probes)
   const config = located.ok ? located.value.path : usual.config
   const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
   const { expected, read, judged } = await gatherExpected(located, isPrivileged, probes, deadline)
@@ -113,34 +111,28 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     running && located.ok ? await findSecondKeepalived(located.value, running, probes, deadline) : undefined
   // If both manage the same VIPs, the lines of both explain what happens.
   const isBeside = rivals?.others.every(({ shared }) => !shared?.ok || shared.value.length === 0) === true
-  const owner = {
-    running,
-    manager,
-    sharedSince: running?.contained || isBeside ? started : undefined,
-  }
+  const owner = { running, manager, sharedSince: running?.contained || isBeside ? started : undefined }
   // Until the user selects one of several keepaliveds, each log may be the wrong one.
   const isAmbiguous = !located.ok && running !== undefined && running.others.length > 0
+  const modified = known?.newest?.modified
+  const isChanged = modified !== undefined && started !== undefined && modified > started
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded] = await Promise.all([
     options['no-log'] || isAmbiguous
       ? undefined
       : gatherLog(options, present, started, owner, lastRun, selectAdopted, probes, deadline).then(addFiles),
-    isNewer(known, started) && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
+    isChanged && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
   ])
   const canAsk = running !== undefined && vrrp === undefined && known !== undefined
   const isFiltered = known !== undefined && (known.virtualServers > 0 ? table : vrrp) === undefined
   const hasServers = known === undefined || known.virtualServers > 0
+  const scripts = running?.contained ? [] : (read?.model.scripts ?? [])
   const [elsewhere, senders, stopped, stuck] =
     canAsk && network.ok && log?.ok === true
       ? await Promise.all([
           findElsewhere(known, network.value, log.value, probes, deadline),
           askSenders(known, network.value, log.value, probes, deadline),
-          findStoppedPrograms(
-            running.contained ? [] : (read?.model.scripts ?? []),
-            log.value.lasting ?? [],
-            probes,
-            deadline,
-          ),
+          findStoppedPrograms(scripts, log.value.lasting ?? [], probes, deadline),
           findStuck(instances, log.value, now, probes),
         ])
       : []

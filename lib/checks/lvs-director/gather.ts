@@ -3,7 +3,6 @@ import type { Probes } from '../../probe/probes.ts'
 import type { DirectorFacts } from './facts.ts'
 import type { DirectorOptions } from './options.ts'
 
-/** Reads the director itself, or with -H asks it from the monitoring host. */
 export async function gatherDirector(
   options: DirectorOptions,
   probes: Probes,

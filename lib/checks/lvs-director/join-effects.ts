@@ -18,11 +18,8 @@ export function joinEffects(findings: readonly Finding[], apart: readonly string
   const causes = new Map(problems.map(effect => [effect, problems.find(cause => doesExplain(cause, effect))]))
   const rootOf = (finding: Finding, seen: readonly Finding[] = []): Finding => {
     const cause = causes.get(finding)
-    return cause === undefined
-      ? finding
-      : seen.includes(cause)
-        ? (seen[0] ?? finding)
-        : rootOf(cause, [...seen, finding])
+    if (cause === undefined) return finding
+    return seen.includes(cause) ? (seen[0] ?? finding) : rootOf(cause, [...seen, finding])
   }
   const byRoot = Map.groupBy(findings, each => rootOf(each))
   return findings.flatMap(each => {

@@ -22,7 +22,6 @@ import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instan
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
 import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
 
-/** The verdict on a director, seen from itself or from the monitoring host. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
   if (facts.local !== undefined) return fitHints(judgeLocal(facts.local, options), findManager(facts.local))

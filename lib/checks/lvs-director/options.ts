@@ -166,7 +166,6 @@ export const directorIdle: readonly Idle<DirectorOptions>[] = [
   },
 ]
 
-/** What is wrong with these options together, in one sentence. */
 export function validateDirector(options: DirectorOptions): string | undefined {
   if (options.hostname !== undefined) return validateRemote(options)
   if (options.port !== undefined) return '-p requires -H ADDRESS'

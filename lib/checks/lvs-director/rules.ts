@@ -7,7 +7,6 @@ import { filterRules } from './packet-filter/rules.ts'
 import { pathRules } from './path/rules.ts'
 import { rolesRules } from './roles/rules.ts'
 
-/** What check_lvs_director reports. */
 export const directorRules = {
   ...daemonRules,
   ...rolesRules,

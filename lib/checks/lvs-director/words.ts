@@ -1,6 +1,7 @@
 import { type Command, daemon, joinCommands, repeatFor } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
@@ -71,13 +72,13 @@ export function additionCommand(vips: readonly ExpectedVip[], usual: string | un
   })
 }
 
-function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'>>(
+export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'>>(
   vips: readonly Vip[],
   write: (vip: Vip, word: string) => string,
 ): string {
   const spell = ({ address, prefix }: Vip) => `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)}`
-  const alike = [...Map.groupBy(vips, each => write(each, '')).values()]
-  return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0] as Vip, word))))
+  const alike = groupAlike(vips, each => write(each, ''))
+  return joinCommands(alike.map(same => repeatFor(same.map(spell), word => write(same[0], word))))
 }
 
 export function describeLeaderHint(script: string): string {

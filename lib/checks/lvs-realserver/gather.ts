@@ -33,7 +33,6 @@ export function isAskedTwice(line: string): boolean {
   return ['tc qdisc show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
 }
 
-/** Reads the facts on the real server itself, or with -H from the monitoring host. */
 export async function gatherRealServer(
   options: RealServerOptions,
   probes: Probes,
@@ -43,19 +42,15 @@ export async function gatherRealServer(
     const { gatherOnDirector } = await import('./on-director/gather.ts')
     return { local: await gatherOnDirector(options, shareCommands(probes, isAskedTwice), deadline) }
   }
-  if (options.hostname === undefined) {
-    const local = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
-    if (options['vip-script'] === undefined) return { local }
-    const { gatherScript } = await import('./vip-script/gather.ts')
-    return {
-      local: {
-        ...local,
-        script: await gatherScript(options['vip-script'], options.backup, probes, deadline),
-      },
-    }
+  if (options.hostname !== undefined) {
+    const { gatherRemote } = await import('./from-outside/gather.ts')
+    return { remote: await gatherRemote(options, probes, deadline) }
   }
-  const { gatherRemote } = await import('./from-outside/gather.ts')
-  return { remote: await gatherRemote(options, probes, deadline) }
+  const local = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
+  if (options['vip-script'] === undefined) return { local }
+  const { gatherScript } = await import('./vip-script/gather.ts')
+  const script = await gatherScript(options['vip-script'], options.backup, probes, deadline)
+  return { local: { ...local, script } }
 }
 
 async function gatherLocal(

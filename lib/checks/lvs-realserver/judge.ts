@@ -1,8 +1,7 @@
 import { familyOf } from '../../core/address.ts'
-import { type Finding, joinAlike } from '../../core/finding.ts'
-import type { RuleId } from '../../core/rule.ts'
-import { count } from '../../core/text.ts'
+import type { Finding } from '../../core/finding.ts'
 import { judgeLosses } from '../kernel/judge.ts'
+import { isFullyRead } from '../packet-filter/facts.ts'
 import { isAwaited, isBalancedHere, judgeDirectorLoop, spareClients } from './also-director/judge.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportStandby, reportUnreadable } from './expected/judge.ts'
@@ -16,7 +15,13 @@ import type { RealServerOptions } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge.ts'
 import { judgePath } from './path/judge/judge.ts'
 import { judgeHalfOpen } from './path/judge/ways.ts'
-import { judgeBacklog, judgeClosedPorts, judgeQueues, judgeUnreadableSockets } from './service/judge.ts'
+import {
+  joinServices,
+  judgeBacklog,
+  judgeClosedPorts,
+  judgeQueues,
+  judgeUnreadableSockets,
+} from './service/judge.ts'
 import { findListening } from './service/listening.ts'
 import { summarize } from './summary.ts'
 import { adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
@@ -26,7 +31,6 @@ import { belongsHere, isInUse, listVips, type Vip } from './vips/vip-state.ts'
 
 const noGateway: GatewayVerdict = { findings: [], words: [], details: [] }
 
-/** The verdict on a real server, on itself or from the monitoring host. */
 export function judgeRealServer(facts: RealServerFacts, options: RealServerOptions): Finding {
   if (facts.local === undefined) return judgeRemote(facts.remote, options)
   return (facts.local.ownVips === undefined ? judgeLocal : judgeOnDirector)(facts.local, options)
@@ -81,8 +85,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ...judgePacketFilter(targets, facts, options),
     ...judgeLoad(facts, load),
   ]
-  const isFilterKnown = facts.firewall !== 'not asked' && facts.firewall.ok && !facts.firewall.value.gap
-  if (problems.length === 0 && isFilterKnown) problems.push(...judgeHalfOpen(path?.ways))
+  if (problems.length === 0 && isFullyRead(facts.firewall)) problems.push(...judgeHalfOpen(path?.ways))
   const script = judgeScript(facts.script, options)
   problems.push(...script.filter(({ state }) => state !== 'OK'))
   return summarize({
@@ -96,11 +99,4 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     passed: script.filter(({ state }) => state === 'OK'),
     problems: joinServices(problems),
   })
-}
-
-/** A stopped service, or a drained real server, usually concerns several VIPs. */
-function joinServices(problems: readonly Finding[]): Finding[] {
-  const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
-  const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
-  return joinAlike(problems, keyOf, number => `the same for ${count(number, 'more VIP')}`)
 }

@@ -17,7 +17,6 @@ import { tunnelRemedies } from './tunnel/remedies.ts'
 import { scriptRemedies } from './vip-script/remedies.ts'
 import { vipRemedies } from './vips/remedies.ts'
 
-/** From each alarm of check_lvs_realserver to its remedy. */
 export const realServerRemedies = {
   ...interfaceRemedies,
   ...vipRemedies,

@@ -16,7 +16,6 @@ import { tunnelRules } from './tunnel/rules.ts'
 import { scriptRules } from './vip-script/rules.ts'
 import { vipRules } from './vips/rules.ts'
 
-/** All rules of check_lvs_realserver. */
 export const realServerRules = {
   ...interfaceRules,
   ...vipRules,

@@ -28,7 +28,6 @@ interface Judged {
   readonly passed: readonly Finding[]
 }
 
-/** The whole verdict: problems, or one sentence if all is well; with metrics and details. */
 export function summarize(judged: Judged): Finding {
   const { facts, targets, vips, ports, load, usesGatewayVip, notes, problems, passed } = judged
   const hasRoutes = vips.every(({ route }) => route !== 'unknown')
@@ -94,7 +93,6 @@ function describeVip(vip: Vip, ports: readonly Listening[]): string {
   return [`${vip.address} (${methods}) is ${spell(describeLocation(locateVip(vip)))}`, ...own].join(', ')
 }
 
-/** VIPs in the same place are named together. */
 function describeLocations(vips: readonly Vip[]): Phrase[] {
   return groupByProblem(vips.map(vip => ({ thing: vip.address, problem: locateVip(vip) }))).map(
     ({ things, problem }) => say`${withVerb(things)} ${describeLocation(problem)}`,

@@ -57,11 +57,13 @@ export function aboutTargets(targets: readonly Target[]): About {
     method === 'NAT' && rip === undefined ? undefined : vip,
   )
   const services = targets.map(({ method, vip, service }) =>
-    method === 'NAT' || vip === undefined || service === undefined
-      ? undefined
-      : formatService({ kind: 'address', family: familyOf(vip), address: vip, ...service }),
+    method === 'NAT' || vip === undefined || service === undefined ? undefined : keyOfService(vip, service),
   )
   return { vips: ifComplete(vips), services: ifComplete(services) }
+}
+
+export function keyOfService(vip: string, { protocol, port }: ServicePort): string {
+  return formatService({ kind: 'address', family: familyOf(vip), address: vip, protocol, port })
 }
 
 function ifComplete(names: readonly (string | undefined)[]): string[] | undefined {

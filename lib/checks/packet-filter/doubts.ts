@@ -3,7 +3,7 @@ import { formatCount } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Doubt, findDoubt, isDropped, mayBeUntracked } from '../../parsers/firewall/doubt.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
-import { type Condition, programIn, type Ruleset } from '../../parsers/firewall/ruleset.ts'
+import { type Chain, type Condition, programIn, type Ruleset } from '../../parsers/firewall/ruleset.ts'
 import { walkLimits } from '../../parsers/firewall/walk.ts'
 import { type Noting, noteGap } from '../../probe/gaps.ts'
 import { failure } from '../../probe/outcome.ts'
@@ -76,8 +76,7 @@ function noteRule({ chain, rule, exceeded }: Doubt, packet: Packet, probes: Noti
     exceeded === undefined
       ? `the check cannot tell whether ${namePackets(packet)} pass ${kind}${place}`
       : `${namePackets(packet)} exceed the limit of ${formatCount(walkLimits[exceeded])} ${counted[exceeded]} in ${place}`
-  return noteGap('a part of the packet filter', failure('malformed', text, hintToList({ chain })), probes)
-    .text
+  return noteGap('a part of the packet filter', failure('malformed', text, hintToList(chain)), probes).text
 }
 
 function namePackets({ protocol, address, port, sourcePort }: Packet): string {
@@ -86,7 +85,7 @@ function namePackets({ protocol, address, port, sourcePort }: Packet): string {
   return `${protocol.toUpperCase()} packets${to === '' ? '' : ` to ${to}`}`
 }
 
-function hintToList({ chain }: Doubt): Action[] {
+function hintToList(chain: Chain): Action[] {
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   const name = quoteWord(chain.name)
   const commands: Readonly<Record<string, string>> = {

@@ -10,6 +10,10 @@ export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
  */
 export type Unread = 'likely' | 'possible'
 
+export function isFullyRead(firewall: FirewallFacts): boolean {
+  return firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined
+}
+
 const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
 
 /** Why the check does not know all rules. */

@@ -3,7 +3,7 @@ import { formatCount, limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type Noting, noteGap } from '../../probe/gaps.ts'
 import type { FirewallReading } from '../../probe/host/firewall.ts'
-import { failure, success } from '../../probe/outcome.ts'
+import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FirewallFacts } from './facts.ts'
 import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
@@ -23,11 +23,8 @@ export async function readPacketFilter(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirewallFacts> {
-  const firewall = await (await import('../../probe/host/firewall.ts')).readFirewall(
-    probes,
-    deadline,
-    usesIpv6,
-  )
+  const { readFirewall } = await import('../../probe/host/firewall.ts')
+  const firewall = await readFirewall(probes, deadline, usesIpv6)
   const problem = firewall.ok ? firewall.value.gap : firewall
   // With --firewall, a rule reports it.
   if (problem !== undefined && !isWanted)
@@ -48,19 +45,18 @@ export async function gatherPacketFilter(
 
 /** Only the rules that may matter for these packets: a packet filter may have thousands. */
 export async function trimPacketFilter(
-  firewall: FirewallFacts,
+  reading: FirewallReading,
   journeys: readonly Journey[],
   probes: Noting,
-): Promise<FirewallFacts> {
-  if (firewall === 'not asked' || !firewall.ok) return firewall
+): Promise<FirewallReading> {
   const { trimRuleset } = await import('../../parsers/firewall/trim.ts')
-  const ruleset = trimRuleset(firewall.value.ruleset, listPackets(journeys))
+  const ruleset = trimRuleset(reading.ruleset, listPackets(journeys))
   if (isTooLong(ruleset, journeys)) {
     const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
     const hint = [fix('Replace long lists of rules with sets')]
     noteGap('a part of the packet filter', failure('malformed', text, hint), probes)
   }
-  return addDoubt({ ...firewall.value, ruleset }, journeys, probes)
+  return addDoubt({ ...reading, ruleset }, journeys, probes)
 }
 
 /** A rule that the check does not understand must not end as a plain OK. */
@@ -68,7 +64,7 @@ export async function addDoubt(
   reading: FirewallReading,
   journeys: readonly Journey[],
   probes: Noting,
-): Promise<FirewallFacts> {
+): Promise<FirewallReading> {
   const doubt = (await import('./doubts.ts')).noteDoubt(reading.ruleset, journeys, probes)
-  return success(doubt === undefined ? reading : { ...reading, doubt })
+  return doubt === undefined ? reading : { ...reading, doubt }
 }

@@ -122,8 +122,7 @@ export function reportUnreadable(
   if (state.findLast(({ rule }) => rule === 'firewall-unreadable')?.state !== 'OK')
     return report('firewall-unreadable', `the packet filter rules are unknown: ${text}`, { actions: hint })
   const actions = hint.slice(0, 1)
-  const sentence: string = [`the packet filter was not checked: ${text}`, ...actions.map(spellAction)].join(
-    '. ',
-  )
-  return { ...report('firewall-unreadable', sentence, { actions }), state: 'OK', clients: 'nothing yet' }
+  const sentences = [`the packet filter was not checked: ${text}`, ...actions.map(spellAction)]
+  const finding = report('firewall-unreadable', sentences.join('. '), { actions })
+  return { ...finding, state: 'OK', clients: 'nothing yet' }
 }

@@ -90,7 +90,6 @@ function adviseUfw({ chain, rule }: FilterPosition): Action[] {
   return [fix('Remove the rule', commands.join('; ')), orElse(byNumber)]
 }
 
-/** The zone of firewalld that has this chain. */
 export function findZoneOf({ name }: Pick<Chain, 'name'>): string | undefined {
   return /^(?:[a-z]+_)?(?:IN|FWD|PRE)_(?!policy_)(.+?)(?:_(?:pre|log|deny|allow|post))?$/.exec(name)?.[1]
 }

@@ -47,7 +47,6 @@ export function findBlockades<J extends Journey>(
   return [...found.values()]
 }
 
-/** Whether one of the packets meets more rules than the check follows. */
 export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boolean {
   return (
     countReachable(ruleset) > limits.metRules &&

@@ -3,7 +3,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural, shorten } from '../../core/text.ts'
 import type { Values } from '../../core/values.ts'
 import { describeRule as summarizeRule } from '../../parsers/firewall/describe-rule.ts'
-import type { Stop } from '../../parsers/firewall/follow.ts'
+import type { FilterPosition, Stop } from '../../parsers/firewall/follow.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Rule, removalOf } from '../../parsers/firewall/ruleset.ts'
 import { keepFilterRule } from '../lasting.ts'
@@ -25,12 +25,10 @@ export function describeRule(stop: Stop): string {
   return clients.length === 0 ? rule : ` for ${who}${rule}`
 }
 
-/** The values of a finding about a stop. */
 export function valuesOfStop(stop: Stop): Values {
   return { [stop.isMissing ? 'chain' : 'filterRule']: nameRule(stop), how: stop.how, to: stop.to }
 }
 
-/** The id of the rule that reports a stop. */
 export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses' {
   return isMissing ? 'firewall' : 'firewall-refuses'
 }
@@ -40,13 +38,10 @@ export function variantOfStop({ chain, rule }: Stop): 'keepalived' | undefined {
   return rule !== undefined && findOwner({ chain, rule }) === 'keepalived' ? 'keepalived' : undefined
 }
 
-export function hintToRaise({ chain, rule }: { readonly chain: Chain; readonly rule: Rule }): Action[] {
+export function hintToRaise({ chain, rule }: FilterPosition): Action[] {
   const owner = findOwner({ chain, rule })
-  return [
-    fix(
-      `Raise the limit of this rule${owner === undefined ? '' : ` in ${owner}`}: ${nameContent(chain, rule)}`,
-    ),
-  ]
+  const place = owner === undefined ? '' : ` in ${owner}`
+  return [fix(`Raise the limit of this rule${place}: ${nameContent(chain, rule)}`)]
 }
 
 /** nft and tc change a rule by its number. */
@@ -63,17 +58,14 @@ export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): stri
 /** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */
 export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): Action[] {
   const { chain, rule, isMissing } = stop
-  if (!isMissing && rule !== undefined)
-    return (
-      adviseOwner({ chain, rule }, packets[0]) ?? [
-        keepFilterRule(fix('Remove the rule', removalOf(chain, rule))),
-      ]
-    )
-  return [allow(chain, packets)]
+  if (isMissing || rule === undefined) return [allow(chain, packets)]
+  const byOwner = adviseOwner({ chain, rule }, packets[0])
+  return byOwner ?? [keepFilterRule(fix('Remove the rule', removalOf(chain, rule)))]
 }
 
 function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
-  const [{ protocol, port }] = packets
+  const [packet] = packets
+  const { protocol, port } = packet
   const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
@@ -87,7 +79,6 @@ function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
     ].join(' ')
     return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
   }
-  const [packet] = packets
   const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
   const command =
     program === 'nft'

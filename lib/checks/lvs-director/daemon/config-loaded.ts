@@ -9,10 +9,9 @@ import type { LogFacts } from '../log/facts.ts'
 export type Loaded = 'yes' | 'soon' | 'no' | 'unknown'
 
 /** The facts that show it. */
-type LoadFacts = Pick<LocalFacts, 'now' | 'uptime' | 'keepalived' | 'manager'> & {
+type LoadFacts = Pick<LocalFacts, 'now' | 'uptime' | 'keepalived' | 'manager' | 'reloaded'> & {
   readonly expected: Outcome<Pick<ExpectedFacts, 'newest'>>
   readonly log?: Outcome<Pick<LogFacts, 'reloads' | 'knowsKeepalived' | 'completeSince'>>
-  readonly reloaded?: LocalFacts['reloaded']
 }
 
 /** The start time of a process is exact to a tick, a time in the log to a second. */
@@ -43,11 +42,8 @@ export function listLoads({ log, reloaded, ...facts }: LoadFacts): number[] {
 }
 
 /** When keepalived was started, in milliseconds since the epoch; undefined if it does not run or its start is unknown. */
-export function findStartTime({
-  now,
-  uptime,
-  keepalived,
-}: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>): number | undefined {
+export function findStartTime(facts: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>): number | undefined {
+  const { now, uptime, keepalived } = facts
   if (!uptime.ok || !keepalived.ok || keepalived.value.running === undefined) return undefined
   return now - (uptime.value - keepalived.value.running.parent.started) * 1000
 }

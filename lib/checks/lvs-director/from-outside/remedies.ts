@@ -3,7 +3,6 @@ import { install } from '../../../core/systems.ts'
 import { onEachSystem } from '../../remedy-steps.ts'
 import type { fromOutsideRules } from './rules.ts'
 
-/** Problems that the monitoring host finds with -H. */
 export const remoteRemedies = {
   'host-down': {
     means:

@@ -51,12 +51,8 @@ export async function gatherSyncDaemons(
   probes: Probes,
 ): Promise<Outcome<readonly SyncRole[]>> {
   const net = pid === undefined ? '/proc/net' : `/proc/${pid}/net`
-  const content = await readKernelFile(
-    `${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`,
-    socketLimit,
-    formats.sockets,
-    probes,
-  )
+  const path = `${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`
+  const content = await readKernelFile(path, socketLimit, formats.sockets, probes)
   return content.ok ? success(findSyncDaemons(content.value, group, port)) : content
 }
 

@@ -5,7 +5,6 @@ import type { ipvsRules } from './rules.ts'
 
 export const makeLasting = { text: 'Add the same line to /etc/sysctl.d/lvs.conf on both directors.' } as const
 
-/** Problems with IPVS and the kernel settings that it needs. */
 export const ipvsRemedies = {
   'ip-vs-missing': {
     means: 'The kernel does not forward connections. If this director has the VIPs, all services are down.',

@@ -1,4 +1,5 @@
 import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Cause } from '../../../parsers/log/event.ts'
 
@@ -13,8 +14,8 @@ export function countCauses<T extends Cause>(
   causes: readonly T[],
   keyOf: (cause: T) => string = ({ text }) => text,
 ): Counted<T>[] {
-  return [...Map.groupBy(causes.toReversed(), each => keyOf(each)).values()]
-    .flatMap(same => same.slice(0, 1).map(newest => ({ ...newest, times: same.length })))
+  return groupAlike(causes.toReversed(), each => keyOf(each))
+    .map(same => ({ ...same[0], times: same.length }))
     .toSorted((one, other) => other.times - one.times)
 }
 
@@ -40,11 +41,9 @@ export function joinClauses(clauses: readonly string[]): string {
 
 const readLog = daemon.log('-n 100')
 
-/** What to do about the cause of a role that comes and goes. */
 export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device = 'any'): Action[] {
   // Nagios removes quotes from a notification, so a dot stands for the blank.
   const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
-  const findStarter = look('Find out what stops or reloads keepalived', readLog)
   switch (kind) {
     case 'script':
       return [
@@ -63,7 +62,7 @@ export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>,
       return [look('Find out who removes it', 'journalctl -u systemd-networkd -u NetworkManager -n 50')]
     case 'stop':
     case 'reload':
-      return [findStarter]
+      return [look('Find out what stops or reloads keepalived', readLog)]
     case 'crash':
       return [look('Find out why it ends', [readLog, 'dmesg -T'])]
     case 'stall':

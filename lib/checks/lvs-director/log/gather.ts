@@ -48,12 +48,8 @@ export async function gatherLog(
   const since = Math.min(from, (started ?? from) - 5_000)
   const { log: file } = options
   const { running } = owner
-  const reading = await readLogOf(
-    owner,
-    { since, needed: from, kernel: true, file, lastRun },
-    probes,
-    deadline,
-  )
+  const request = { since, needed: from, kernel: true, file, lastRun }
+  const reading = await readLogOf(owner, request, probes, deadline)
   if (!reading.ok) return reading
   if (file !== undefined) noteLateFile(reading.value, Math.max(from, started ?? present.now), probes)
   const silence = await explainSilence(reading.value, running, started, probes, deadline)
@@ -158,10 +154,8 @@ function findFlappingServers(changes: readonly ServerChange[]): FlappingServer[]
     /^\[([^\]]+)\]/.exec(first?.server ?? '')?.[1] ?? first?.server ?? ''
   const hosts = [...Map.groupBy(restless, addressOf)].map(([address, services]) => {
     const [most = []] = services.toSorted((one, other) => other.length - one.length)
-    const causes = countCauses(
-      most.flatMap(({ cause }) => cause ?? []),
-      describeCause,
-    ).slice(0, keptCauses)
+    const failures = most.flatMap(({ cause }) => cause ?? [])
+    const causes = countCauses(failures, describeCause).slice(0, keptCauses)
     return {
       address,
       removals: most.length,
@@ -181,10 +175,9 @@ export function describeLastRun(
   const { running } = keepalived.value
   if (running === undefined)
     return uptime.ok ? { pids: [], since: now - uptime.value * 1000, isSearched: true } : undefined
+  const processes = [running.parent, ...running.children.filter(({ role }) => role === 'vrrp')]
   return {
-    pids: [running.parent, ...running.children.filter(({ role }) => role === 'vrrp')].map(
-      ({ pid }) => running.ownPids?.[pid] ?? pid,
-    ),
+    pids: processes.map(({ pid }) => running.ownPids?.[pid] ?? pid),
     since: 0,
     // Only the log shows the state of a tracker. Without one, the search is not worth its time.
     isSearched: instances.some(

@@ -49,12 +49,11 @@ export function listPeers(instance: ExpectedInstance, network: NetworkFacts | un
   return (instance.peers ?? []).filter(peer => peer !== instance.source && !own?.includes(peer))
 }
 
-/** The multicast adverts that an instance receives from each of these senders. */
 export function listAdvertsFrom(senders: readonly string[], instance: ExpectedInstance): AdvertJourney[] {
   if (instance.group === undefined) return []
   return listAdverts(instance, 'in', undefined).flatMap(journey =>
     senders
-      .filter(sender => sender.includes(':') === (journey.packet.family === 6))
+      .filter(sender => familyOf(sender) === journey.packet.family)
       .map(source => ({ ...journey, packet: { ...journey.packet, source } })),
   )
 }
@@ -72,5 +71,5 @@ export function listSources(instance: ExpectedInstance, network: NetworkFacts | 
 }
 
 function familyOfAdverts({ group, peers }: ExpectedInstance): 4 | 6 {
-  return familyOf(group ?? peers?.[0] ?? '') === 6 ? 6 : 4
+  return familyOf(group ?? peers?.[0] ?? '')
 }

@@ -13,10 +13,8 @@ export interface DirectorJourney extends Journey {
   readonly server?: BalancedServer
 }
 
-export const [into, out] = [
-  ['prerouting', 'input'],
-  ['output', 'postrouting'],
-] as const satisfies Hook[][]
+export const into: readonly Hook[] = ['prerouting', 'input']
+export const out: readonly Hook[] = ['output', 'postrouting']
 
 /** A packet is on this interface; on any if it is unknown. */
 const on = (link: string | undefined) => (link === undefined ? undefined : [link])
@@ -109,13 +107,10 @@ function followClients(
     if (server.method === 'NAT') {
       add('forwarded', out, { ...forwarded, ...toServer, port: server.port || port, skipsNat: true }, server)
       const answer = { family, protocol, source: server.address, sourcePort: server.port, in: toServer.out }
-      for (const about of answersThroughNat(isTcp, facts.conntrack))
-        add(
-          'answer',
-          ['prerouting', 'forward'],
-          { ...answer, ...about, notTo: vips, mark: 0, skipsNat: true },
-          server,
-        )
+      for (const about of answersThroughNat(isTcp, facts.conntrack)) {
+        const packet = { ...answer, ...about, notTo: vips, mark: 0, skipsNat: true }
+        add('answer', ['prerouting', 'forward'], packet, server)
+      }
     }
   }
   return journeys

@@ -7,7 +7,6 @@ const makeLasting = {
   text: 'Find the file that sets it, and correct it: grep -rns SETTING /etc/sysctl.conf /etc/sysctl.d.',
 } as const
 
-/** The way of packets through a director. */
 export const pathRemedies = {
   'interface-without-ipv6': {
     means:

@@ -9,7 +9,6 @@ import {
   orRestart,
   reload,
   restart,
-  showGlobalAddresses,
 } from '../../remedy-steps.ts'
 import type { rolesRules } from './rules.ts'
 
@@ -119,7 +118,7 @@ export const rolesRemedies = {
       'If this host is MASTER, the services of the missing VIPs are down. If it is BACKUP, two directors answer for the VIPs that are here.',
     confirm: [
       roles,
-      showGlobalAddresses,
+      { run: 'ip -br address', text: 'Each interface, its state and its addresses.' },
       {
         run: 'grep -rn -A 8 virtual_ipaddress /etc/keepalived',
         text: 'The VIPs that the instance should have.',

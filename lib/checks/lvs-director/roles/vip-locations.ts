@@ -58,7 +58,6 @@ export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogF
   return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
 }
 
-/** Some instances of a sync group are MASTER and some are BACKUP. */
 export function isSplit(roles: readonly Role[]): boolean {
   return roles.includes('MASTER') && roles.includes('BACKUP')
 }

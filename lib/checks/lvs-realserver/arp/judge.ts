@@ -72,17 +72,11 @@ function reportAnswers(
   const about = aboutVips(found)
   const values = { interface: name, answers, announces }
   // Red Hat's manual puts the VIP there, and leaves the settings alone.
-  if (isMisplaced && isUnread && !isArpQuiet(facts))
-    return report(
-      'arp-answers',
-      `${name} ${does} unless arptables prevents it: the check has not read its rules`,
-      {
-        case: 'if unread rules may prevent it',
-        about,
-        values,
-        actions: [hintToRead(facts.firewall), askNetwork],
-      },
-    )
+  if (isMisplaced && isUnread && !isArpQuiet(facts)) {
+    const text = `${name} ${does} unless arptables prevents it: the check has not read its rules`
+    const actions = [hintToRead(facts.firewall), askNetwork]
+    return report('arp-answers', text, { case: 'if unread rules may prevent it', about, values, actions })
+  }
   // A router may send the VIP to an address of the directors. Then nobody asks for the VIP itself.
   const effect = isNear ? 'so clients may bypass the director' : 'which matters if a router asks for it'
   const text = `${name} ${does}${isUnread ? ' unless arptables prevents it' : ''}, ${effect}`

@@ -47,11 +47,8 @@ export async function listExpected(
     return success({ ...expected, standbyScript: findStandbyScript(model.value.instances, interfaces.value) })
   if (marked !== undefined && marked.others.length > 0) {
     const text = `${config} does not show whether a firewall mark also stands for ${joinWords(marked.others)}`
-    noteGap(
-      'other VIPs of firewall marks',
-      failure('missing', text, [fix('Name the VIPs and ports: --vip VIP -p PORT')]),
-      probes,
-    )
+    const hint = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
+    noteGap('other VIPs of firewall marks', failure('missing', text, hint), probes)
   }
   const likely = listLikely(model.value, own, vips)
   const all = likely.length > 0 ? { ...expected, likely } : expected

@@ -19,15 +19,8 @@ export async function gatherRemote(
   const family = chosenFamily(options)
   const ping = async () => {
     const asked = pingOptionsOf(options)
-    const { interval } = asked
-    const request = {
-      target,
-      family,
-      packets,
-      interval,
-      ...describePackets(asked),
-      seconds: planFor(asked, 1).seconds,
-    }
+    const { seconds } = planFor(asked, 1)
+    const request = { target, family, packets, interval: asked.interval, ...describePackets(asked), seconds }
     return { target, answer: await probes.ping(request, deadline) }
   }
   const connect = (port: number) => askTcp({ target: { host: target, port, family } }, probes, deadline)

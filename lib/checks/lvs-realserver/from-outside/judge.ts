@@ -9,7 +9,6 @@ import type { RemoteFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
-/** The verdict on a real server as the monitoring host sees it. */
 export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
   const { answer } = facts.ping ?? {}
   const answersPing = answer?.ok ? answer.value.received > 0 : undefined

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import { parseRuleTables, parseTableRoutes, type TableRoute } from '../../../parsers/host/route.ts'
 import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
@@ -29,14 +30,8 @@ export async function gatherGateways(
     const gateways: string[] = listReachable(expected.gateways, served, family, interfaces)
     if (route !== undefined && (gateways.length === 0 || gateways.includes(route.gateway ?? '')))
       return { routes }
-    const request: Request = {
-      ...expected,
-      targets: served,
-      gateways,
-      family,
-      interfaces,
-      router: route?.gateway,
-    }
+    const router = route?.gateway
+    const request: Request = { ...expected, targets: served, gateways, family, interfaces, router }
     return { routes, back: await findWayBack(request, probes, deadline) }
   }
   const [four, six] = await Promise.all([gather(4), gather(6)])
@@ -59,9 +54,7 @@ async function findWayBack(request: Request, probes: Probes, deadline: Deadline)
   const route = gateways.length === 0 ? undefined : await findOtherRoute(request, probes, deadline)
   if (route !== undefined) return { route }
   const clients: string[] = (await readClients(probes, deadline)).flatMap(({ address, served }) =>
-    targets.some(({ rip = served }) => rip === served) && address.includes(':') === (family === 6)
-      ? address
-      : [],
+    targets.some(({ rip = served }) => rip === served) && familyOf(address) === family ? address : [],
   )
   if (gateways.length === 0)
     return { hasLostClients: clients.some(client => !interfaces.some(each => isInNetwork(client, each))) }
@@ -76,13 +69,10 @@ async function findWayBack(request: Request, probes: Probes, deadline: Deadline)
   // Only the source of its health checks tells the own address of a director from one that moves.
   const sources: string[] = [...clients, ...directors].filter(each => !gateways.includes(each))
   if (!isDirector || sources.length === 0) return { usesSnat }
+  if (sources.includes(router ?? '')) return { usesSnat, director: 'own address' }
   // Only keepalived.conf has the ports of the VIPs. With --gateway, the user has named all addresses that move.
   const isNamed: boolean = Object.keys(request.vipPorts ?? {}).length === 0
-  if (isNamed && !sources.includes(router ?? '')) return { usesSnat }
-  return {
-    usesSnat,
-    director: sources.includes(router ?? '') ? 'own address' : 'other address',
-  }
+  return isNamed ? { usesSnat } : { usesSnat, director: 'other address' }
 }
 
 /** A second default route of the main table does not count: the first one wins. */

@@ -66,13 +66,12 @@ function judgeFamily(
   back: WayBack = {},
 ): Partial<GatewayVerdict> {
   const { family, served, expected, ways } = subject
-  const isExpected = (gateway = ''): boolean => expected.includes(gateway)
   const accept = (words: string, doubted: readonly Way[]): Partial<GatewayVerdict> => ({
     words: [words],
     usesVip: true,
     findings: judgeDetours(doubted, expected),
   })
-  if (isExpected(route?.gateway)) return accept(`default route to ${route?.gateway}`, ways)
+  if (expected.includes(route?.gateway ?? '')) return accept(`default route to ${route?.gateway}`, ways)
   // Without a client that waits, the other ways may be those of administrators, or of this host itself.
   const waiting = ways.filter(
     ({ waitsFor, isNear }) =>
@@ -81,10 +80,8 @@ function judgeFamily(
   const certain = ways.filter(way => waiting.includes(way) || (!way.isKnown && way.special !== undefined))
   if (back.route !== undefined) {
     const { destination, gateway, table } = back.route
-    return accept(
-      `${destination} route to ${gateway}${table === 'main' ? '' : ` in table ${table}`}`,
-      certain,
-    )
+    const place = table === 'main' ? '' : ` in table ${table}`
+    return accept(`${destination} route to ${gateway}${place}`, certain)
   }
   if (expected.length === 0 && route !== undefined) {
     const advice = 'use --gateway ADDRESS to check whether that is the director'

@@ -10,7 +10,6 @@ import { report } from './rules.ts'
 /** Minutes. */
 const periods = [1, 5, 15]
 
-/** The load averages per core, with their thresholds. */
 export function loadMetrics(
   { load }: LocalFacts,
   { warning, critical }: Pick<RealServerOptions, 'warning' | 'critical'>,
@@ -27,7 +26,6 @@ export function loadMetrics(
   }))
 }
 
-/** Reports the worst of the three averages. */
 export function judgeLoad({ load }: LocalFacts, metrics: readonly Metric[]): Finding[] {
   if (!load.ok) {
     const hasThresholds = metrics.some(({ warning, critical }) => (warning ?? critical) !== undefined)

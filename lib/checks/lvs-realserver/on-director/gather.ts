@@ -1,6 +1,5 @@
 import { gatherPrograms } from '../../../balancers/proxy/programs.ts'
 import { familyOf } from '../../../core/address.ts'
-import { formatService } from '../../../core/service.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -19,6 +18,7 @@ import type { RealServerOptions } from '../options.ts'
 import { selectPacketFilter } from '../packet-filter/gather/gather.ts'
 import { gatherPath } from '../path/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
+import { keyOfService } from '../words.ts'
 import { runsScriptAsMaster } from './notify.ts'
 
 /** Reads the facts about services that a director serves itself. Packets reach them as they reach a real server with DR. */
@@ -42,8 +42,8 @@ export async function gatherOnDirector(
   const isLocal = (vip: string): boolean => holdingsOf(vip, all).length > 0
   const findRole = (vip: string): OwnVip['role'] => {
     if (isLocal(vip)) return 'holder'
-    if (isElsewhere || !interfaces.ok || model === undefined)
-      return isElsewhere ? 'other namespace' : 'unknown'
+    if (isElsewhere) return 'other namespace'
+    if (!interfaces.ok || model === undefined) return 'unknown'
     return runsScriptAsMaster(vip, model) ? 'standby with a script' : 'standby'
   }
   const facing = Object.fromEntries(
@@ -52,13 +52,7 @@ export async function gatherOnDirector(
   const asked = gatherSockets(targets, isLocal, probes, deadline)
   const request = { targets, likely: [], gateways: [], interfaces: all, facing, isLocal, sockets: asked }
   const ports = options['local-service'].flatMap(({ vip, protocol, port }) => {
-    const key: string = formatService({
-      kind: 'address',
-      family: familyOf(vip),
-      address: vip,
-      protocol,
-      port,
-    })
+    const key: string = keyOfService(vip, { protocol, port })
     const isScripted: boolean = model === undefined || runsScriptAsMaster(vip, model)
     return protocol === 'TCP' && !isElsewhere ? { key, vip, port, isScripted } : []
   })

@@ -1,10 +1,10 @@
 import { describeSkipped } from '../../../balancers/program.ts'
 import { fix, look } from '../../../core/action.ts'
-import { type Finding, group, joinAlike, state } from '../../../core/finding.ts'
+import { type Finding, group, state } from '../../../core/finding.ts'
 import { say, spell, thisHost } from '../../../core/phrase.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { count, joinWords, withVerb } from '../../../core/text.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
 import { describePacketFilter } from '../../packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
@@ -15,7 +15,13 @@ import { judgePacketFilter } from '../packet-filter/judge.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
 import { judgeProgram } from '../proxy/judge/program.ts'
-import { judgeBacklog, judgeClosedPorts, judgeQueues, judgeUnreadableSockets } from '../service/judge.ts'
+import {
+  joinServices,
+  judgeBacklog,
+  judgeClosedPorts,
+  judgeQueues,
+  judgeUnreadableSockets,
+} from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
 import { aboutTargets, withoutForecast } from '../words.ts'
 import { isUntested, listOwnServices, type OwnService, type Readiness } from './readiness.ts'
@@ -112,14 +118,12 @@ function judgeServices(
     ...way.leaving,
     ...(firewall !== 'not asked' && firewall.ok ? judgePacketFilter(targets, facts, options) : []),
   ]
-  return joinAlike(
+  return joinServices(
     found.map(each => ({
       ...each,
       text: withoutForecast(each.text),
       about: each.about?.vips === undefined ? { ...each.about, ...aboutTargets(targets) } : each.about,
     })),
-    ({ rule }) => (rule === 'service-down' || rule === 'service-not-on-vip' ? rule : undefined),
-    number => `the same for ${count(number, 'more VIP')}`,
   )
 }
 

@@ -1,10 +1,9 @@
-import { familyOf } from '../../../core/address.ts'
-import { formatService } from '../../../core/service.ts'
 import { isLoopbackAddress, isWildcard } from '../../../parsers/host/socket.ts'
 import { findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import type { LocalFacts, OwnVip, Target } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
 import { findListening, type Listening } from '../service/listening.ts'
+import { keyOfService } from '../words.ts'
 
 /**
  * `VIP only`: a request to another address does not reach the service. `forwarded`: the packet filter sends the port elsewhere.
@@ -49,9 +48,8 @@ export function listOwnServices(facts: LocalFacts): OwnService[] {
     const { target, port } = listening
     const vip = ownVips.find(({ address }) => address === target.vip)
     if (vip === undefined) return []
-    const { address, role } = vip
-    const key = formatService({ kind: 'address', family: familyOf(address), address, ...port })
-    return { key, isHeld: role === 'holder', socket: findState(listening, vip, forwarded), listening }
+    const key = keyOfService(vip.address, port)
+    return { key, isHeld: vip.role === 'holder', socket: findState(listening, vip, forwarded), listening }
   })
 }
 

@@ -4,7 +4,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Ruleset } from '../../../parsers/firewall/ruleset.ts'
 import { judgeLimits, reportUnreadable } from '../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../packet-filter/packet-to-follow.ts'
-import { describeRule, hintToPass, nameRule, variantOfStop } from '../../packet-filter/words.ts'
+import { describeRule, hintToPass, nameRule, ruleOfStop, variantOfStop } from '../../packet-filter/words.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { socketPlaceOf } from '../service/listening.ts'
@@ -71,7 +71,7 @@ function describeBlockade(
   const actions = hintToPass(stop, [first.packet, ...journeys.map(({ packet }) => packet)])
   const about = aboutTargets(journeys.map(({ target }) => target))
   const values = { blocks: first.kind, filterRule: nameRule(stop) }
-  const rule = stop.isMissing ? 'firewall' : 'firewall-refuses'
+  const rule = ruleOfStop(stop)
   if (stop.how === 'redirected') {
     const to = placeOf(stop.to, first)
     const answer = to && facts.redirects?.[to.name]

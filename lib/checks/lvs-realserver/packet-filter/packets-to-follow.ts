@@ -114,9 +114,7 @@ function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<Local
   return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
 }
 
-/**
- * Behind NAT, clients are never in the network of the real server: the answers would not return through the director.
- */
+/** Behind NAT, clients are never in the network of the real server: the answers would not return through the director. */
 function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
   const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => address === rip))
   return own.flatMap(({ prefix }) => networkOf(rip, prefix) ?? [])
@@ -133,13 +131,7 @@ export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Jou
 }
 
 /** Both directions of a connection from this host to itself. */
-export function followOwnConnection({
-  host,
-  port,
-}: {
-  readonly host: string
-  readonly port: number
-}): Journey[] {
+export function followOwnConnection(host: string, port: number): Journey[] {
   const both = {
     family: familyOf(host),
     protocol: 'tcp',

@@ -1,10 +1,11 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { isLoopbackAddress, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { noteGap } from '../../../probe/gaps.ts'
 import { findIdleUnits } from '../../../probe/host/idle-units.ts'
 import { findPrograms } from '../../../probe/host/listeners.ts'
-import { readSockets } from '../../../probe/host/sockets.ts'
+import { readSockets, type SocketReading } from '../../../probe/host/sockets.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -28,7 +29,7 @@ export async function gatherSockets(
   isLocal: (vip: string) => boolean,
   probes: Probes,
   deadline: Deadline,
-  known?: Awaited<ReturnType<typeof readSockets>>,
+  known?: Outcome<SocketReading>,
 ): Promise<Outcome<SocketFacts>> {
   const first = known ?? (await readSockets(forFirstLook(probes), deadline))
   if (!first.ok) return first
@@ -98,10 +99,10 @@ function placeOf(socket: Socket): string {
 
 /** Processes that share a port have a queue each. */
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
-  return [...Map.groupBy(sockets, placeOf).values()].flatMap(same => {
+  return groupAlike(sockets, placeOf).map(same => {
     const waiting = same.reduce((sum, each) => sum + (each.waiting ?? 0), 0)
     const widest = same.find(({ ipv6Only }) => ipv6Only === false) ?? same[0]
-    return widest === undefined ? [] : withQueue(widest, waiting)
+    return withQueue(widest, waiting)
   })
 }
 

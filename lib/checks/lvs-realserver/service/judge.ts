@@ -1,7 +1,9 @@
 import { fix, look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
-import type { Finding } from '../../../core/finding.ts'
+import { type Finding, joinAlike } from '../../../core/finding.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
+import type { RuleId } from '../../../core/rule.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import { isWildcard, type Socket } from '../../../parsers/host/socket.ts'
 import { setSysctls } from '../../lasting.ts'
@@ -21,15 +23,14 @@ export function judgeClosedPorts(
   unread?: Pick<LocalFacts, 'redirectDoubt' | 'firewall'>,
 ): Finding[] {
   const closed = ports.filter(({ isOpen }) => !isOpen)
-  const byPlace = Map.groupBy(closed, ({ target, openOn }) =>
+  const byPlace = groupAlike(closed, ({ target, openOn }) =>
     JSON.stringify([socketPlaceOf(target).address, openOn]),
   )
-  const found = [...byPlace.values()].flatMap(same =>
-    same.slice(0, 1).map(({ openOn }) => {
-      const checksPass = same.some(each => each.checksPass)
-      return { thing: same, problem: { ports: listPorts(same.map(({ port }) => port)), openOn, checksPass } }
-    }),
-  )
+  const found = byPlace.map(same => {
+    const ports = listPorts(same.map(({ port }) => port))
+    const checksPass = same.some(each => each.checksPass)
+    return { thing: same, problem: { ports, openOn: same[0].openOn, checksPass } }
+  })
   return groupByProblem(found).map(({ things, problem: { ports, openOn, checksPass } }) => {
     const targets = things.flat().map(({ target }) => target)
     const place = joinWords([...new Set(targets.flatMap(target => socketPlaceOf(target).address ?? []))])
@@ -50,11 +51,8 @@ export function judgeClosedPorts(
       })
     }
     if (openOn.length === 0) {
-      const { unit, error, reason, actions } = explainClosed(
-        own,
-        sockets,
-        targets.flatMap(({ vip }) => vip ?? []),
-      )
+      const vips = targets.flatMap(({ vip }) => vip ?? [])
+      const { unit, error, reason, actions } = explainClosed(own, sockets, vips)
       const then = reason === '' ? effect : forecast('are refused', checksPass, ', so')
       const text = say`nothing listens on ${names}${place && ` of ${place}`}${reason}${then}`
       return report('service-down', text, { ...facts, values: { ...values, unit, error }, actions })
@@ -134,4 +132,11 @@ export function judgeUnreadableSockets({ sockets }: LocalFacts): Finding[] {
   return [
     report('sockets-unreadable', `the open ports are unknown: ${sockets.text}`, { actions: sockets.hint }),
   ]
+}
+
+/** A stopped service, or a drained real server, usually concerns several VIPs. */
+export function joinServices(problems: readonly Finding[]): Finding[] {
+  const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
+  const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
+  return joinAlike(problems, keyOf, number => `the same for ${count(number, 'more VIP')}`)
 }

@@ -33,12 +33,8 @@ export function explainClosed(
   const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
   if (own !== undefined) {
     const { unit, error } = own
-    return {
-      unit,
-      error,
-      reason: `: ${describeUnit(own)}${error ? ` (${error})` : ''}`,
-      actions: adviseUnit(own, vips),
-    }
+    const reason = `: ${describeUnit(own)}${error ? ` (${error})` : ''}`
+    return { unit, error, reason, actions: adviseUnit(own, vips) }
   }
   const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
   const find =
@@ -82,10 +78,6 @@ function adviseUnit({ unit, state, isDisabled, error = '' }: Unit, vips: readonl
   const settings = [...new Set(absent.map(familyOf))].map(
     (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
   )
-  return [
-    keepSysctls(
-      fix('Let it listen on a VIP that the host does not have yet', `${commandToSet(settings)}; ${again}`),
-      settings,
-    ),
-  ]
+  const command = `${commandToSet(settings)}; ${again}`
+  return [keepSysctls(fix('Let it listen on a VIP that the host does not have yet', command), settings)]
 }

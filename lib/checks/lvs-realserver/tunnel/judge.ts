@@ -39,23 +39,14 @@ function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
   }))
 }
 
-export function listDevices({ interfaces, rpFilter = {} }: LocalFacts): Device[] {
-  return interfacesOf({ interfaces })
-    .filter(isTunnel)
-    .map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
-      const setting = rpFilter[name]
-      const own: string[] = addresses.map(({ address }) => address)
-      return {
-        name,
-        kind,
-        flags,
-        mtu,
-        carries,
-        limits,
-        addresses: own,
-        rpFilter: setting?.ok ? setting.value : undefined,
-      }
-    })
+export function listDevices(facts: LocalFacts): Device[] {
+  const tunnels = interfacesOf(facts).filter(isTunnel)
+  return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
+    const setting = facts.rpFilter?.[name]
+    const rpFilter = setting?.ok ? setting.value : undefined
+    const own: string[] = addresses.map(({ address }) => address)
+    return { name, kind, flags, mtu, carries, limits, addresses: own, rpFilter }
+  })
 }
 
 function judgeUnreadable({ name }: Device, { inner }: Tunnelled, { rpFilter }: LocalFacts): Finding[] {

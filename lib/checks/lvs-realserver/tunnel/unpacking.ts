@@ -123,11 +123,8 @@ function judgePort(sent: Tunnelled, ports: readonly FouPort[] | undefined): Find
       : `GUE is only open on ${plural(others.length, 'port', 'ports')} ${joinWords(others)}`
   const text = say`the directors send GUE to UDP port ${port}, but ${found}: ${loss}`
   const command = `modprobe fou && ip ${outer === 6 ? '-6 ' : ''}fou add port ${port} gue`
-  return report('gue-port-missing', text, {
-    about,
-    values: { port },
-    actions: [keepNetwork(runCommand(command))],
-  })
+  const actions = [keepNetwork(runCommand(command))]
+  return report('gue-port-missing', text, { about, values: { port }, actions })
 }
 
 function judgeDevices(sent: Tunnelled, devices: readonly Device[]): Finding | undefined {
@@ -148,11 +145,8 @@ function judgeDevices(sent: Tunnelled, devices: readonly Device[]): Finding | un
     if (down !== undefined) {
       const { command, settings = [] } = findRpFilterFix(down, sent) ?? {}
       const both: Action = runCommand(command === undefined ? start : `${start} && ${command}`)
-      return reportDown(
-        say`${contrast}${name} is down: ${loss}`,
-        'down',
-        keepNetwork(keepSysctls(both, settings)),
-      )
+      const text = say`${contrast}${name} is down: ${loss}`
+      return reportDown(text, 'down', keepNetwork(keepSysctls(both, settings)))
     }
     const text = say`${contrast}the ${fallback.kind} interface ${name} is missing: ${loss}`
     return reportDown(text, 'missing', run(`modprobe ${fallback.module} && ${start}`))

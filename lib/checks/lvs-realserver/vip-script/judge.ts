@@ -16,13 +16,10 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
     const actions = [look('Check the path', `ls -l ${quoteWord(path)}`)]
     return [report('vip-script-missing', `the VIP script ${path} does not exist`, { values, actions })]
   }
-  if (!script.ok)
-    return [
-      report('vip-script-unreadable', `the VIP script is unknown: ${script.text}`, {
-        values,
-        actions: script.hint,
-      }),
-    ]
+  if (!script.ok) {
+    const text = `the VIP script is unknown: ${script.text}`
+    return [report('vip-script-unreadable', text, { values, actions: script.hint })]
+  }
   const { flaw } = script.value
   const ofBackup: Finding[] = judgeBackup(backups, options)
   if (flaw === undefined)
@@ -31,14 +28,9 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
       ...ofBackup,
     ]
   const isFromEditor: boolean = flaw.reason === 'line ends' || flaw.reason === 'byte order mark'
-  const finding = report(
-    isFromEditor ? 'vip-script-line-ends' : 'vip-script-cannot-run',
-    `the VIP script ${path} ${describeFlaw(flaw)}`,
-    {
-      values: { ...values, ...flaw },
-      actions: [fixFlaw(flaw, path)],
-    },
-  )
+  const rule = isFromEditor ? 'vip-script-line-ends' : 'vip-script-cannot-run'
+  const text = `the VIP script ${path} ${describeFlaw(flaw)}`
+  const finding = report(rule, text, { values: { ...values, ...flaw }, actions: [fixFlaw(flaw, path)] })
   // The backup is then the good one: a new copy would spoil it.
-  return [finding, ...ofBackup.filter(({ rule }) => !isFromEditor || rule !== 'backup-line-ends')]
+  return [finding, ...ofBackup.filter(each => !isFromEditor || each.rule !== 'backup-line-ends')]
 }

@@ -189,15 +189,12 @@ export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): 
       const steps = [`add ${vip}/${full}`, `del ${vip}/${prefix}`]
       // An interface has an IPv6 address only once, whatever its prefix: the old one must go first.
       if (full === 128) steps.reverse()
+      const command = steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')
       // It concerns all services: this host may lose their clients, and the directors.
       return report('vip-netmask', text, {
         ...(lost && { case: 'if answers get lost', clients: 'some fail' }),
         values: { vip, prefix, interface: name, client: lost?.client },
-        actions: [
-          keepNetwork(
-            runCommand(steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')),
-          ),
-        ],
+        actions: [keepNetwork(runCommand(command))],
       })
     })
   })

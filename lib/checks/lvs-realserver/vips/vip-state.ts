@@ -1,5 +1,6 @@
 import { familyOf } from '../../../core/address.ts'
 import type { About } from '../../../core/finding.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
@@ -22,7 +23,6 @@ export function fullLength(address: string): 32 | 128 {
   return familyOf(address) === 4 ? 32 : 128
 }
 
-/** The VIPs of the targets, each once, in their order. */
 export function listVips(
   targets: readonly Target[],
   facts: Pick<LocalFacts, 'routes' | 'interfaces'>,
@@ -114,10 +114,11 @@ export function describeLocation({ status, interfaces, network, chain }: VipLoca
 export function groupByProblem<Thing, T>(
   found: readonly { readonly thing: Thing; readonly problem: T }[],
 ): { readonly things: readonly Thing[]; readonly problem: T }[] {
-  const groups = [...Map.groupBy(found, ({ problem }) => JSON.stringify(problem)).values()]
-  return groups.flatMap(same =>
-    same[0] ? { things: [...new Set(same.map(({ thing }) => thing))], problem: same[0].problem } : [],
-  )
+  const groups = groupAlike(found, ({ problem }) => JSON.stringify(problem))
+  return groups.map(same => ({
+    things: [...new Set(same.map(({ thing }) => thing))],
+    problem: same[0].problem,
+  }))
 }
 
 /** Behind NAT, packets for a VIP never reach this host. */

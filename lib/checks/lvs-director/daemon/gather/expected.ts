@@ -38,7 +38,10 @@ export async function readExpected(
       ...(tracked.get(each.name) ?? listTracked([])),
       advertInterval: each.advertInterval.value,
       group: each.multicastGroup,
-      ...describeAdverts(each),
+      ...(each.unicastPeers.length > 0 && { peers: each.unicastPeers.map(({ value }) => value) }),
+      ...(each.unicastSource !== undefined && { source: each.unicastSource.value }),
+      ...(each.authentication?.type === 'AH' && { usesAh: true as const }),
+      ...(each.sendsFromVmac && { usesVmacForAdverts: true as const }),
       ...(each.useVmac && { usesVmac: true as const }),
       routerId: each.routerId?.value,
       candidate: each.candidate,
@@ -60,15 +63,6 @@ export async function readExpected(
     ...(withServices ? { services: listServices(model.virtualServers) } : {}),
     realServers: listRealServers(model.virtualServers),
     natServers: { 4: countNat(model.virtualServers, 4), 6: countNat(model.virtualServers, 6) },
-  }
-}
-
-function describeAdverts({ unicastPeers, unicastSource, authentication, sendsFromVmac }: VrrpInstance) {
-  return {
-    ...(unicastPeers.length > 0 && { peers: unicastPeers.map(({ value }) => value) }),
-    ...(unicastSource !== undefined && { source: unicastSource.value }),
-    ...(authentication?.type === 'AH' && { usesAh: true as const }),
-    ...(sendsFromVmac && { usesVmacForAdverts: true as const }),
   }
 }
 
@@ -173,9 +167,4 @@ export async function findOtherConfig(
 export async function findOriginal(config: string, probes: Probes): Promise<string | undefined> {
   const original = config.replace(/(?:\.(?:dpkg-(?:old|dist)|rpm(?:save|new|orig)|bak|old|orig)|~)$/, '')
   return original !== config && (await probes.describeFile(original)).ok ? original : undefined
-}
-
-export function isNewer(expected: ExpectedFacts | undefined, started: number | undefined): boolean {
-  const modified = expected?.newest?.modified
-  return modified !== undefined && started !== undefined && modified > started
 }

@@ -13,8 +13,6 @@ import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { SecondKeepalivedFacts } from '../../facts.ts'
 
-type Only = Keepalived['arguments']['only']
-
 /** Finds other keepaliveds in the network namespace of this one, and what both manage. */
 export async function findSecondKeepalived(
   location: Pick<ConfigLocation, 'source' | 'configId'>,
@@ -48,7 +46,7 @@ export async function findSecondKeepalived(
 }
 
 /** What only one keepalived of a network namespace can manage: VIPs, virtual servers and VRIDs. */
-function listClaims(model: Model, only: Only): (readonly string[])[] {
+function listClaims(model: Model, only: Keepalived['arguments']['only']): (readonly string[])[] {
   const instances = only === 'checkers' ? [] : model.instances
   const virtualServers = only === 'vrrp' ? [] : model.virtualServers
   return [

@@ -5,7 +5,6 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
-/** Whether keepalived.conf can be read, contains anything, and is loaded. */
 export function judgeConfig(view: DirectorView): Finding[] {
   return [...(judgeNextBoot(view) ?? judgeOldCopy(view)), ...judgeFile(view)]
 }

@@ -35,16 +35,14 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
   const which = apart === undefined ? '' : ` with ${view.facts.config}`
   const according = file === undefined ? which : `, according to ${file}`
   const { how, ...values } = describeEnding(view, leftBehind?.pid)
+  const details = leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`]
+  const place = apart?.contained ? ', in a container' : ''
+  if (apart !== undefined) details.push(`process ${apart.parent.pid} is another keepalived${place}`)
   return report('keepalived-not-running', `keepalived is not running${according}${how}`, {
     values: { ...values, pidFile: file },
     observed: { keepalivedRuns: false },
     actions: mayMeanContainer ? [runCommand(daemon.start), fix(useContainer)] : hintToStart(view, other),
-    details: [
-      ...(leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`]),
-      ...(apart === undefined
-        ? []
-        : [`process ${apart.parent.pid} is another keepalived${apart.contained ? ', in a container' : ''}`]),
-    ],
+    details,
   })
 }
 
@@ -56,15 +54,10 @@ function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   if (isWithoutModule(view)) return [keepModules(runCommand(['modprobe ip_vs', daemon.start]), ['ip_vs'])]
   if (hasTrouble(view, 'gave-up'))
     return [look('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
-  return [
-    runCommand(daemon.start),
-    other === undefined
-      ? look('Find out why it ended', daemon.log('-n 50'))
-      : look(
-          `If you mean process ${other} in another network namespace`,
-          `nsenter -t ${other} -n check_lvs_director`,
-        ),
-  ]
+  const start = runCommand(daemon.start)
+  if (other === undefined) return [start, look('Find out why it ended', daemon.log('-n 50'))]
+  const enter = `nsenter -t ${other} -n check_lvs_director`
+  return [start, look(`If you mean process ${other} in another network namespace`, enter)]
 }
 
 function hasTrouble({ log }: DirectorView, expected: string): boolean {

@@ -10,7 +10,6 @@ import { report } from '../rules.ts'
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */
 const restart = 10
 
-/** Reports other keepaliveds that manage the same VIPs or virtual servers. */
 export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   const { own, others = [] } = facts.rivals ?? {}
   if (own === undefined || !facts.uptime.ok) return []

@@ -13,7 +13,6 @@ import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
 import { report } from '../rules.ts'
 
-/** Settings of the kernel that a director needs, and its connection tracking. */
 export function judgeKernelSettings(view: DirectorView): Finding[] {
   const forwarding = [judgeForwarding(view, 4), judgeForwarding(view, 6), judgeInterfaces(view)]
   const others = [judgeFlappingServers(view), judgeLingering(view), judgeConntrack(view)]

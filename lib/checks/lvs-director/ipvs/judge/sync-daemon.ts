@@ -40,8 +40,7 @@ function judgeRoles(view: DirectorView): Finding[] {
       const actions = [
         runCommand(daemon.id === undefined ? keepalived.restart : startDaemon(role, daemon, other)),
       ]
-      const facts = { about, values: { expected: role, running: other }, actions }
-      return reportMissing(view, text, facts)
+      return reportMissing(view, text, { about, values: { expected: role, running: other }, actions })
     })
 }
 

@@ -7,7 +7,6 @@ import { reportLeftToScript } from '../../../standby-script.ts'
 import { allowForChange, type DirectorView, findAwaitedScript, ifServing } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
-/** The IPVS table of the kernel. */
 export function judgeTable(view: DirectorView): Finding[] {
   const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts

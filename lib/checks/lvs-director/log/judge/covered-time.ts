@@ -27,11 +27,8 @@ const startTime = 5_000
 
 /** What this log cannot show. */
 export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
-  const {
-    options,
-    facts: { now },
-    started = now,
-  } = view
+  const { now } = view.facts
+  const { options, started = now } = view
   const { gap, completeSince = 0 } = log
   const { keepalived = 0, kernel = 0 } = log.cutAt ?? {}
   const seconds = options.since ?? usual.since
@@ -80,19 +77,11 @@ export function allowForMissingLines(
   if (gap !== undefined && (silence === undefined || silence.cause === 'no messages')) {
     const actions = [...(gap.hint ?? []), fix('To ignore the log, use --no-log')]
     const values = { log: log.from, failure: 'malformed' }
-    return [
-      ...others,
-      report('log-unreadable', `a part of the log was not checked: ${gap.text}`, {
-        values,
-        actions,
-        metrics,
-      }),
-    ]
+    const text = `a part of the log was not checked: ${gap.text}`
+    return [...others, report('log-unreadable', text, { values, actions, metrics })]
   }
   if (silence === undefined) return found
   const text = `new messages of keepalived do not reach the log: ${silence.text}`
-  return [
-    ...others,
-    report('log-silent', text, { values: { cause: silence.cause }, actions: silence.hint, metrics }),
-  ]
+  const values = { cause: silence.cause }
+  return [...others, report('log-silent', text, { values, actions: silence.hint, metrics })]
 }

@@ -13,7 +13,6 @@ import { describeCovered, describeWindow } from './covered-time.ts'
 
 const shownSteps = 20
 
-/** How often the roles have changed, and what came before the changes. */
 export function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const { options, instances, facts } = view
   const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]

@@ -21,10 +21,10 @@ import { judgePriorities } from './lowered-priority.ts'
  * @param reported problems that the check has found already: the log does not repeat them
  */
 export function judgeLog(view: DirectorView, reported: readonly Finding[]): Finding[] {
-  const { facts, log } = view
+  const { facts } = view
   if (facts.log === undefined) return []
   if (!facts.log.ok) return [reportUnread({ what: 'the log', ...facts.log })]
-  if (log === undefined) return []
+  const log = facts.log.value
   const rules = new Set(reported.map(({ rule }) => rule))
   const down = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const priorities = judgePriorities(view)

@@ -7,6 +7,7 @@ import type { Tracker } from '../../../../parsers/keepalived/candidate.ts'
 import { findPriority } from '../../../../simulation/vrrp/priority.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { adviseOnCause } from '../causes.ts'
+import type { TrackedFile } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Seconds that the restart of a tracked program may take. */
@@ -58,19 +59,11 @@ function judgePriority({ facts, log }: DirectorView, instance: InstanceView): Fi
     expected,
     seconds: Math.round(seconds),
   }
-  return [
-    report('priority-lowered', text, {
-      about: joinAbout([aboutInstances([instance]), subject]),
-      values,
-      actions,
-    }),
-  ]
+  const about = joinAbout([aboutInstances([instance]), subject])
+  return [report('priority-lowered', text, { about, values, actions })]
 }
 
-function describeFailure(
-  { kind, name }: Tracker,
-  file: { readonly path: string; readonly value: number } | undefined,
-): [text: string, actions: Action[]] {
+function describeFailure({ kind, name }: Tracker, file?: TrackedFile): [text: string, actions: Action[]] {
   if (kind === 'file' && file !== undefined) {
     const path = quoteWord(file.path)
     const actions = [

@@ -50,9 +50,8 @@ export async function findMarks(
         const answer = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
         return !answer.ok && answer.kind === 'refused'
       })
-      return (await Promise.all(asked)).every(isRefused => isRefused)
-        ? { ...about, refused: first[0] }
-        : about
+      const isRefused = (await Promise.all(asked)).every(Boolean)
+      return isRefused ? { ...about, refused: first[0] } : about
     }),
   )
 }
@@ -60,8 +59,7 @@ export async function findMarks(
 function findReplacement(end: ReturnType<typeof findOverwriter>): MarkFacts['replaced'] {
   if (end === undefined) return undefined
   const { mark, chain, rule } = end
-  const text = `${chain.table} ${chain.name}: ${rule.text}`
-  return { mark, rule: text, removal: removalOf(chain, rule) }
+  return { mark, rule: `${chain.table} ${chain.name}: ${rule.text}`, removal: removalOf(chain, rule) }
 }
 
 /** An interface was renamed, or a VIP has changed, but the rule has not. */
@@ -72,7 +70,7 @@ async function findForeign(
 ): Promise<string | undefined> {
   const links = listValues('in')
   const devices = links.length === 0 ? undefined : await readDevices('/proc/net', probes)
-  if (devices?.ok && links.every(name => !name.endsWith('*') && ![...devices.value].includes(name)))
+  if (devices?.ok && links.every(name => !name.endsWith('*') && !devices.value.has(name)))
     return `interface ${links[0]}`
   const addresses = listValues('address').map(each => each.replace(/\/(?:32|128)$/, ''))
   const mayBeVip = (address: string) => vips.has(address) || /[/-]/.test(address)

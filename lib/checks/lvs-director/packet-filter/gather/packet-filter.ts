@@ -11,7 +11,7 @@ import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
-import { failure } from '../../../../probe/outcome.ts'
+import { failure, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { addDoubt, fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
@@ -97,8 +97,8 @@ export async function selectPacketFilter(
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
   const isSmall = ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length
-  const firewall = isSmall ? addDoubt(read.value, journeys, probes) : trimPacketFilter(read, journeys, probes)
-  return { ...facts, marks, firewall: await firewall }
+  const reading = await (isSmall ? addDoubt : trimPacketFilter)(read.value, journeys, probes)
+  return { ...facts, marks, firewall: success(reading) }
 }
 
 /** Only the rules that set a firewall mark show the VIP and the port of its service. */

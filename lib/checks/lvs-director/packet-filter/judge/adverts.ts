@@ -1,5 +1,6 @@
 import { type Action, fix, orElse, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
 import { type Phrase, placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
@@ -44,9 +45,7 @@ export function judgeAdverts(view: DirectorView, ruleset: Ruleset): Finding[] {
       ),
     ),
   )
-  return [
-    ...Map.groupBy(lost, ({ direction, loss, isMaster }) => `${direction} ${loss} ${isMaster}`).values(),
-  ]
+  return groupAlike(lost, ({ direction, loss, isMaster }) => `${direction} ${loss} ${isMaster}`)
     .flatMap(same => findBlockades(ruleset, same, ({ instance, peer }) => `${instance} ${peer}`))
     .map(blockade => reportLoss(blockade, ruleset))
 }
@@ -138,7 +137,7 @@ function reportLoss({ stop, journeys }: Blockade<LostAdvert>, ruleset: Ruleset):
   })
 }
 
-function describeAdverts(journeys: Blockade<LostAdvert>['journeys']): Phrase {
+function describeAdverts(journeys: NonEmpty<LostAdvert>): Phrase {
   const [{ direction, loss, packet }] = journeys
   const peers = joinWords([...new Set(journeys.flatMap(({ peer }) => peer ?? []))], 3)
   const which = { all: 'the', first: 'the first', 'by chance': 'some' }[loss]
@@ -158,10 +157,8 @@ function describeEffect({ direction, loss, isMaster }: LostAdvert, instances: re
     : `${names} may become MASTER here although another director is MASTER`
 }
 
-type Adverts = readonly [AdvertJourney, ...AdvertJourney[]]
-
 /** The action that lets these adverts pass. firewalld and ufw would remove a rule that they do not know. */
-function hintForAdverts(stop: Stop, adverts: Adverts, ruleset: Ruleset): Action[] {
+function hintForAdverts(stop: Stop, adverts: NonEmpty<AdvertJourney>, ruleset: Ruleset): Action[] {
   const [{ packet, hooks, peer }] = adverts
   const isIncoming = hooks.includes('input')
   const endsAllOthers = stop.isMissing || stop.rule?.conditions.every(({ on }) => on === 'in') === true
@@ -182,7 +179,6 @@ function hintForAdverts(stop: Stop, adverts: Adverts, ruleset: Ruleset): Action[
   return hintToPass(stop, [toAllow(adverts[0]), ...adverts.map(toAllow)])
 }
 
-/** The zone of firewalld that a packet arrives in. */
 function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset): string | undefined {
   const traced = trace(packet)
   return ruleset
@@ -198,7 +194,7 @@ function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset):
 }
 
 /** Older versions of ufw do not know the protocol vrrp. A multicast group of VRRP gets nothing else anyway. */
-function hintForUfw(adverts: Adverts, isIncoming: boolean): Action[] {
+function hintForUfw(adverts: NonEmpty<AdvertJourney>, isIncoming: boolean): Action[] {
   const [{ packet, peer: first }] = adverts
   const places = new Set(
     adverts.map(({ peer, packet: { address } }) =>

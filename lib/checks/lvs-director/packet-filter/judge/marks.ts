@@ -9,6 +9,7 @@ import type { Values } from '../../../../core/values.ts'
 import { followMark } from '../../../../parsers/firewall/follow.ts'
 import { type Ruleset, removalOf } from '../../../../parsers/firewall/ruleset.ts'
 import { keepFilterRule } from '../../../lasting.ts'
+import { isFullyRead } from '../../../packet-filter/facts.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import { vipsOf } from '../../words.ts'
 import type { BalancedService, MarkFacts, PacketFilterFacts } from '../facts.ts'
@@ -35,8 +36,7 @@ export function judgeMarks(
   // A script may set the marks when this director becomes MASTER.
   if (!isServing && view.expected?.notifies !== false) return []
   // The rule that sets the mark may be among those that the check has not read.
-  const { firewall } = filter
-  const isWhole = firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined
+  const isWhole = isFullyRead(filter.firewall)
   return [
     ...(isWhole ? findMissing(filter, vipsOf(view.expected?.instances ?? [])) : []),
     ...findWide(ruleset, journeys, filter),
@@ -102,13 +102,10 @@ function findWide(
   })
   return taken.slice(0, 1).map(({ mark, chain, rule }) => {
     const own = taken.flatMap(each => (each.rule === rule ? each.service : []))
-    const names = joinWords(
-      own.map(({ address = '', port }) => formatEndpoint(address, port)),
-      3,
-    )
+    const endpoints = own.map(({ address = '', port }) => formatEndpoint(address, port))
     return {
       rule: 'firewall-refuses',
-      text: `the packet filter also sets mark ${mark} for ${names}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
+      text: `the packet filter also sets mark ${mark} for ${joinWords(endpoints, 3)}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
       about: joinAbout(own.map(aboutService)),
       values: { mark },
       actions: [keepFilterRule(fix('Replace this rule with a narrower one', removalOf(chain, rule)))],

@@ -43,14 +43,12 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   const failing = new Set(
     blockades.flatMap(each => each.journeys.flatMap(one => (isCheck(one) ? [] : one.service))),
   )
+  const working = others.filter(({ service }) => !failing.has(service))
   const found = [
     ...blockades.map(each => {
       const isTracking = each.journeys.every(journey => isLostByTracking(ruleset, journey))
-      return describeBlockade(
-        each,
-        view,
-        isTracking ? hintForTracking(each, ruleset, packetFilter) : undefined,
-      )
+      const hint = isTracking ? hintForTracking(each, ruleset, packetFilter) : undefined
+      return describeBlockade(each, view, hint)
     }),
     ...judgeLimits(ruleset, others, nameServices, limited => ({
       about: aboutClients(limited),
@@ -60,12 +58,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
     // A rule is missing for clients too: one statement is enough.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(view, ruleset)),
     ...judgeMarks(view, ruleset, others, packetFilter),
-    ...judgeClosing(
-      view,
-      ruleset,
-      others.filter(({ service }) => !failing.has(service)),
-      packetFilter,
-    ),
+    ...judgeClosing(view, ruleset, working, packetFilter),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
   ]
   if (found.length === 0 && (gap ?? doubt) !== undefined) return [state('OK', describePacketFilter(firewall))]
@@ -99,8 +92,7 @@ function describeBlockade(
   const clients = journeys.filter(
     each => !isCheck(each) && (each.server === undefined || !removed.has(each.server.address)),
   )
-  const [first] = clients.length === 0 ? checks : clients
-  const shown = first ?? journeys[0]
+  const [shown = journeys[0]] = clients.length === 0 ? checks : clients
   const facts = {
     variant: variantOfStop(stop),
     values: { ...valuesOfStop(stop), packets: shown.kind },
@@ -165,7 +157,6 @@ function aboutClients(journeys: readonly DirectorJourney[]): About {
   return joinAbout([...journeys.map(({ service }) => aboutService(service)), { realServers }])
 }
 
-/** What the packet filter does. */
 function describeStop(
   { how, to }: Stop,
   { kind }: DirectorJourney,

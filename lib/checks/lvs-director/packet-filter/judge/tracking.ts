@@ -1,7 +1,8 @@
 import { type Action, fix } from '../../../../core/action.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
+import { follow } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { keepFilterRule } from '../../../lasting.ts'
@@ -95,7 +96,9 @@ export function hintForTracking(
     return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * mostRules).join(' && '))]
   }
   const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, mostRules)
-  return isUfw ? [acceptInUfw(packet.family, targets)] : [keepFilterRule(acceptInvalid(stop, targets))]
+  if (isUfw) return [acceptInUfw(packet.family, targets)]
+  const commands = targets.map(each => commandToAccept(stop.chain, each))
+  return [keepFilterRule(fix('Accept these packets', commands.join(' && ')))]
 }
 
 function usesNat({ servers }: BalancedService): boolean {
@@ -104,19 +107,14 @@ function usesNat({ servers }: BalancedService): boolean {
 
 /** firewalld drops invalid packets before all rules of the user, but its zones accept untracked packets. */
 function untrack(services: readonly BalancedService[]): Action {
-  return fix(
-    'Exempt these services from connection tracking',
-    listExemptions(groupTargets(services)).join(' && '),
-  )
+  const commands = listExemptions(groupTargets(services))
+  return fix('Exempt these services from connection tracking', commands.join(' && '))
 }
 
 function listExemptions(targets: readonly Target[]): string[] {
-  const rules = targets
-    .slice(0, mostRules)
-    .map(
-      each =>
-        `firewall-cmd --direct --add-rule ipv${each.family} raw PREROUTING 0 ${matchInIptables(each)} -j CT --notrack`,
-    )
+  const exempt = (target: Target): string =>
+    `firewall-cmd --direct --add-rule ipv${target.family} raw PREROUTING 0 ${matchInIptables(target)} -j CT --notrack`
+  const rules = targets.slice(0, mostRules).map(exempt)
   return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
 }
 
@@ -177,10 +175,6 @@ function acceptInUfw(family: 4 | 6, targets: readonly Target[]): Action {
   return fix('Accept these packets', `sed -i ${edits.join(' ')} /etc/ufw/before${suffix}.rules && ufw reload`)
 }
 
-function acceptInvalid({ chain }: Stop, targets: readonly Target[]): Action {
-  return fix('Accept these packets', targets.map(each => commandToAccept(chain, each)).join(' && '))
-}
-
 function commandToAccept({ table, name }: Chain, target: Target): string {
   const [program = '', ...names] = table.split(' ').map(quoteWord)
   if (program !== 'nft')
@@ -202,15 +196,14 @@ function matchInIptables({ address, ports }: Target): string {
 
 /** As few rules as possible. */
 function groupTargets(services: readonly BalancedService[]): Target[] {
-  const byAddress = Map.groupBy(services.flatMap(listTargets), ({ address }) => address)
-  return [...byAddress.values()].flatMap(same => {
+  return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)
     if (whole !== undefined) return whole
     const ports = [...new Set(same.flatMap(each => each.ports))].sort(
       (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
     )
     const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / mostPorts))
-    return [...chunks.values()].flatMap(chunk => same.slice(0, 1).map(each => ({ ...each, ports: chunk })))
+    return [...chunks.values()].map(chunk => ({ ...same[0], ports: chunk }))
   })
 }
 

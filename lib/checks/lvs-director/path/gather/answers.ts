@@ -1,4 +1,5 @@
 import { familyOf } from '../../../../core/address.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
@@ -51,10 +52,7 @@ export async function gatherAnswers(
 
 function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   const all = answers.flatMap(({ virtual, servers }) => servers.map(server => ({ virtual, ...server })))
-  const groups = [
-    ...Map.groupBy(all, ({ virtual }) => virtual).values(),
-    ...Map.groupBy(all, ({ address }) => address).values(),
-  ]
+  const groups = [...groupAlike(all, ({ virtual }) => virtual), ...groupAlike(all, ({ address }) => address)]
   return groups.some(group => {
     const unanswered = group.reduce((sum, each) => sum + each.unanswered, 0)
     const pending = group.reduce((sum, each) => sum + each.pending, 0)

@@ -60,11 +60,7 @@ export function countAnswers(
 ): VirtualAnswers[] {
   const times = findTimes(connections)
   const places = new Map<string, string>()
-  const nameOf = (place: string) => {
-    const name = places.get(place) ?? formatPlace(place)
-    places.set(place, name)
-    return name
-  }
+  const nameOf = (place: string) => places.getOrInsertComputed(place, formatPlace)
   const readAttempt = (connection: Connection): Attempt => {
     const { client, state, left } = connection
     const server = nameOf(connection.server)
@@ -145,16 +141,14 @@ function countForOne(
   const regular = lost.filter(({ client }) => known.has(client))
   const lastAnswer = servers.reduce((least, { last }) => Math.min(least, last), Number.POSITIVE_INFINITY)
   const isNew = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
+  const isAnsweredElsewhere = ({ client, age }: Attempt): boolean =>
+    (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce
   return {
     virtual,
     cut: lost.filter(({ isCut }) => isCut).length,
     regulars: isNew ? countClients(regular) : 0,
     regular: regular[0] && formatPlace(regular[0].client),
-    answeredElsewhere: countClients(
-      regular.filter(
-        ({ client, age }) => (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce,
-      ),
-    ),
+    answeredElsewhere: countClients(regular.filter(isAnsweredElsewhere)),
     servers: servers.map(describe),
   }
 }

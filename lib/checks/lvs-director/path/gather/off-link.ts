@@ -5,6 +5,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { addressesOf } from '../../words.ts'
 import type { OffLink, RealServer } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
@@ -22,25 +23,19 @@ export async function findOffLink(
   probes: Probes,
   deadline: Deadline,
 ): Promise<OffLink[]> {
-  const networks = new Set<string | undefined>()
-  const prefixes = new Set<number>()
-  for (const { address, prefix } of interfaces.flatMap(each => each.addresses)) {
-    networks.add(networkOf(address, prefix))
-    prefixes.add(prefix)
-  }
-  const isNear = (address: string) => [...prefixes].some(prefix => networks.has(networkOf(address, prefix)))
+  const own = interfaces.flatMap(each => each.addresses)
+  const networks = new Set(own.map(({ address, prefix }) => networkOf(address, prefix)))
+  const prefixes = [...new Set(own.map(({ prefix }) => prefix))]
+  const isNear = (address: string) => prefixes.some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))
-  const routes = await readRoutesFor(
-    direct.map(({ address }) => address),
-    probes,
-  )
+  const routes = await readRoutesFor(addressesOf(direct), probes)
   const suspects = [...findDetours(direct, routes), ...far]
   const asked = await Promise.all(
     suspects.slice(0, limit).map(server => findRouter(server, probes, deadline)),
   )
   const found = asked.flatMap(each => each ?? [])
-  const rest = suspects.slice(limit).map(({ address }) => address)
+  const rest = addressesOf(suspects.slice(limit))
   return addAlike(found, rest, makeRouter(routes)).toSorted(
     (one, other) => Number(other.seen) - Number(one.seen),
   )

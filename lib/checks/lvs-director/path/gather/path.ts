@@ -13,7 +13,7 @@ import { findSlowLinks } from '../../../kernel/gather.ts'
 import type { Holding } from '../../facts.ts'
 import type { PathFacts } from '../facts.ts'
 import { findWayBack, gatherAnswers } from './answers.ts'
-import { findLosses, pingServers } from './pings.ts'
+import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
@@ -65,7 +65,7 @@ export async function gatherPath(
     const counted = found?.ok === true ? found.value : []
     const ways = await findWays(asked, counted, routes, probes, deadline)
     const [losses, silentLinks, twin, wayBack] = await Promise.all([
-      findLosses({ ways, ...compareUses(asked) }, probes, deadline),
+      findPingLosses(asked, ways, probes, deadline),
       findSilentLinks(asked, ways, working, probes, deadline),
       findDuplicateAddress(asked, ways, probes, deadline),
       findWayBack(counted, findRoute, probes, deadline),
@@ -83,19 +83,6 @@ export async function gatherPath(
     asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
   ])
   return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
-}
-
-/** Real servers that get all their clients, and those that some virtual servers have left out, now or several times before. */
-function compareUses({ expected: { realServers = [] }, table, restless = [] }: PathRequest) {
-  const used = Map.groupBy(listUsed(table.services.values()), address => address)
-  const expected = new Map(realServers.map(({ address, uses = 0 }) => [address, uses]))
-  const isComplete = (address: string) =>
-    !restless.includes(address) && (used.get(address)?.length ?? 0) >= (expected.get(address) ?? 0)
-  const addresses = [...used.keys()]
-  return {
-    complete: addresses.filter(isComplete),
-    partial: addresses.filter(address => !isComplete(address)),
-  }
 }
 
 /** The table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of this cluster. */

@@ -4,7 +4,10 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import type { PingReply } from '../../../../probe/net/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { addressesOf } from '../../words.ts'
 import type { PingedServer, PingLoss, RealServer, WayFacts } from '../facts.ts'
+import type { PathRequest } from './request.ts'
+import { listUsed } from './ways.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 
@@ -88,37 +91,32 @@ const controls = 2
 /** If many real servers lose packets, a few of them show it. */
 const mostSuspects = 8
 
-interface Request {
-  readonly ways: readonly WayFacts[]
-  /** Addresses of real servers that some virtual servers have left out. */
-  readonly partial: readonly string[]
-  /** Addresses of real servers that get all their clients. */
-  readonly complete: readonly string[]
-}
-
 /**
  * Pings real servers that get too few clients although they can be reached. A cable that loses some packets makes health
  * checks fail now and then. If one of them loses packets, the check also pings some that work.
  */
-export async function findLosses(
-  { ways, partial, complete }: Request,
+export async function findPingLosses(
+  { expected: { realServers = [] }, table, restless = [] }: PathRequest,
+  ways: readonly WayFacts[],
   probes: Pick<Probes, 'ping'>,
   deadline: Deadline,
 ): Promise<PingLoss[] | undefined> {
+  const used = Map.groupBy(listUsed(table.services.values()), address => address)
+  const uses = new Map(realServers.map(({ address, uses = 0 }) => [address, uses]))
+  // No virtual server has removed it, now or several times before.
+  const isComplete = (address: string): boolean =>
+    !restless.includes(address) && (used.get(address)?.length ?? 0) >= (uses.get(address) ?? 0)
+  const complete = [...used.keys()].filter(isComplete)
+  const partial = [...used.keys()].filter(address => !isComplete(address))
   const reachable = ways.filter(({ neighbour, isUsed }) => !isUsed && neighbour?.mac !== undefined)
   const countAnswers = async (target: string): Promise<PingLoss[]> => {
-    const ping = await probes.ping(
-      { target, packets: unlimited, interval: 0.2, seconds: 3, size: 56 },
-      deadline,
-    )
+    const request = { target, packets: unlimited, interval: 0.2, seconds: 3, size: 56 }
+    const ping = await probes.ping(request, deadline)
     if (!ping.ok) return []
     return [{ address: target, sent: ping.value.sent ?? unlimited, received: ping.value.received }]
   }
   const ask = async (addresses: readonly string[]) => (await Promise.all(addresses.map(countAnswers))).flat()
-  const addresses = [...new Set([...reachable.map(({ address }) => address), ...partial])].slice(
-    0,
-    mostSuspects,
-  )
+  const addresses = [...new Set([...addressesOf(reachable), ...partial])].slice(0, mostSuspects)
   if (addresses.length === 0) return undefined
   const suspects = await ask(addresses)
   return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []

@@ -7,10 +7,7 @@ import type { RealServer } from '../facts.ts'
 export function listRealServers(virtualServers: readonly VirtualServer[]): RealServer[] {
   const found = new Map<string, RealServer>()
   const uses = new Map<string, number>()
-  const add = (server: RealServer) => {
-    const key = `${server.method} ${server.address}`
-    if (!found.has(key)) found.set(key, server)
-  }
+  const add = (server: RealServer) => found.getOrInsert(`${server.method} ${server.address}`, server)
   for (const { name, realServers } of virtualServers) {
     for (const { method, address } of realServers) add({ address, method, of: name })
     const regular = new Set(realServers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])))

@@ -22,12 +22,6 @@ import type { PathRequest } from './request.ts'
 /** If a whole network is lost, a few of its real servers show it. */
 const limit = 8
 
-interface Suspect {
-  readonly address: string
-  readonly isUsed: boolean
-  readonly entry: RouteEntry | undefined
-}
-
 /** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no answer. */
 export async function findWays(
   { expected, table }: PathRequest,
@@ -50,10 +44,7 @@ export async function findWays(
   const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
   const idle = servers.filter(address => silent.has(address) || !used.has(address))
   const all = [...new Set([...dropped, ...idle])]
-  const suspects = all
-    .slice(0, limit)
-    .map((address): Suspect => ({ address, isUsed: used.has(address), entry: findEntry(address) }))
-  if (suspects.length === 0) return []
+  if (all.length === 0) return []
   const [neighbours, interfaces] = await Promise.all([
     readNeighbours(probes, deadline),
     readInterfaces(probes, deadline),
@@ -62,7 +53,9 @@ export async function findWays(
     neighbours: neighbours.ok ? neighbours.value : [],
     interfaces: interfaces.ok ? interfaces.value : [],
   }
-  const ways = await Promise.all(suspects.map(each => describe(each, about, probes, deadline)))
+  const ways = await Promise.all(
+    all.slice(0, limit).map(each => describe(each, used.has(each), findEntry(each), about, probes, deadline)),
+  )
   // The default route also leads to the network of an interface that is down.
   const routeOf = (address: string) =>
     `${findEntry(address)?.network} ${findNetwork(address, undefined, about.interfaces)?.interface}`
@@ -77,7 +70,9 @@ export function listUsed(services: Iterable<TableService>): string[] {
 }
 
 async function describe(
-  { address, isUsed, entry }: Suspect,
+  address: string,
+  isUsed: boolean,
+  entry: RouteEntry | undefined,
   about: { readonly neighbours: readonly Neighbour[]; readonly interfaces: readonly Interface[] },
   probes: Probes,
   deadline: Deadline,

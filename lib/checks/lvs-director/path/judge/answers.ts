@@ -4,6 +4,7 @@ import { type About, type Finding, joinAbout } from '../../../../core/finding.ts
 import { hostAt, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
+import { isFullyRead } from '../../../packet-filter/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { addressesOf, nameRealServers } from '../../words.ts'
@@ -141,8 +142,7 @@ function reportVirtualServers(
   // A single client may have lost its own network.
   const isOne = silent.every(each => each.regulars === 1 && each.answeredElsewhere === 0)
   const text = `${isOne ? 'the only client' : 'no client'} of ${names} gets ${isOne ? 'no' : 'an'} answer any more (${count(number, 'connection')})`
-  const firewall = packetFilter?.firewall ?? 'not asked'
-  const isKnown = firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined
+  const isKnown = isFullyRead(packetFilter?.firewall ?? 'not asked')
   return report('clients-unanswered', text, {
     ...facts,
     case: isOne ? 'for a single client' : undefined,
@@ -155,7 +155,6 @@ function reportVirtualServers(
   })
 }
 
-/** Why answers of real servers behind NAT do not reach clients. */
 function judgeWayBack({ path }: LocalFacts): Finding | undefined {
   if (path?.wayBack === undefined) return undefined
   const { client, server, link, end, via } = path.wayBack

@@ -12,7 +12,6 @@ import { holdingsOf } from '../../roles/vip-locations.ts'
 import { addressesOf, nameAddresses, removalCommand } from '../../words.ts'
 import { report } from '../rules.ts'
 
-/** Whether packets of clients find this host, and whether it answers pings. */
 export function judgeArrival(view: DirectorView): Finding[] {
   return [judgeSilentLinks, judgeTwin, judgeUnrouted, judgeArp, judgeLoopback, judgeIgnoredPings].flatMap(
     judge => judge(view) ?? [],
@@ -72,11 +71,8 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
   const text = `this BACKUP has ${nameAddresses(loud)} on ${loud[0]?.interface}, and answers ARP for it like the MASTER`
   const about = { vips: addressesOf(loud) }
   const values = { interface: loud[0]?.interface }
-  return reportRole('vip-bound-on-backup', text, {
-    about,
-    values,
-    actions: [keepNetwork(runCommand(removalCommand(loud)))],
-  })
+  const actions = [keepNetwork(runCommand(removalCommand(loud)))]
+  return reportRole('vip-bound-on-backup', text, { about, values, actions })
 }
 
 /** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */

@@ -27,10 +27,8 @@ export function judgeIpv6({ instances, network }: DirectorView): Finding[] {
   return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
     if (loss === undefined) return []
     const names = namesOf(users)
-    const [problem, action] = describe(
-      loss,
-      network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address,
-    )
+    const own = network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address
+    const [problem, action] = describe(loss, own)
     const restore = runAfter('Then restore the IPv6 addresses of this host, and', daemon.restart)
     return report('interface-without-ipv6', `${problem}, so ${joinWords(names)} cannot become MASTER`, {
       about: { instances: names, interfaces: [loss.interface] },

@@ -8,7 +8,6 @@ import { type DirectorView, ifServing } from '../../director-view.ts'
 import { addressesOf, listHosts } from '../../words.ts'
 import { report } from '../rules.ts'
 
-/** What pings to real servers show about the network. */
 export function judgePings(view: DirectorView): Finding[] {
   return [judgeLosses, judgeLargePackets, judgeDelays].flatMap(judge => judge(view) ?? [])
 }
@@ -32,10 +31,8 @@ function judgeLosses(view: DirectorView): Finding | undefined {
     realServers === undefined
       ? say`${thisHost} loses packets to all real servers`
       : say`packets to ${listHosts(addressesOf(lossy))} get lost`
-  const check = look(
-    `Check the cable and the switch port of ${realServers?.[0] ?? 'this host'}`,
-    'ip -s -s link',
-  )
+  const owner = realServers?.[0] ?? 'this host'
+  const check = look(`Check the cable and the switch port of ${owner}`, 'ip -s -s link')
   return report('packets-lost', say`${subject} (${lost} of ${sent} pings)`, {
     about: { realServers },
     clients: ifServing(view, 'slow'),

@@ -48,12 +48,8 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
           fix('Make the same change in the network settings or in /etc/sysctl.d, for the next boot'),
         ),
       ]
-  return report('clients-filtered', text, {
-    about,
-    clients: isDefault ? 'all fail' : 'some fail',
-    values,
-    actions,
-  })
+  const impact = isDefault ? 'all fail' : 'some fail'
+  return report('clients-filtered', text, { about, clients: impact, values, actions })
 }
 
 /** The defence of IPVS against floods (ip_vs_ctl.c, update_defense_level). */

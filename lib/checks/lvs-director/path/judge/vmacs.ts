@@ -4,6 +4,7 @@ import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { looseRpFilter } from '../../../kernel/commands.ts'
 import { commandToSet, keepSysctls, type Setting } from '../../../lasting.ts'
 import { type DirectorView, type InstanceView, isInNetworkOf } from '../../director-view.ts'
 import { addressesOf } from '../../words.ts'
@@ -41,53 +42,39 @@ function judgeClients(
     variant?: 'adverts',
   ) => {
     const forecast = placeholder('forecast', isServing ? '' : ': clients will get no answer after a failover')
-    return report(
-      'vmac-setting',
-      say`${effect} on the vmac ${name}, because ${setting} is ${value}${forecast}`,
-      {
-        variant,
-        case: isServing ? undefined : 'on a standby',
-        about: { instances: [expected.name], vips: addressesOf(own) },
-        clients: isServing ? 'all fail' : 'nothing yet',
-        values: { interface: name, setting, value },
-        actions: [setKernel(fixes, name)],
-      },
-    )
+    const text = say`${effect} on the vmac ${name}, because ${setting} is ${value}${forecast}`
+    return report('vmac-setting', text, {
+      variant,
+      case: isServing ? undefined : 'on a standby',
+      about: { instances: [expected.name], vips: addressesOf(own) },
+      clients: isServing ? 'all fail' : 'nothing yet',
+      values: { interface: name, setting, value },
+      actions: [setKernel(fixes, name)],
+    })
   }
   const vips = joinWords(addressesOf(own), 3)
-  const assign = (link: string, setting: string, value: number): Setting => [
-    sysctlName(4, link, setting),
-    value,
-  ]
+  const setBoth = (setting: string, value: number): Setting[] =>
+    ['all', name].map(link => [sysctlName(4, link, setting), value])
   if (rpFilter === 1) {
     const variant = expected.usesVmacForAdverts && 'adverts'
     const effect = `the kernel drops ${variant ? 'VRRP adverts and ' : ''}packets for ${vips}`
-    return reportSetting('rp_filter', 1, effect, [assign(name, 'rp_filter', 2)], variant)
+    return reportSetting('rp_filter', 1, effect, [looseRpFilter(name)], variant)
   }
-  if (answersArp(arpIgnoreBelow, { onInterface: false, scope: 'global' })) return undefined
+  if (isLoud(arpIgnoreBelow)) return undefined
   const effect = say`${thisHost} ${isServing ? 'does' : 'would'} not answer ARP requests for ${vips}`
-  if (arpFilter !== 0)
-    return reportSetting(
-      'arp_filter',
-      arpFilter,
-      effect,
-      ['all', name].map(link => assign(link, 'arp_filter', 0)),
-    )
+  if (arpFilter !== 0) return reportSetting('arp_filter', arpFilter, effect, setBoth('arp_filter', 0))
   // With 2, the sender must be in the network of an address of the vmac.
   if (arpIgnore === 8 || (arpIgnore === 2 && own.every(({ prefix }) => prefix === 32)))
-    return reportSetting(
-      'arp_ignore',
-      arpIgnore,
-      effect,
-      ['all', name].map(link => assign(link, 'arp_ignore', 1)),
-    )
+    return reportSetting('arp_ignore', arpIgnore, effect, setBoth('arp_ignore', 1))
   return undefined
 }
+
+/** The interface answers ARP for the addresses of other interfaces too. */
+const isLoud = (arpIgnore: number): boolean => answersArp(arpIgnore, { onInterface: false, scope: 'global' })
 
 /** Each of the two interfaces should answer only for its own addresses. */
 function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding | undefined {
   const { interface: below = '', name } = expected
-  const isLoud = (value: number) => answersArp(value, { onInterface: false, scope: 'global' })
   const reportLink = (link: string, value: number, effect: string, isAdvice: boolean) =>
     report('vmac-arp-mixed', `${effect}, because arp_ignore of ${link} is ${value}`, {
       case: isAdvice ? 'for the interface below' : undefined,
@@ -100,12 +87,8 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
     return reportLink(vmac.interface, vmac.arpIgnore, effect, false)
   }
   if (!isLoud(vmac.arpIgnoreBelow)) return undefined
-  return reportLink(
-    below,
-    vmac.arpIgnoreBelow,
-    `clients may use the MAC of ${below} instead of the virtual MAC of ${name}`,
-    true,
-  )
+  const effect = `clients may use the MAC of ${below} instead of the virtual MAC of ${name}`
+  return reportLink(below, vmac.arpIgnoreBelow, effect, true)
 }
 
 /** keepalived makes the vmac again at each start, with the right settings. */

@@ -1,5 +1,6 @@
 import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean } from '../../../../core/text.ts'
@@ -49,9 +50,8 @@ export function judgeWays(view: DirectorView): Finding[] {
     const [problem] = searches.flatMap(find => find(way, behindNat.has(way.address) ? new Set() : vips) ?? [])
     return problem === undefined ? [] : [{ way, problem }]
   })
-  const byCause = Map.groupBy(problems, ({ problem }) => JSON.stringify(problem.values))
-  return [...byCause.values()].map(all => {
-    const [{ problem }] = all as [(typeof all)[number]]
+  return groupAlike(problems, ({ problem }) => JSON.stringify(problem.values)).map(all => {
+    const [{ problem }] = all
     const { rule = 'real-server-unroutable', values, actions } = problem
     const subject = nameRealServers(all.map(({ way }) => way.address))
     // keepalived removes a real server if its health check fails. Then clients notice nothing.

@@ -146,14 +146,14 @@ async function readOther(
   if (!addresses.ok) return addresses
   const devices = await readDevices(net, probes)
   if (!devices.ok) return devices
-  const existing = [...devices.value]
-  const [vips, names] = [new Set(vipsOf(instances)), interfacesOf(instances)]
+  const vips = new Set(vipsOf(instances))
+  const names = interfacesOf(instances)
   return success({
     from: net,
     holdings: addresses.value
       .filter(address => vips.has(address))
       .map(address => ({ address, interface: undefined, prefix: undefined, quiet: false, dadFailed: false })),
-    interfaces: existing.filter(name => names.has(name)).map(name => ({ name, state: 'unknown' })),
+    interfaces: [...devices.value].filter(name => names.has(name)).map(name => ({ name, state: 'unknown' })),
     ...findLocalServers(servers, addresses.value),
   })
 }

@@ -73,9 +73,8 @@ export async function findStoppedPrograms(
 ): Promise<StoppedProgram[] | undefined> {
   const failed = new Set(lasting.flatMap(({ id, subject }) => (id === 'script-failed' ? subject : [])))
   const found: StoppedProgram[] = []
-  for (const { name: script = '', words } of scripts
-    .filter(({ name }) => failed.has(name))
-    .slice(0, mostScripts)) {
+  const asked = scripts.filter(({ name }) => failed.has(name)).slice(0, mostScripts)
+  for (const { name: script = '', words } of asked) {
     const command = [words[0]?.split('/').at(-1), ...words.slice(1)].join(' ')
     const [, program] = forProcess.exec(command) ?? []
     const [, unit] = forUnit.exec(command) ?? []

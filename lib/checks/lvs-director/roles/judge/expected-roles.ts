@@ -1,6 +1,7 @@
 import { daemon, elsewhere, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import type { ExpectedRole } from '../../options.ts'
@@ -29,9 +30,8 @@ export function findOtherRole(view: DirectorView, instance: InstanceView): Other
 
 /** Compares the roles with --role. Instances that have moved together have one cause, so they are one statement. */
 export function judgeRoles(view: DirectorView): Finding[] {
-  const alike = Map.groupBy(view.instances, each => JSON.stringify(findOtherRole(view, each)))
-  return [...alike.values()].flatMap(instances => {
-    const other = instances[0] && findOtherRole(view, instances[0])
+  return groupAlike(view.instances, each => JSON.stringify(findOtherRole(view, each))).flatMap(instances => {
+    const other = findOtherRole(view, instances[0])
     return other === undefined ? [] : reportRole(view, instances, other)
   })
 }

@@ -66,12 +66,8 @@ function reportFault(cause: Trouble | undefined, users: readonly InstanceView[])
   )
   const about = { ...aboutInstances(users), ...(cause && aboutFaultCause(cause)) }
   const values = { cause: cause?.id === 'link-deleted' ? 'interface' : cause?.logged?.[0] }
-  return report('instance-fault', say`${describeFaults(users)}${why}${describeFaultAge(users)}`, {
-    about,
-    values,
-    actions,
-    details,
-  })
+  const text = say`${describeFaults(users)}${why}${describeFaultAge(users)}`
+  return report('instance-fault', text, { about, values, actions, details })
 }
 
 /** The lines are milliseconds apart, but the log is exact to a second. */

@@ -18,7 +18,6 @@ import { describeDelay, findOtherRole, judgeRoles } from './expected-roles.ts'
 import { isExplained, judgeFaults, judgeStuck } from './faults.ts'
 import { judgeDuplicates, judgeOwnVips, judgeVips } from './vips.ts'
 
-/** The role, the VIPs and the interface of each VRRP instance. */
 export function judgeInstances(view: DirectorView): Finding[] {
   const { facts, instances, absent } = view
   if (instances.length === 0) return [...judgeOwnVips(view), ...judgeUnknownNames(view)]

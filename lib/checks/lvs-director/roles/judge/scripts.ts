@@ -1,6 +1,7 @@
 import { fix, type Hint, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import type { FailingTracker, Observed } from '../../../../core/observed.ts'
 import { say, spell } from '../../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
@@ -22,12 +23,9 @@ export function judgeScripts(view: DirectorView): Finding[] {
   const { log, absent, expected, instances } = view
   const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
   if (absent) return []
-  const alike = Map.groupBy(
-    failed,
-    script => `${isOfLeader(script, instances)} ${namesOf(usersOf(script, instances))}`,
-  )
-  return [...alike.values()].flatMap(scripts => {
-    const users = scripts.slice(0, 1).flatMap(script => usersOf(script, instances))
+  const keyOf = (script: Trouble) => `${isOfLeader(script, instances)} ${namesOf(usersOf(script, instances))}`
+  return groupAlike(failed, keyOf).flatMap(scripts => {
+    const users = usersOf(scripts[0], instances)
     // After a reload, the log also mentions scripts that no instance tracks any more.
     return users.length === 0 && expected !== undefined ? [] : [judgeFailed(view, scripts, users)]
   })
@@ -103,28 +101,20 @@ function judgeFailed(
     return name === undefined ? [] : { kind: 'script', name, instances: namesOf(users), hasTimedOut }
   })
   const observed: Observed = { failing }
-  const facts = {
-    about,
-    values,
-    observed,
-    actions: stopped === undefined ? only?.hint : adviseStart(stopped),
-    details,
-  }
+  const hint = stopped === undefined ? only?.hint : adviseStart(stopped)
+  const facts = { about, values, observed, actions: hint, details }
   const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.locations) : []))
   const connected = users.filter(({ downInterfaces }) => downInterfaces.length === 0)
   const silent = listVipsAnsweredBy('nobody', view, connected)
   const answered = listVipsAnsweredBy('another host', view, connected)
   const isFinal = seconds >= timeToTakeOver(users)
   if (isFinal && silent.length > 0) {
-    return report(
-      'no-takeover',
-      say`${text}, and ${withVerb(silent, 'does not answer', 'do not answer')}${describeFaultAge(users)}`,
-      {
-        ...facts,
-        about: { ...about, vips: silent },
-        values: { ...values, holder: 'nobody' },
-      },
-    )
+    const silence = withVerb(silent, 'does not answer', 'do not answer')
+    return report('no-takeover', say`${text}, and ${silence}${describeFaultAge(users)}`, {
+      ...facts,
+      about: { ...about, vips: silent },
+      values: { ...values, holder: 'nobody' },
+    })
   }
   if (isFinal && held.length > 0) {
     // Only the script knows whether the service that it checks still works.
@@ -135,18 +125,16 @@ function judgeFailed(
       values: { ...values, holder: 'this host' },
     })
   }
-  if (scripts.every(each => isOfLeader(each, users)))
-    return state(
-      'OK',
-      `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`,
-      { details, observed },
-    )
+  if (scripts.every(each => isOfLeader(each, users))) {
+    const standby = `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`
+    return state('OK', standby, { details, observed })
+  }
   const mayBeMeant = names.length === 1 && stopped === undefined && held.length === 0 && silent.length === 0
   const declare =
     mayBeMeant && !view.options['leader-script'].includes(`${names}`)
       ? [fix(describeLeaderHint(`${names}`))]
       : []
-  const actions = [...(facts.actions ?? []), ...declare].slice(0, 2)
+  const actions = [...(hint ?? []), ...declare].slice(0, 2)
   if (answered.length === 0) return report('script-failed', text, { ...facts, actions })
   return report('script-failed', say`${text}, but another host answers for ${joinWords(answered)}`, {
     ...facts,

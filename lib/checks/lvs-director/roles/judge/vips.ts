@@ -1,15 +1,4 @@
-import {
-  type Action,
-  daemon,
-  elsewhere,
-  fix,
-  joinCommands,
-  look,
-  orElse,
-  repeatFor,
-  runCommand,
-} from '../../../../core/action.ts'
-import { familyOf } from '../../../../core/address.ts'
+import { type Action, daemon, elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -23,6 +12,7 @@ import {
   describeLocation,
   nameAddresses,
   removalCommand,
+  repeatForVips,
 } from '../../words.ts'
 import type { MissingVip, OwnVips } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -144,11 +134,5 @@ function adviseOnMissing({ missing, hasQuorumScript }: OwnVips): Action[] {
 }
 
 function commandToAdd(vips: readonly MissingVip[]): string {
-  const spell = ({ address }: MissingVip): string => `${address}/${familyOf(address) === 6 ? 128 : 32}`
-  const byLink = [...Map.groupBy(vips, ({ link = 'lo' }) => link)]
-  return joinCommands(
-    byLink.map(([link, same]) =>
-      repeatFor(same.map(spell), vip => `ip addr add ${vip} dev ${quoteWord(link)}`),
-    ),
-  )
+  return repeatForVips(vips, ({ link = 'lo' }, vip) => `ip addr add ${vip} dev ${quoteWord(link)}`)
 }

@@ -1,4 +1,5 @@
 import { isOfLoopback } from '../../../../core/address.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
@@ -103,16 +104,13 @@ async function findLoop(
       server: formatPlace(server),
     }))
     .filter(({ client, vip, server }) => vips.includes(vip) && !isOwn(server) && !isOwn(client))
-  const byServer = [...Map.groupBy(stuck, ({ server }) => server)]
-  const [director, sent = []] = byServer.toSorted(([, one], [, other]) => other.length - one.length)[0] ?? []
-  if (director === undefined || sent.length < enough) return undefined
+  const [sent] = groupAlike(stuck, ({ server }) => server).toSorted((one, other) => other.length - one.length)
+  if (sent === undefined || sent.length < enough) return undefined
+  const director = sent[0].server
   const neighbours = await readNeighbours(probes, deadline)
   const mac = neighbours.ok ? neighbours.value.find(({ address }) => address === director)?.mac : undefined
   return { vips: [...new Set(sent.map(({ vip }) => vip))], director, mac, connections: sent.length }
 }
-
-/** The other real servers of each VIP, by their addresses. */
-type OtherServers = ReadonlyMap<string, readonly string[]>
 
 /** Each address costs one ping. */
 const mostPinged: number = 16
@@ -122,6 +120,7 @@ const virtualMac: RegExp = /^00:00:5e:/i
 /**
  * The VIPs whose active director is not a real server in the table of this standby. Then each director probably lists only
  * itself, and the standby gets no clients.
+ * @param servers the addresses of the other real servers of each VIP
  */
 async function findUnlisted(servers: OtherServers, probes: Probes, deadline: Deadline): Promise<string[]> {
   const addresses: string[] = [...new Set([...servers].flat(2))]

@@ -1,5 +1,6 @@
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readClients } from '../../../../probe/host/clients.ts'
+import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
@@ -29,9 +30,9 @@ export async function selectPacketFilter(
   const directors = [...new Set([...about.directors, ...banned])]
   const clients = await findFewClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
-  const firewall = await trimPacketFilter(read, journeys, probes)
-  if (firewall === 'not asked' || !firewall.ok) return { firewall }
-  const found = findBlockades(firewall.value.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
+  const trimmed = await trimPacketFilter(read.value, journeys, probes)
+  const firewall = success(trimmed)
+  const found = findBlockades(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const redirected = found.flatMap(({ stop, journeys: own }) =>
     stop.how === 'redirected'
       ? own.map(each => ({ place: placeOf(stop.to, each), rest: followRedirect(stop, each) }))
@@ -46,7 +47,10 @@ export async function selectPacketFilter(
   )
   const places = [...byName.values()]
     .slice(0, limit)
-    .filter(place => !place.rest || noteAnyLoss(ruleset, followOwnConnection(place), probes) === undefined)
+    .filter(
+      ({ host, port, rest }) =>
+        !rest || noteAnyLoss(ruleset, followOwnConnection(host, port), probes) === undefined,
+    )
   return { firewall, directors, clients, redirects: await tryPorts(places, limit, probes, deadline) }
 }
 

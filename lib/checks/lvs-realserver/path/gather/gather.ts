@@ -40,7 +40,7 @@ interface PathRequest {
 export async function gatherPath(request: PathRequest, probes: Probes, whole: Deadline): Promise<PathFacts> {
   // Without the answers to these questions, the check still reports everything else.
   const deadline = withinSeconds(Math.max(5, whole.seconds / 2), whole)
-  const { targets, likely, interfaces, facing, isLocal } = request
+  const { targets, interfaces, facing, isLocal } = request
   const began = deadline.elapsed()
   const first = await readCounters(probes)
   const findLink = (names: readonly string[]) => interfaces.find(({ name }) => names.includes(name))
@@ -70,10 +70,10 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const addresses = [...served, ...checked, ...behindNat].map(({ address }) => address)
   const routing = await readRouting([...addresses, ...targets.flatMap(({ vip }) => vip ?? [])], probes)
   const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, neighbours, sockets] = await Promise.all([
-    gatherWays({ served: [...served, ...checked], behindNat, interfaces, routing }, probes, deadline),
+    gatherWays([...served, ...checked], behindNat, interfaces, routing, probes, deadline),
     findBeyond([...served, ...redirected], routing, probes),
     findCrowdedConntrack(probes),
-    findMissingIpv6({ missing, likely, interfaces, links: [...links] }, probes),
+    findMissingIpv6(missing, request, [...links], probes),
     findBusyProcesses(targets, probes, deadline),
     findSlowLinks(names, probes, deadline),
     findLostAnswers(names, first, probes, whole),
@@ -174,19 +174,14 @@ async function findCrowdedConntrack(probes: Probes): Promise<PathFacts['conntrac
   return { count: count.value, max: max.value }
 }
 
-interface Ipv6Request {
-  /** VIPs that the kernel does not accept. */
-  readonly missing: readonly string[]
-  /** VIPs that this host probably serves, although it has no address for their services. */
-  readonly likely: readonly string[]
-  readonly interfaces: readonly Interface[]
-  /** The interfaces to the directors. */
-  readonly links: readonly Interface[]
-}
-
-/** Why IPv6 VIPs cannot work on this host; undefined if IPv6 is on. */
+/**
+ * Why IPv6 VIPs cannot work on this host; undefined if IPv6 is on.
+ * @param links the interfaces to the directors
+ */
 async function findMissingIpv6(
-  { missing, likely, interfaces, links }: Ipv6Request,
+  missing: readonly string[],
+  { likely, interfaces }: PathRequest,
+  links: readonly Interface[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Ipv6Facts | undefined> {
   const vips = [...new Set([...missing, ...likely])]

@@ -22,17 +22,12 @@ import { chooseClients, type Question, type Served } from './choose-clients.ts'
 /** An address behind NAT. Its VIP stands for clients in the network of the VIP. */
 export type BehindNat = Served & { readonly vip: string | undefined }
 
-interface WaysRequest {
-  /** With DR and TUN: the VIPs that are in use here. */
-  readonly served: readonly Served[]
-  readonly behindNat: readonly BehindNat[]
-  readonly interfaces: readonly Interface[]
-  readonly routing: Routing
-}
-
-/** Asks the kernel how packets of clients reach the service, and how the answers leave. */
+/** @param served with DR and TUN: the VIPs that are in use here */
 export async function gatherWays(
-  { served, behindNat, interfaces, routing }: WaysRequest,
+  served: readonly Served[],
+  behindNat: readonly BehindNat[],
+  interfaces: readonly Interface[],
+  routing: Routing,
   probes: Probes,
   deadline: Deadline,
 ): Promise<readonly Way[]> {
@@ -133,7 +128,7 @@ export async function readRouting(
     find: makeRouter(routes),
     // Each table has a title: `Main:`, `Local:`, `Id 100:` (fib_triestat_seq_show() in net/ipv4/fib_trie.c).
     hasPolicies: tables.ok && /^Id \d/m.test(tables.value),
-    refusing: new Set(refusing.map(({ network }) => (network.includes(':') ? 6 : 4))),
+    refusing: new Set(refusing.map(({ network }) => familyOf(network))),
   }
 }
 
@@ -188,9 +183,8 @@ function makeAsker(
       return { ...way, isDead: true }
     // The client is there: its packets have just arrived. But if it waits, its MAC address may be wrong.
     if (gateway === undefined && device === link && waitsFor === undefined) return way
-    const [hop, key] = [gateway ?? client, `${gateway ?? client} ${device}`] as const
-    const state = asked.get(key) ?? findNeighbour(hop, device)
-    asked.set(key, state)
+    const hop = gateway ?? client
+    const state = asked.getOrInsertComputed(`${hop} ${device}`, () => findNeighbour(hop, device))
     return { ...way, nextHop: await state }
   }
 }

@@ -16,17 +16,10 @@ import { report } from '../rules.ts'
 import { findGateway, judgeWays } from './ways.ts'
 
 /** Where packets stop on this host, in the order of their way. */
-interface PathVerdict {
-  readonly arriving: readonly Finding[]
-  readonly serving: readonly Finding[]
-  readonly leaving: readonly Finding[]
-}
-
-/** Follows packets from the interface to the socket and back: reports where they stop. */
 export function judgePath(
   path: PathFacts = { ways: [], beyond: [] },
-  targets: readonly Target[] = [],
-): PathVerdict {
+  targets: readonly Target[],
+): Record<'arriving' | 'serving' | 'leaving', readonly Finding[]> {
   const found = [...judgeWays(path.ways), ...judgeBeyond(path)]
   // What has a cause already needs no second statement.
   if (found.length === 0 && path.lost !== undefined) found.push(judgeLost(path.lost))
@@ -46,9 +39,8 @@ export function judgePath(
 function judgeTtl({ ttl }: PathFacts): Finding[] {
   if (ttl === undefined) return []
   const text = `net.ipv4.ip_default_ttl is ${ttl}: answers get lost after ${count(ttl, 'router')}, and a director with NAT is one too`
-  return [
-    report('short-ttl', text, { values: { ttl }, actions: [setSysctls([['net.ipv4.ip_default_ttl', 64]])] }),
-  ]
+  const actions = [setSysctls([['net.ipv4.ip_default_ttl', 64]])]
+  return [report('short-ttl', text, { values: { ttl }, actions })]
 }
 
 /** Each connection needs a file descriptor. */

@@ -1,5 +1,6 @@
 import { type Action, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { type Phrase, say, spell, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { networkFolders } from '../../../../core/systems.ts'
@@ -33,17 +34,15 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
     const problem = isBan(way) ? undefined : (judgeArrival(way) ?? judgeAnswer(way))
     return problem === undefined ? [] : { way, problem }
   })
-  return [...Map.groupBy(found, ({ problem }) => problem.cause).values()].flatMap(same => {
-    const isMost = same.some(({ way }) => way.clients * 2 >= way.all)
-    const details = same.slice(1).map(({ problem }) => spell(problem.text))
-    return same.slice(0, 1).map(({ way, problem: { rule, text, action, cause } }) =>
-      report(rule, text, {
-        case: isMost ? undefined : 'for a few clients',
-        values: { cause, client: way.client, clients: way.clients, address: way.served, interface: way.link },
-        actions: [action],
-        details,
-      }),
-    )
+  return groupAlike(found, ({ problem }) => problem.cause).map(same => {
+    const [{ way, problem }, ...others] = same
+    const { rule, text, action, cause } = problem
+    return report(rule, text, {
+      case: same.some(({ way }) => way.clients * 2 >= way.all) ? undefined : 'for a few clients',
+      values: { cause, client: way.client, clients: way.clients, address: way.served, interface: way.link },
+      actions: [action],
+      details: others.map(each => spell(each.problem.text)),
+    })
   })
 }
 
@@ -145,12 +144,8 @@ function judgeAnswer(way: Way): Obstacle | undefined {
   if (isPermanent(nextHop) && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    return {
-      rule,
-      cause: `permanent ${hop}`,
-      text,
-      action: keepNetwork(runCommand(neighbourRemoval(hop, device))),
-    }
+    const action = keepNetwork(runCommand(neighbourRemoval(hop, device)))
+    return { rule, cause: `permanent ${hop}`, text, action }
   }
   const removal = removeRoute(way)
   const action = removal === undefined ? find : keepNetwork(fix('Remove the route', removal))
@@ -173,7 +168,6 @@ function nameClients({ client, clients }: Way): string {
   return clients > 1 ? `${client} and ${count(clients - 1, 'more client')}` : client
 }
 
-/** The command that removes the entry of the routing table which leads elsewhere. */
 function removeRoute({ special, answer }: Way): string | undefined {
   if (special === undefined || !answer.ok) return undefined
   const { gateway, device } = answer.value

@@ -3,7 +3,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap } from '../../../../probe/gaps.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { explainUnread } from '../../../packet-filter/facts.ts'
+import { explainUnread, isFullyRead } from '../../../packet-filter/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type LocalFacts,
@@ -57,16 +57,14 @@ export async function gatherRedirects(
   const rest = unserved
     .filter(each => !found.has(each))
     .map(target => ({ target, ...guessSocket(target, sockets ?? [], targets) }))
-  const { firewall } = host
-  const isUnread =
-    rest.length > 0 && (firewall === 'not asked' || !firewall.ok || firewall.value.gap !== undefined)
+  const isUnread = rest.length > 0 && !isFullyRead(host.firewall)
   const usual = rest.find(({ isUsual }) => isUsual)?.socket
   const signs = !isUnread
     ? undefined
     : routed.length > 0
       ? 'likely'
       : await findSigns(usual, probes, deadline)
-  if (signs !== undefined) noteGap('rules that redirect clients', explainUnread(firewall), probes)
+  if (signs !== undefined) noteGap('rules that redirect clients', explainUnread(host.firewall), probes)
   const isUnclear = (target: Target): boolean => read.some(each => each.target === target)
   const doubted = rest.filter(({ target }) => signs !== undefined || isUnclear(target))
   const isAnyAbsent = doubted.some(({ target }) => lacksVip(target))
