@@ -19,9 +19,9 @@ import {
   failedScriptsOf,
   listIpv6Interfaces,
   locateVips,
-  type Role,
   roleOf,
   type VipLocation,
+  type VipRole,
 } from './roles/vip-locations.ts'
 import type { softerCases } from './softer-cases.ts'
 import { addressesOf, type LastRole, vipsOf } from './words.ts'
@@ -47,7 +47,7 @@ export interface DirectorView {
 export interface InstanceView {
   readonly expected: ExpectedInstance
   readonly locations: readonly VipLocation[]
-  readonly role: Role
+  readonly role: VipRole
   /** Interfaces that do not exist, are down or have no carrier, so that the instance is in FAULT state. */
   readonly downInterfaces: readonly string[]
   /** Its interface, or one of its sync group, has lost IPv6. */

@@ -11,7 +11,7 @@ import type { RemoteFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
-import type { Ipv6Loss, MisplacedVip, OffLink, PathFacts, RealServer, VmacSettings } from './path/facts.ts'
+import type { Ipv6Loss, ListedServer, MisplacedVip, OffLink, PathFacts, VmacSettings } from './path/facts.ts'
 import type { OwnVips, SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
 
 /** Plain JSON without passwords and arguments of scripts, so the facts of an incident can become a test. */
@@ -97,7 +97,7 @@ export interface ExpectedFacts {
   }[]
   /** Only if the check may read the packet filter. */
   readonly services?: readonly BalancedService[]
-  readonly realServers?: readonly RealServer[]
+  readonly realServers?: readonly ListedServer[]
   /** Number of real servers with NAT, by the family of their virtual servers. */
   readonly natServers: { readonly 4: number; readonly 6: number }
 }
@@ -147,7 +147,7 @@ export interface ExpectedVip {
 export interface NetworkFacts {
   /** `ip address`, `/proc/30/net`. */
   readonly from: string
-  readonly holdings: readonly Holding[]
+  readonly holdings: readonly HeldVip[]
   /** Existing interfaces that instances use. */
   readonly interfaces: readonly InterfaceFacts[]
   /** Interfaces that should have IPv6 VIPs, but have no IPv6. */
@@ -165,7 +165,7 @@ export interface NetworkFacts {
 }
 
 /** A VIP on this host. */
-export interface Holding {
+export interface HeldVip {
   readonly address: string
   /** undefined in another network namespace. */
   readonly interface: string | undefined

@@ -6,7 +6,7 @@ import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
-import type { ExpectedInstance, ExpectedVip, Holding } from './facts.ts'
+import type { ExpectedInstance, ExpectedVip, HeldVip } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 
 export interface LastRole {
@@ -28,7 +28,7 @@ export function vipsOf(instances: readonly ExpectedInstance[]): string[] {
   return instances.flatMap(({ vips }) => addressesOf(vips))
 }
 
-export function nameAddresses(holdings: readonly Holding[]): string {
+export function nameAddresses(holdings: readonly HeldVip[]): string {
   return joinWords(addressesOf(holdings))
 }
 
@@ -53,7 +53,7 @@ export function describeLocation({ vip, holding }: VipLocation): string {
 }
 
 /** `ip addr del 192.0.2.10/24 dev eth0; ip addr del 2001:db8::10/128 dev eth0` */
-export function removalCommand(held: readonly Holding[]): string {
+export function removalCommand(held: readonly HeldVip[]): string {
   // In another network namespace, the interface is unknown.
   return repeatForVips(held, ({ interface: device }, vip) =>
     device === undefined ? `ip addr flush to ${vip}` : `ip addr del ${vip} dev ${quoteWord(device)}`,

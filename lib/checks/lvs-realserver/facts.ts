@@ -15,7 +15,7 @@ import type { ListeningProgram } from '../../probe/host/listeners.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Backups } from '../keepalived-config/backup/facts.ts'
 import type { Losses } from '../kernel/facts.ts'
-import type { FirewallFacts, Unread } from '../packet-filter/facts.ts'
+import type { FirewallFacts, UnreadRules } from '../packet-filter/facts.ts'
 import type { NotifyScript } from '../standby-script.ts'
 import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
@@ -68,7 +68,7 @@ export interface RedirectDoubt {
 
 export interface ArpFilter {
   readonly rules: readonly ArpRule[]
-  readonly unread?: Unread
+  readonly unread?: UnreadRules
 }
 
 /** Where packets for the service arrive: the VIP with DR and TUN, the address of the real server with NAT. */
@@ -140,9 +140,9 @@ export interface LocalFacts {
   /** The hosts that have lately used each address of this host, if they are few. */
   readonly clients?: Readonly<Record<string, readonly string[]>>
   /** What a connection came to where the packet filter sends clients: `192.0.2.30:8080`. */
-  readonly redirects?: Readonly<Record<string, Answer>>
+  readonly redirects?: Readonly<Record<string, PortAnswer>>
   /** The IPVS table of this host, if it is a director too. */
-  readonly director?: DirectorFacts
+  readonly director?: OwnTableFacts
   /** With --vip-script. */
   readonly script?: ScriptFacts
   /** With --local-service: this host is a director, and serves these VIPs itself. */
@@ -181,16 +181,16 @@ export interface SocketFacts {
   /** Those on expected ports. `waiting` counts connections that waited during `waitingSeconds`. */
   readonly sockets: readonly Socket[]
   /** What connections from this host came to, for TCP ports without a visible socket: `192.0.2.10:80`. */
-  readonly asked: Readonly<Record<string, Answer>>
+  readonly asked: Readonly<Record<string, PortAnswer>>
   /** Who listens on a port that has a problem. */
   readonly programs?: readonly ListeningProgram[]
   /** Services of systemd that may explain a port without a socket. */
   readonly units?: readonly Unit[]
 }
 
-export type Answer = 'answers' | 'refuses' | 'no answer'
+export type PortAnswer = 'answers' | 'refuses' | 'no answer'
 
-export interface DirectorFacts {
+export interface OwnTableFacts {
   /** Expected VIPs that the table of this host balances, or would balance if keepalived ran. */
   readonly vips: readonly string[]
   /** Those of them that it may balance to another host than the active director has chosen. */

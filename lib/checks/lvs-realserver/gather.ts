@@ -10,7 +10,7 @@ import { forFirstLook, shareCommands } from '../../probe/share.ts'
 import { readConntrack } from '../kernel/gather.ts'
 import { findLosses } from '../kernel/losses.ts'
 import { gatherPacketFilter } from '../packet-filter/gather.ts'
-import { gatherDirector } from './also-director/gather/gather.ts'
+import { gatherOwnTable } from './also-director/gather/gather.ts'
 import { isArpQuiet } from './arp/exposure.ts'
 import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
 import { listExpected } from './expected/gather.ts'
@@ -97,7 +97,7 @@ async function gatherLocal(
     readConntrack(probes).then(table => findLosses(listBonded(all), table?.max, probes, deadline)),
     gatherTunnels(targets, all, probes, deadline),
     gatherGateways(expected.value, all, probes, deadline),
-    gatherDirector({ vips, ofDirector, interfaces: all, mayBeUnlisted }, probes, deadline),
+    gatherOwnTable({ vips, ofDirector, interfaces: all, mayBeUnlisted }, probes, deadline),
     selectPacketFilter(firewall, targets, { facing, interfaces, directors }, probes, deadline),
   ])
   const arpFilter = await gatherArpFilter(listVips(targets, host), { ...host, director }, probes, deadline)

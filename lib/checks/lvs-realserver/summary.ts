@@ -1,6 +1,7 @@
 import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
 import type { Observed } from '../../core/observed.ts'
 import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
@@ -9,7 +10,7 @@ import { describePacketFilter } from '../packet-filter/words.ts'
 import { listUnfiltered } from './arp/exposure.ts'
 import type { LocalFacts, Target } from './facts.ts'
 import type { Listening } from './service/listening.ts'
-import { describeLocation, groupByProblem, isReceived, locateVip, type Vip } from './vips/vip-state.ts'
+import { describeLocation, isReceived, locateVip, type Vip } from './vips/vip-state.ts'
 import { namePorts } from './words.ts'
 
 interface Judged {
@@ -94,8 +95,8 @@ function describeVip(vip: Vip, ports: readonly Listening[]): string {
 }
 
 function describeLocations(vips: readonly Vip[]): Phrase[] {
-  return groupByProblem(vips.map(vip => ({ thing: vip.address, problem: locateVip(vip) }))).map(
-    ({ things, problem }) => say`${withVerb(things)} ${describeLocation(problem)}`,
+  return groupAlike(vips, vip => JSON.stringify(locateVip(vip))).map(
+    same => say`${withVerb(same.map(({ address }) => address))} ${describeLocation(locateVip(same[0]))}`,
   )
 }
 

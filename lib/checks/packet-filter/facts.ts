@@ -8,7 +8,7 @@ export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
  * What every user can find out about rules of one kind that the check has not read. `likely`: the kernel has such a rule.
  * `possible`: nothing shows that it has none.
  */
-export type Unread = 'likely' | 'possible'
+export type UnreadRules = 'likely' | 'possible'
 
 export function isFullyRead(firewall: FirewallFacts): boolean {
   return firewall !== 'not asked' && firewall.ok && firewall.value.gap === undefined

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Holding } from '../../../lib/checks/lvs-director/facts.ts'
+import type { HeldVip } from '../../../lib/checks/lvs-director/facts.ts'
 import { findMisplacedVips } from '../../../lib/checks/lvs-director/path/gather/ipv6.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 
@@ -18,7 +18,7 @@ test.each([
   ['of a network that no interface has: a router leads here', '2001:db8:9::10', 'eth1', false],
   ['IPv4, for which the kernel answers everywhere', '192.0.2.10', 'eth1', false],
 ])('a VIP %s', (_, address, name, isMisplaced) => {
-  const holding: Holding = { address, interface: name, prefix: 128, quiet: false, dadFailed: false }
+  const holding: HeldVip = { address, interface: name, prefix: 128, quiet: false, dadFailed: false }
   const expected = isMisplaced ? [{ address, interface: name, network: 'eth0' }] : []
   expect(findMisplacedVips([holding], interfaces)).toEqual(expected)
 })

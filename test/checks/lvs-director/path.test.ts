@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import type { ExpectedFacts, Holding } from '../../../lib/checks/lvs-director/facts.ts'
+import type { ExpectedFacts, HeldVip } from '../../../lib/checks/lvs-director/facts.ts'
 import { findIpv6Losses } from '../../../lib/checks/lvs-director/path/gather/ipv6.ts'
 import { gatherPath } from '../../../lib/checks/lvs-director/path/gather/path.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
@@ -83,7 +83,7 @@ async function look({ files = {}, weight = 1, servers = [21, 22, 23, 24], localS
     of: '192.0.2.10 80',
   }))
   const expected = { instances: [], realServers } as unknown as ExpectedFacts
-  const vips: Holding[] = [
+  const vips: HeldVip[] = [
     { address: '192.0.2.10', interface: 'eth0', prefix: 24, quiet: false, dadFailed: false },
   ]
   const asked = { expected, vips, localServers, table: table(weight), pid: undefined, isPrivileged: false }

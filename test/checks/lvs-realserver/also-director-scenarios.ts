@@ -1,9 +1,9 @@
-import type { DirectorFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { OwnTableFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { replace, scene, vip } from './edit-facts.ts'
 
-const standby = (change: Partial<DirectorFacts>) =>
+const standby = (change: Partial<OwnTableFacts>) =>
   scene('director-backup', ({ director }) => void Object.assign(director ?? {}, change))
 const marked = { vips: [], shared: [], marks: true }
 const loop = { vips: [vip], director: '192.0.2.2', mac: '00:00:5e:00:53:02', connections: 5 }

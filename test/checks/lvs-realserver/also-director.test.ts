@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { gatherDirector } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
+import { gatherOwnTable } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
 import { listUnshared } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import type { DescribedVirtualServer } from '../../../lib/parsers/keepalived/configuration.ts'
@@ -43,7 +43,7 @@ function look(
   })
   const interfaces = [link('lo', ['LOOPBACK'], vip), link('eth0', [], '192.0.2.3'), ...more]
   return within(20, deadline =>
-    gatherDirector({ vips: [vip], ofDirector, interfaces, mayBeUnlisted: false }, probes, deadline),
+    gatherOwnTable({ vips: [vip], ofDirector, interfaces, mayBeUnlisted: false }, probes, deadline),
   )
 }
 

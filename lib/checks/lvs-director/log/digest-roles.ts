@@ -2,7 +2,7 @@ import type { LogLine } from '../../../parsers/log/event.ts'
 import type { Present } from '../../../parsers/log/fault-duration.ts'
 import { followRoles, type RoleHistory, type Step } from '../../../parsers/log/role-history.ts'
 import { findTransitions } from '../../../parsers/log/transitions.ts'
-import type { Idle, InstanceLog } from './facts.ts'
+import type { IdleTime, InstanceLog } from './facts.ts'
 
 /** Of all instances together. */
 const keptSteps = 2_000
@@ -47,7 +47,7 @@ export function digestRoles(
   })
 }
 
-function findIdle(steps: readonly Step[]): Idle | undefined {
+function findIdle(steps: readonly Step[]): IdleTime | undefined {
   const roles = steps.filter(({ to }) => to !== undefined)
   const at = roles.findLastIndex(({ to }) => to === 'MASTER')
   const [first, last] = [roles[at + 1], roles.at(-1)]

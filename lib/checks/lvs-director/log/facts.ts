@@ -53,7 +53,7 @@ export interface InstanceLog {
   /** It became MASTER in the first election after the start of keepalived, and has kept this role. */
   readonly isFirstMaster?: true
   /** undefined for a MASTER. */
-  readonly idle?: Idle
+  readonly idle?: IdleTime
   /** Its last change of priority since keepalived has loaded its configuration. */
   readonly priority?: PriorityChange
   /** Its tracked files, if the log shows that one of them may have an effect. */
@@ -72,7 +72,7 @@ export interface TrackedFile {
 }
 
 /** An instance is not MASTER. */
-export interface Idle {
+export interface IdleTime {
   /** Milliseconds since the epoch. */
   readonly since: number
   /** It was MASTER until then. Otherwise it may have been idle for longer. */

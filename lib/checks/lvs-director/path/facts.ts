@@ -22,7 +22,7 @@ export interface PathFacts {
   readonly twin?: { readonly address: string; readonly mac: string }
   /** VIPs without their local route. */
   readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
-  readonly wayBack?: WayBack
+  readonly wayBack?: AnswerLoss
   readonly settings?: PathSettings
   /** Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
@@ -148,7 +148,7 @@ export interface PingedServer {
 }
 
 /** Where answers of a real server behind NAT end. */
-export interface WayBack {
+export interface AnswerLoss {
   readonly client: string
   readonly server: string
   /** The interface on which they should arrive. */
@@ -159,7 +159,7 @@ export interface WayBack {
 }
 
 /** A real server or sorry server. Plain JSON. */
-export interface RealServer {
+export interface ListedServer {
   readonly address: string
   readonly method: Method
   /** It only gets clients if all others have failed. */
@@ -170,7 +170,7 @@ export interface RealServer {
   readonly uses?: number
 }
 
-export interface OffLink extends Pick<RealServer, 'address' | 'of'> {
+export interface OffLink extends Pick<ListedServer, 'address' | 'of'> {
   readonly gateway: string
   /** The gateway has answered as a router. Otherwise it may be the real server itself. */
   readonly seen: boolean

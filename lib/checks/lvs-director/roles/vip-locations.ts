@@ -1,25 +1,25 @@
 import { familyOf } from '../../../core/address.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
-import type { ExpectedGroup, ExpectedInstance, ExpectedVip, Holding } from '../facts.ts'
+import type { ExpectedGroup, ExpectedInstance, ExpectedVip, HeldVip } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 
 export interface VipLocation {
   readonly vip: ExpectedVip
   /** undefined if the VIP is not on this host. */
-  readonly holding: Holding | undefined
+  readonly holding: HeldVip | undefined
 }
 
 /**
  * The role of an instance according to its VIPs: MASTER if all of them are on this host, BACKUP if none is, `partly` if
  * some are. `unknown` if it has no VIPs.
  */
-export type Role = 'MASTER' | 'BACKUP' | 'partly' | 'unknown'
+export type VipRole = 'MASTER' | 'BACKUP' | 'partly' | 'unknown'
 
 /**
  * Finds the VIPs of an instance on this host. A director that is also a real server always has them on lo or on a dummy
  * interface. They count there only if keepalived.conf names that interface.
  */
-export function locateVips(instance: ExpectedInstance, holdings: readonly Holding[]): readonly VipLocation[] {
+export function locateVips(instance: ExpectedInstance, holdings: readonly HeldVip[]): readonly VipLocation[] {
   return instance.vips.map(vip => {
     const device = vip.device ?? instance.interface
     const locations = holdings.filter(
@@ -29,11 +29,11 @@ export function locateVips(instance: ExpectedInstance, holdings: readonly Holdin
   })
 }
 
-export function holdingsOf(locations: readonly VipLocation[]): Holding[] {
+export function holdingsOf(locations: readonly VipLocation[]): HeldVip[] {
   return locations.flatMap(({ holding }) => holding ?? [])
 }
 
-export function roleOf(locations: readonly VipLocation[]): Role {
+export function roleOf(locations: readonly VipLocation[]): VipRole {
   const held = holdingsOf(locations).length
   if (locations.length === 0) return 'unknown'
   return held === locations.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
@@ -58,7 +58,7 @@ export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogF
   return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
 }
 
-export function isSplit(roles: readonly Role[]): boolean {
+export function isSplit(roles: readonly VipRole[]): boolean {
   return roles.includes('MASTER') && roles.includes('BACKUP')
 }
 
@@ -66,7 +66,7 @@ export function isSplit(roles: readonly Role[]): boolean {
 export function isChangingRole(
   instances: readonly ExpectedInstance[],
   groups: readonly ExpectedGroup[],
-  holdings: readonly Holding[],
+  holdings: readonly HeldVip[],
 ): boolean {
   const roles = new Map(instances.map(each => [each.name, roleOf(locateVips(each, holdings))]))
   return (

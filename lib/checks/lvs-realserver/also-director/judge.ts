@@ -4,7 +4,7 @@ import type { Finding } from '../../../core/finding.ts'
 import { hostAt, placeholder, say } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { keepFilterRule, setSysctls } from '../../lasting.ts'
-import type { DirectorFacts, LocalFacts, Target } from '../facts.ts'
+import type { LocalFacts, OwnTableFacts, Target } from '../facts.ts'
 import { isHolder } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
@@ -65,7 +65,7 @@ export function judgeDirectorLoop(vips: readonly Vip[], { director, redirects = 
   return [report('director-loop', text, { about: aboutVips(balanced), values: { backupOnly }, actions })]
 }
 
-function adviseOnLoop({ vips, loop, isActive, backupOnly, lacksBackupDaemon }: DirectorFacts): Action {
+function adviseOnLoop({ vips, loop, isActive, backupOnly, lacksBackupDaemon }: OwnTableFacts): Action {
   if (loop?.vips.some(vip => !vips.includes(vip))) {
     const text = `Do not mark the packets that come from ${loop.director}`
     if (loop.mac === undefined) return fix(text)

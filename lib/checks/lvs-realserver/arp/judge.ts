@@ -1,6 +1,7 @@
 import { type Action, elsewhere, fix, joinCommands, look, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { plural } from '../../../core/text.ts'
 import {
   type ArpSettings,
@@ -15,7 +16,7 @@ import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { listGlobal } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
-import { aboutVips, fullLength, groupByProblem, type Vip } from '../vips/vip-state.ts'
+import { aboutVips, fullLength, type Vip } from '../vips/vip-state.ts'
 import { nameVips } from '../words.ts'
 import { type Exposure, isArpQuiet, isHarmless, listUnfiltered } from './exposure.ts'
 import { report } from './rules.ts'
@@ -26,16 +27,15 @@ export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   const found = vips
     // Then the result names the rules as not checked.
     .filter(({ address }) => familyOf(address) === 6 || facts.arpFilter?.unread !== 'likely')
-    .flatMap(vip =>
-      listUnfiltered(vip, facts).flatMap(problem =>
-        isHarmless(vip, problem) ? [] : { thing: vip, problem },
-      ),
-    )
+    .flatMap(vip => listUnfiltered(vip, facts).map(exposure => ({ vip, exposure })))
+    .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
   const silent = settings.filter(
     each => effective(each.ignore) === 8 && needsArp(each.interface, vips, facts),
   )
   return [
-    ...groupByProblem(found).map(({ things, problem }) => reportAnswers(things, problem, settings, facts)),
+    ...groupAlike(found, ({ exposure }) => JSON.stringify(exposure)).map(same =>
+      reportAnswers([...new Set(same.map(({ vip }) => vip))], same[0].exposure, settings, facts),
+    ),
     ...silent.map(reportSilence),
     ...(facts.arp?.ok === false ? [reportUnreadableSetting('the ARP settings are unknown', facts.arp)] : []),
   ]

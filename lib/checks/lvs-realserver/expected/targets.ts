@@ -38,7 +38,7 @@ export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
 export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, named: Named): Expected {
   const targets = new Map<string, Target>()
   const marks = new Set<number>()
-  const uses: Use[] = []
+  const uses: OwnEntry[] = []
   const vipPorts = new Map<string, number>()
   let [excess, hasNamedMark] = [false, false]
   let seen = 0
@@ -184,7 +184,7 @@ function portsOf(
 }
 
 /** A virtual server with an entry for this host. */
-interface Use {
+interface OwnEntry {
   readonly block: DescribedVirtualServer
   readonly vips: readonly string[]
 }
@@ -194,17 +194,17 @@ interface Use {
  * @param own the addresses of this host
  */
 export function listUnshared(
-  uses: readonly Use[],
+  uses: readonly OwnEntry[],
   own: ReadonlySet<string>,
 ): Pick<Expected, 'unshared' | 'ofDirector'> {
-  const isShared = ({ block: { realServers } }: Use): boolean =>
+  const isShared = ({ block: { realServers } }: OwnEntry): boolean =>
     realServers.length > 1 && realServers.some(({ address }) => own.has(address) && !isOfLoopback(address))
-  const isForDirector = ({ block: { realServers } }: Use): boolean =>
+  const isForDirector = ({ block: { realServers } }: OwnEntry): boolean =>
     realServers.some(
       ({ address, notifiesDown }) => own.has(address) && (notifiesDown || isOfLoopback(address)),
     )
   const shared = new Set(uses.filter(isShared).flatMap(({ vips }) => vips))
-  const select = (some: readonly Use[]): string[] => [
+  const select = (some: readonly OwnEntry[]): string[] => [
     ...new Set(some.flatMap(({ vips }) => vips)).difference(shared),
   ]
   const unshared = select(uses)

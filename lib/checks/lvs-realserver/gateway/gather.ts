@@ -31,7 +31,7 @@ export async function gatherGateways(
     if (route !== undefined && (gateways.length === 0 || gateways.includes(route.gateway ?? '')))
       return { routes }
     const router = route?.gateway
-    const request: Request = { ...expected, targets: served, gateways, family, interfaces, router }
+    const request: NatFamily = { ...expected, targets: served, gateways, family, interfaces, router }
     return { routes, back: await findWayBack(request, probes, deadline) }
   }
   const [four, six] = await Promise.all([gather(4), gather(6)])
@@ -42,14 +42,14 @@ export async function gatherGateways(
 }
 
 /** The targets and gateways of one family. */
-interface Request extends Expected {
+interface NatFamily extends Expected {
   readonly family: 4 | 6
   readonly interfaces: readonly Interface[]
   /** The next hop of the default route. */
   readonly router: string | undefined
 }
 
-async function findWayBack(request: Request, probes: Probes, deadline: Deadline): Promise<WayBack> {
+async function findWayBack(request: NatFamily, probes: Probes, deadline: Deadline): Promise<WayBack> {
   const { targets, gateways, family, interfaces, router, directors = [] } = request
   const route = gateways.length === 0 ? undefined : await findOtherRoute(request, probes, deadline)
   if (route !== undefined) return { route }
@@ -77,7 +77,7 @@ async function findWayBack(request: Request, probes: Probes, deadline: Deadline)
 
 /** A second default route of the main table does not count: the first one wins. */
 async function findOtherRoute(
-  { family, gateways }: Request,
+  { family, gateways }: NatFamily,
   probes: Probes,
   deadline: Deadline,
 ): Promise<TableRoute | undefined> {
@@ -98,7 +98,7 @@ async function findOtherRoute(
  * A refusal shows nothing, because the VIP may have another port than this host.
  */
 async function connectToVip(
-  { targets, vipPorts = {}, gateways, interfaces }: Request,
+  { targets, vipPorts = {}, gateways, interfaces }: NatFamily,
   probes: Probes,
   deadline: Deadline,
 ): Promise<boolean | undefined> {

@@ -10,7 +10,7 @@ import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
-import { type Answer, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
+import { type PortAnswer, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 import { findListening, socketPlaceOf } from './listening.ts'
 
@@ -74,7 +74,7 @@ export async function tryPorts(
   most: number,
   probes: Probes,
   deadline: Deadline,
-): Promise<Record<string, Answer>> {
+): Promise<Record<string, PortAnswer>> {
   const byName = new Map(endpoints.map(({ host, port }) => [formatEndpoint(host, port), { host, port }]))
   const answers = [...byName].slice(0, most).map(async ([name, target]) => {
     const outcome = await probes.tcp({ target }, deadline)

@@ -10,7 +10,6 @@ import { setSysctls } from '../../lasting.ts'
 import { hintToRead } from '../../packet-filter/facts.ts'
 import { type LocalFacts, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
 import type { PathFacts } from '../path/facts.ts'
-import { groupByProblem } from '../vips/vip-state.ts'
 import { aboutTargets, forecast, impactOf, listPorts, namePorts } from '../words.ts'
 import { type Listening, socketPlaceOf } from './listening.ts'
 import { explainClosed, nameProgram, programOf } from './program.ts'
@@ -29,12 +28,14 @@ export function judgeClosedPorts(
   const found = byPlace.map(same => {
     const ports = listPorts(same.map(({ port }) => port))
     const checksPass = same.some(each => each.checksPass)
-    return { thing: same, problem: { ports, openOn: same[0].openOn, checksPass } }
+    return { same, problem: { ports, openOn: same[0].openOn, checksPass } }
   })
-  return groupByProblem(found).map(({ things, problem: { ports, openOn, checksPass } }) => {
-    const targets = things.flat().map(({ target }) => target)
+  return groupAlike(found, ({ problem }) => JSON.stringify(problem)).map(alike => {
+    const { ports, openOn, checksPass } = alike[0].problem
+    const all = alike.flatMap(({ same }) => same)
+    const targets = all.map(({ target }) => target)
     const place = joinWords([...new Set(targets.flatMap(target => socketPlaceOf(target).address ?? []))])
-    const own = things.flat().map(({ port }) => port)
+    const own = all.map(({ port }) => port)
     const names = namePorts(own)
     const effect = forecast('are refused', checksPass)
     const facts = { about: aboutTargets(targets), clients: impactOf(checksPass) }

@@ -1,5 +1,6 @@
 import { type Action, fix, joinCommands, repeatFor, runCommand } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { placeholder, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet, networkOf } from '../../../core/subnet.ts'
@@ -20,12 +21,11 @@ import {
   belongsHere,
   describeLocation,
   fullLength,
-  groupByProblem,
   isReceived,
   listUnredirected,
   locateVip,
   type Vip,
-  type VipLocation,
+  type VipStatus,
 } from './vip-state.ts'
 
 /**
@@ -40,22 +40,21 @@ export function judgeMissingVips(
   const missing = vips.filter(
     each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each) && !isReceived(each),
   )
-  const found = missing.map(vip => {
+  const describe = (vip: Vip): Absence => {
     const own = selectPorts([vip], ports)
     const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
     const checksPass = active.length === 0 ? undefined : active.some(each => each.checksPass)
     const isPartly = vip.targets.some(({ redirect }) => redirect !== undefined)
-    const problem: Absence = { location: locateVip(vip), closed, checksPass, isPartly }
-    return { thing: vip, problem }
-  })
-  return groupByProblem(found).map(({ things, problem }) =>
-    reportAbsence(things, problem, selectPorts(things, ports), facts),
+    return { location: locateVip(vip), closed, checksPass, isPartly }
+  }
+  return groupAlike(missing, vip => JSON.stringify(describe(vip))).map(same =>
+    reportAbsence(same, describe(same[0]), selectPorts(same, ports), facts),
   )
 }
 
 interface Absence {
-  readonly location: VipLocation
+  readonly location: VipStatus
   /** All its ports, if none is open and no health check passes. */
   readonly closed: readonly ServicePort[]
   readonly checksPass: boolean | undefined

@@ -1,6 +1,5 @@
 import { familyOf } from '../../../core/address.ts'
 import type { About } from '../../../core/finding.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
@@ -56,7 +55,7 @@ export function belongsHere({ targets }: Pick<Vip, 'targets'>): boolean {
 }
 
 /** Where a VIP is, or why it is not in use there. VIPs with the same location are named together. */
-export interface VipLocation {
+export interface VipStatus {
   readonly status:
     | 'in use'
     | 'missing'
@@ -73,7 +72,7 @@ export interface VipLocation {
   readonly chain?: string
 }
 
-export function locateVip(vip: Vip): VipLocation {
+export function locateVip(vip: Vip): VipStatus {
   const { holdings, route, targets } = vip
   const interfaces = [...new Set(holdings.map(each => each.interface.name))]
   if (route === 'unknown') return { status: route, interfaces }
@@ -91,7 +90,7 @@ export function locateVip(vip: Vip): VipLocation {
 }
 
 /** `on lo`, `missing from this host`. */
-export function describeLocation({ status, interfaces, network, chain }: VipLocation): Phrase {
+export function describeLocation({ status, interfaces, network, chain }: VipStatus): Phrase {
   const names = joinWords(interfaces)
   if (status === 'unknown') return `on ${names || 'no interface'}, but the local routes are unknown`
   if (status === 'missing') return say`missing from ${thisHost}`
@@ -108,17 +107,6 @@ export function describeLocation({ status, interfaces, network, chain }: VipLoca
     down: `${names} is down`,
   }[status]
   return `on ${names} but not in use, because ${reason}`
-}
-
-/** Groups things with the same problem: it is reported once, with all of them. */
-export function groupByProblem<Thing, T>(
-  found: readonly { readonly thing: Thing; readonly problem: T }[],
-): { readonly things: readonly Thing[]; readonly problem: T }[] {
-  const groups = groupAlike(found, ({ problem }) => JSON.stringify(problem))
-  return groups.map(same => ({
-    things: [...new Set(same.map(({ thing }) => thing))],
-    problem: same[0].problem,
-  }))
 }
 
 /** Behind NAT, packets for a VIP never reach this host. */

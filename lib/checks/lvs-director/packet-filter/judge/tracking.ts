@@ -55,7 +55,7 @@ export function judgeClosing(
 }
 
 /** The TCP packets to one address or network. Without ports: all of them. */
-interface Target {
+interface TcpMatch {
   readonly family: 4 | 6
   readonly address: string
   /** `80`, `8000:8010` */
@@ -111,8 +111,8 @@ function untrack(services: readonly BalancedService[]): Action {
   return fix('Exempt these services from connection tracking', commands.join(' && '))
 }
 
-function listExemptions(targets: readonly Target[]): string[] {
-  const exempt = (target: Target): string =>
+function listExemptions(targets: readonly TcpMatch[]): string[] {
+  const exempt = (target: TcpMatch): string =>
     `firewall-cmd --direct --add-rule ipv${target.family} raw PREROUTING 0 ${matchInIptables(target)} -j CT --notrack`
   const rules = targets.slice(0, mostRules).map(exempt)
   return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
@@ -152,7 +152,7 @@ function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Actio
   return fix(text, [...exemptions, ...trackingCommands].join(' && '))
 }
 
-function isExempt(ruleset: Ruleset, { family, address, ports }: Target): boolean {
+function isExempt(ruleset: Ruleset, { family, address, ports }: TcpMatch): boolean {
   const packet: Packet = {
     family,
     protocol: 'tcp',
@@ -167,7 +167,7 @@ function isExempt(ruleset: Ruleset, { family, address, ports }: Target): boolean
 }
 
 /** The rules of the command ufw come after the one that drops invalid packets. */
-function acceptInUfw(family: 4 | 6, targets: readonly Target[]): Action {
+function acceptInUfw(family: 4 | 6, targets: readonly TcpMatch[]): Action {
   const suffix = family === 6 ? '6' : ''
   const edits = targets.map(
     each => `-e '/^# End required lines/a -A ufw${suffix}-before-input ${acceptInIptables(each)}'`,
@@ -175,7 +175,7 @@ function acceptInUfw(family: 4 | 6, targets: readonly Target[]): Action {
   return fix('Accept these packets', `sed -i ${edits.join(' ')} /etc/ufw/before${suffix}.rules && ufw reload`)
 }
 
-function commandToAccept({ table, name }: Chain, target: Target): string {
+function commandToAccept({ table, name }: Chain, target: TcpMatch): string {
   const [program = '', ...names] = table.split(' ').map(quoteWord)
   if (program !== 'nft')
     return `${programIn(program, names)} -I ${quoteWord(name)} ${acceptInIptables(target)}`
@@ -185,17 +185,17 @@ function commandToAccept({ table, name }: Chain, target: Target): string {
   return `nft insert rule ${names.join(' ')} ${quoteWord(name)} ${match} ct state invalid accept`
 }
 
-function acceptInIptables(target: Target): string {
+function acceptInIptables(target: TcpMatch): string {
   return `${matchInIptables(target)} -m conntrack --ctstate INVALID -j ACCEPT`
 }
 
-function matchInIptables({ address, ports }: Target): string {
+function matchInIptables({ address, ports }: TcpMatch): string {
   const option = ports.length > 1 ? '-m multiport --dports' : '--dport'
   return `-d ${address} -p tcp${ports.length === 0 ? '' : ` ${option} ${ports.join()}`}`
 }
 
 /** As few rules as possible. */
-function groupTargets(services: readonly BalancedService[]): Target[] {
+function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
   return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)
     if (whole !== undefined) return whole
@@ -207,7 +207,7 @@ function groupTargets(services: readonly BalancedService[]): Target[] {
   })
 }
 
-function listTargets({ family, address, port, marked }: BalancedService): Target[] {
+function listTargets({ family, address, port, marked }: BalancedService): TcpMatch[] {
   if (marked === undefined)
     return address === undefined ? [] : [{ family, address, ports: port ? [`${port}`] : [] }]
   const ports = marked.ports.map(([from, to]) => (from === to ? `${from}` : `${from}:${to}`))

@@ -13,7 +13,7 @@ import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { enoughWitnessed, type VirtualAnswers, type WayBack } from '../facts.ts'
+import { type AnswerLoss, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, keyOf, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './ways.ts'
@@ -80,7 +80,7 @@ export async function findWayBack(
   findRoute: (address: string) => RouteEntry | undefined,
   probes: Pick<Probes, 'command' | 'thisHost'>,
   deadline: Deadline,
-): Promise<WayBack | undefined> {
+): Promise<AnswerLoss | undefined> {
   const silent = answers.find(
     ({ method, regular, servers }) =>
       method === 'NAT' && regular !== undefined && servers.every(each => each.unanswered + each.pending > 0),

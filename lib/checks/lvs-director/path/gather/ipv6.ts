@@ -4,7 +4,7 @@ import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/
 import type { Probes } from '../../../../probe/probes.ts'
 import { smallestIpv6Mtu } from '../../../kernel/facts.ts'
 import { readDisableIpv6 } from '../../../kernel/gather.ts'
-import type { ExpectedInstance, Holding } from '../../facts.ts'
+import type { ExpectedInstance, HeldVip } from '../../facts.ts'
 import { listIpv6Interfaces } from '../../roles/vip-locations.ts'
 import type { Ipv6Loss, MisplacedVip } from '../facts.ts'
 
@@ -43,7 +43,7 @@ function needsLinkLocal(name: string, instances: readonly ExpectedInstance[]): b
  * neighbour solicitations only on the interface that has the address. For IPv4 it answers ARP on all of them.
  */
 export function findMisplacedVips(
-  holdings: readonly Holding[],
+  holdings: readonly HeldVip[],
   interfaces: readonly Interface[],
 ): MisplacedVip[] {
   const contains = ({ addresses }: Interface, vip: string) =>

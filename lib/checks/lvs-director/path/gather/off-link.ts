@@ -6,7 +6,7 @@ import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { addressesOf } from '../../words.ts'
-import type { OffLink, RealServer } from '../facts.ts'
+import type { ListedServer, OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
 /** If a whole network is behind a router, a few of its real servers show it. */
@@ -18,7 +18,7 @@ const limit = 8
  * fine; for the others, the check reads the route.
  */
 export async function findOffLink(
-  servers: readonly RealServer[],
+  servers: readonly ListedServer[],
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
@@ -44,7 +44,7 @@ export async function findOffLink(
 const most = 1_000
 
 /** Real servers that are near, but have a route of their own through a router. */
-function findDetours(servers: readonly RealServer[], routes: readonly RouteEntry[]): RealServer[] {
+function findDetours(servers: readonly ListedServer[], routes: readonly RouteEntry[]): ListedServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > most) return []
@@ -60,7 +60,7 @@ function findDetours(servers: readonly RealServer[], routes: readonly RouteEntry
  * check_ipvs_drift reports that.
  */
 async function findRouter(
-  server: RealServer,
+  server: ListedServer,
   probes: Probes,
   deadline: Deadline,
 ): Promise<OffLink | undefined> {

@@ -10,7 +10,7 @@ import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks } from '../../../kernel/gather.ts'
-import type { Holding } from '../../facts.ts'
+import type { HeldVip } from '../../facts.ts'
 import type { PathFacts } from '../facts.ts'
 import { findWayBack, gatherAnswers } from './answers.ts'
 import { findPingLosses, pingServers } from './pings.ts'
@@ -52,7 +52,7 @@ export async function gatherPath(
   const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
   const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
   // judgeVmacs() reports their rp_filter, unless their VIPs have a network of their own.
-  const isOnVmac = ({ address, interface: name }: Holding) =>
+  const isOnVmac = ({ address, interface: name }: HeldVip) =>
     instances.some(
       each =>
         each.usesVmac &&
@@ -102,10 +102,10 @@ export async function selectOwnServices(
 
 /** IPv4 VIPs that are on an interface, although the kernel does not accept packets for them. */
 async function findUnrouted(
-  vips: readonly Holding[],
+  vips: readonly HeldVip[],
   probes: Probes,
   deadline: Deadline,
-): Promise<Holding[]> {
+): Promise<HeldVip[]> {
   const four = vips.filter(({ address }) => familyOf(address) === 4)
   const local = four.length === 0 ? undefined : await readLocalAddresses('/proc/net', probes)
   const missing = local?.ok ? four.filter(({ address }) => !local.value.includes(address)) : []

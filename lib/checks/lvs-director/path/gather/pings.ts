@@ -5,7 +5,7 @@ import { readLink } from '../../../../probe/host/link.ts'
 import type { PingReply } from '../../../../probe/net/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { addressesOf } from '../../words.ts'
-import type { PingedServer, PingLoss, RealServer, WayFacts } from '../facts.ts'
+import type { ListedServer, PingedServer, PingLoss, WayFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './ways.ts'
 
@@ -27,7 +27,7 @@ const needed = 6_000
 
 /** Health checks are small, and TCP repeats what gets lost. Pings of full size show what the network does to packets of clients. */
 export async function pingServers(
-  servers: readonly RealServer[],
+  servers: readonly ListedServer[],
   findRoute: (address: string) => RouteEntry | undefined,
   probes: Asking,
   deadline: Deadline,

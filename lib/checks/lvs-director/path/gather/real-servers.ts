@@ -1,13 +1,13 @@
 import { isOfLoopback } from '../../../../core/address.ts'
 import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
 import type { NetworkFacts } from '../../facts.ts'
-import type { RealServer } from '../facts.ts'
+import type { ListedServer } from '../facts.ts'
 
 /** Real servers and sorry servers: each address once for each method, with its first virtual server. */
-export function listRealServers(virtualServers: readonly VirtualServer[]): RealServer[] {
-  const found = new Map<string, RealServer>()
+export function listRealServers(virtualServers: readonly VirtualServer[]): ListedServer[] {
+  const found = new Map<string, ListedServer>()
   const uses = new Map<string, number>()
-  const add = (server: RealServer) => found.getOrInsert(`${server.method} ${server.address}`, server)
+  const add = (server: ListedServer) => found.getOrInsert(`${server.method} ${server.address}`, server)
   for (const { name, realServers } of virtualServers) {
     for (const { method, address } of realServers) add({ address, method, of: name })
     const regular = new Set(realServers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])))
@@ -22,7 +22,7 @@ export function listRealServers(virtualServers: readonly VirtualServer[]): RealS
 
 /** @param addresses those of this host */
 export function findLocalServers(
-  servers: readonly RealServer[],
+  servers: readonly ListedServer[],
   addresses: readonly string[],
 ): Pick<NetworkFacts, 'localServers'> {
   const own = new Set(addresses)

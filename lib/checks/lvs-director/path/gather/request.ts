@@ -1,11 +1,11 @@
 import type { Table } from '../../../../parsers/ipvs/table.ts'
-import type { ExpectedFacts, Holding } from '../../facts.ts'
+import type { ExpectedFacts, HeldVip } from '../../facts.ts'
 
 /** What the check knows before it follows a packet. */
 export interface PathRequest {
   readonly expected: ExpectedFacts
   /** The VIPs on this host, without those of a real server. */
-  readonly vips: readonly Holding[]
+  readonly vips: readonly HeldVip[]
   readonly table: Table
   /** The real servers that are this host itself. */
   readonly localServers?: readonly string[]

@@ -15,7 +15,7 @@ import type { WayFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Why packets do not reach a real server. Those with equal values are one problem. */
-interface Obstacle {
+interface WayFault {
   /** Default: real-server-unroutable. */
   readonly rule?: 'real-server-neighbour'
   /** With `address`, it concerns only this real server. */
@@ -25,7 +25,7 @@ interface Obstacle {
 }
 
 /** In the order in which the kernel decides. */
-const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => Obstacle | undefined)[] = [
+const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => WayFault | undefined)[] = [
   findOwnAddress,
   findDownInterface,
   findDrop,
@@ -72,7 +72,7 @@ export function judgeWays(view: DirectorView): Finding[] {
   })
 }
 
-function findOwnAddress({ address, isHere }: WayFacts): Obstacle | undefined {
+function findOwnAddress({ address, isHere }: WayFacts): WayFault | undefined {
   if (isHere !== true) return undefined
   return {
     text: subject => say`${thisHost} has the address of ${subject} itself, so packets never leave it`,
@@ -81,7 +81,7 @@ function findOwnAddress({ address, isHere }: WayFacts): Obstacle | undefined {
   }
 }
 
-function findDownInterface({ network }: WayFacts): Obstacle | undefined {
+function findDownInterface({ network }: WayFacts): WayFault | undefined {
   if (network === undefined || network.isRunning) return undefined
   return {
     text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
@@ -93,7 +93,7 @@ function findDownInterface({ network }: WayFacts): Obstacle | undefined {
   }
 }
 
-function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
+function findDrop({ route, entry }: WayFacts): WayFault | undefined {
   if (route.ok ? !dropsPackets(route.value) : route.kind !== 'unreachable') return undefined
   const type = route.ok ? route.value.type : parseRouteError(route.text)
   if (type === undefined) {
@@ -116,7 +116,7 @@ function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
 }
 
 /** A route to another interface is fine if the real server answers there, such as a container. */
-function findDetour({ address, route, entry, network, neighbour }: WayFacts): Obstacle | undefined {
+function findDetour({ address, route, entry, network, neighbour }: WayFacts): WayFault | undefined {
   const isResolved = neighbour?.mac !== undefined && !isUnanswered(neighbour.state)
   if (!route.ok || network === undefined || route.value.gateway !== undefined || isResolved) return undefined
   const { device, type } = route.value
@@ -134,7 +134,7 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Ob
 }
 
 /** Real servers with DR have the VIP too: they drop packets that seem to come from themselves. */
-function findSource({ route }: WayFacts, vips: ReadonlySet<string>): Obstacle | undefined {
+function findSource({ route }: WayFacts, vips: ReadonlySet<string>): WayFault | undefined {
   const source = route.ok && route.value.type === 'unicast' ? route.value.source : undefined
   if (source === undefined || !vips.has(source)) return undefined
   return {
@@ -150,7 +150,7 @@ function findSource({ route }: WayFacts, vips: ReadonlySet<string>): Obstacle | 
   }
 }
 
-function findMissingArp({ network }: WayFacts): Obstacle | undefined {
+function findMissingArp({ network }: WayFacts): WayFault | undefined {
   if (network?.isWithoutArp !== true) return undefined
   return {
     rule: 'real-server-neighbour',
@@ -160,7 +160,7 @@ function findMissingArp({ network }: WayFacts): Obstacle | undefined {
   }
 }
 
-function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Obstacle | undefined {
+function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): WayFault | undefined {
   if (isAlive !== false || neighbour === undefined) return undefined
   const { mac = 'no address', device } = neighbour
   return {

@@ -19,13 +19,13 @@ import type { TableLocation } from '../../daemon/gather/namespace.ts'
 import type {
   ExpectedFacts,
   ExpectedInstance,
-  Holding,
+  HeldVip,
   InterfaceFacts,
   LocalFacts,
   NetworkFacts,
 } from '../../facts.ts'
 import { gatherSyncDaemons } from '../../ipvs/gather.ts'
-import type { RealServer } from '../../path/facts.ts'
+import type { ListedServer } from '../../path/facts.ts'
 import { findIpv6Losses, findMisplacedVips } from '../../path/gather/ipv6.ts'
 import { findOffLink } from '../../path/gather/off-link.ts'
 import { findLocalServers } from '../../path/gather/real-servers.ts'
@@ -89,7 +89,7 @@ async function gatherNetwork(
 
 async function readOwn(
   instances: readonly ExpectedInstance[],
-  servers: readonly RealServer[],
+  servers: readonly ListedServer[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<NetworkFacts>> {
@@ -100,7 +100,7 @@ async function readOwn(
   const holdings = found.value.flatMap(each =>
     each.addresses
       .filter(({ address }) => vips.has(address))
-      .map(({ address, prefix, dadFailed }): Holding => {
+      .map(({ address, prefix, dadFailed }): HeldVip => {
         const quiet = isLoopback(each) || each.kind === 'dummy'
         return { address, interface: each.name, prefix, quiet, dadFailed }
       }),
@@ -137,7 +137,7 @@ function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
 /** /proc shows the addresses and interfaces of another network namespace, but not which interfaces are up. */
 async function readOther(
   instances: readonly ExpectedInstance[],
-  servers: readonly RealServer[],
+  servers: readonly ListedServer[],
   pid: number,
   probes: Probes,
 ): Promise<Outcome<NetworkFacts>> {

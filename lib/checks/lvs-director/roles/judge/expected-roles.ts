@@ -6,13 +6,13 @@ import { joinWords, withVerb } from '../../../../core/text.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import type { ExpectedRole } from '../../options.ts'
 import { report } from '../rules.ts'
-import type { Role } from '../vip-locations.ts'
+import type { VipRole } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 import { findLostVips } from './other-masters.ts'
 
 interface OtherRole {
   /** undefined if it is unknown. */
-  readonly actual: Role | 'FAULT' | undefined
+  readonly actual: VipRole | 'FAULT' | undefined
   readonly expected: ExpectedRole['role']
 }
 

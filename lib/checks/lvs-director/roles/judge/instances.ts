@@ -13,7 +13,7 @@ import {
 import type { DirectorRule } from '../../rules.ts'
 import { describeLocation } from '../../words.ts'
 import { report } from '../rules.ts'
-import { holdingsOf, isSplit, type Role } from '../vip-locations.ts'
+import { holdingsOf, isSplit, type VipRole } from '../vip-locations.ts'
 import { describeDelay, findOtherRole, judgeRoles } from './expected-roles.ts'
 import { isExplained, judgeFaults, judgeStuck } from './faults.ts'
 import { judgeDuplicates, judgeOwnVips, judgeVips } from './vips.ts'
@@ -52,7 +52,7 @@ function judgeGroups(view: DirectorView): Finding[] {
   return (view.expected?.groups ?? []).flatMap(({ name, members }) => {
     const instances = view.instances.filter(({ expected }) => members.includes(expected.name))
     if (!isSplit(instances.map(({ role }) => role))) return []
-    const having = (expected: Role) => namesOf(instances.filter(({ role }) => role === expected))
+    const having = (expected: VipRole) => namesOf(instances.filter(({ role }) => role === expected))
     const text = `sync group ${name} is split: ${withVerb(having('MASTER'))} MASTER here, but ${withVerb(having('BACKUP'))} BACKUP`
     const actions = [
       elsewhere(fix('On the director that should be BACKUP, run', daemon.restart)),

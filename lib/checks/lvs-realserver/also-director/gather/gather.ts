@@ -1,17 +1,17 @@
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { DirectorFacts } from '../../facts.ts'
-import type { DirectorRequest } from './own-table.ts'
+import type { OwnTableFacts } from '../../facts.ts'
+import type { OwnTableRequest } from './own-table.ts'
 
 const tableLimit = 64 * 1024 * 1024
 const emptyTable = /^IP Virtual Server .*\nProt .*\n {2}-> RemoteAddress.*\n$/
 
 /** What this host does with the VIPs as a director: a director may be a real server too. */
-export async function gatherDirector(
-  request: DirectorRequest,
+export async function gatherOwnTable(
+  request: OwnTableRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<DirectorFacts | undefined> {
+): Promise<OwnTableFacts | undefined> {
   const table = await probes.readFile('/proc/net/ip_vs', tableLimit)
   // Most real servers have an empty table, or none: they do not load the parser.
   const isEmpty = table.ok ? emptyTable.test(table.value.toString('latin1')) : table.kind === 'missing'

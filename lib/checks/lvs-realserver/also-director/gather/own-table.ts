@@ -15,7 +15,7 @@ import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { DirectorFacts, Loop } from '../../facts.ts'
+import type { Loop, OwnTableFacts } from '../../facts.ts'
 import { isHolder } from '../../interfaces/director-links.ts'
 
 const socketLimit = 64 * 1024 * 1024
@@ -26,7 +26,7 @@ const unknownTable = failure(
   'if its keepalived.conf lists this standby too, this host needs the VIPs on lo',
 )
 
-export interface DirectorRequest {
+export interface OwnTableRequest {
   readonly vips: readonly string[]
   /** As in `Expected`. */
   readonly ofDirector: readonly string[]
@@ -37,10 +37,10 @@ export interface DirectorRequest {
 
 /** Whether the IPVS table of this host balances the VIPs, and whether it also does so as a standby. */
 export async function readOwnTable(
-  { vips, interfaces, mayBeUnlisted }: DirectorRequest,
+  { vips, interfaces, mayBeUnlisted }: OwnTableRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<DirectorFacts | undefined> {
+): Promise<OwnTableFacts | undefined> {
   const found = await readProcTable(undefined, probes)
   if (!found.ok) noteGap('the IPVS table', found, probes)
   if (!found.ok || found.value === 'no-module') return undefined
@@ -122,7 +122,11 @@ const virtualMac: RegExp = /^00:00:5e:/i
  * itself, and the standby gets no clients.
  * @param servers the addresses of the other real servers of each VIP
  */
-async function findUnlisted(servers: OtherServers, probes: Probes, deadline: Deadline): Promise<string[]> {
+async function findUnlisted(
+  servers: ReadonlyMap<string, readonly string[]>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
   const addresses: string[] = [...new Set([...servers].flat(2))]
   if (addresses.length === 0 || addresses.length > mostPinged) return []
   // The kernel learns the MAC address even if the host drops ping.

@@ -15,7 +15,7 @@ export interface Served {
 }
 
 /** A client whose way the kernel must show. */
-export type Question = Omit<Way, 'answer'>
+export type ChosenClient = Omit<Way, 'answer'>
 
 /** The most ways that the check asks for. */
 const limit = 8
@@ -28,9 +28,9 @@ export function chooseClients(
   clients: readonly Client[],
   served: readonly Served[],
   findRoute: (address: string) => RouteEntry | undefined,
-): readonly Question[] {
+): readonly ChosenClient[] {
   const places = new Map(served.map(each => [each.address, each]))
-  const groups = new Map<string, Question & { readonly members: Set<string> }>()
+  const groups = new Map<string, ChosenClient & { readonly members: Set<string> }>()
   const totals = new Map(served.map(({ address }) => [address, new Set<string>()]))
   for (const { address, served: used, waitsFor } of clients) {
     const place = places.get(used)
@@ -57,6 +57,6 @@ export function chooseClients(
   })
 }
 
-function rank({ waitsFor, special }: Question): number {
+function rank({ waitsFor, special }: ChosenClient): number {
   return waitsFor !== undefined ? 0 : special !== undefined ? 1 : 2
 }

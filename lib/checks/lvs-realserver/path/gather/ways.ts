@@ -17,7 +17,7 @@ import type { Probes } from '../../../../probe/probes.ts'
 import { readSetting } from '../../../kernel/gather.ts'
 import { fewClients } from '../../../packet-filter/gather.ts'
 import type { Way } from '../facts.ts'
-import { chooseClients, type Question, type Served } from './choose-clients.ts'
+import { type ChosenClient, chooseClients, type Served } from './choose-clients.ts'
 
 /** An address behind NAT. Its VIP stands for clients in the network of the VIP. */
 export type BehindNat = Served & { readonly vip: string | undefined }
@@ -71,7 +71,7 @@ function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean 
 
 /** The main table shows the whole way: the client is in the network of the interface, and nothing else decides. */
 function isPlain(
-  { isNear, special, waitsFor, link }: Question,
+  { isNear, special, waitsFor, link }: ChosenClient,
   interfaces: readonly Interface[],
   { hasPolicies }: Routing,
 ): boolean {
@@ -91,7 +91,7 @@ function findSpecial(address: string, { find }: Routing): string | undefined {
 }
 
 /** Behind NAT, clients near the directors are the ones that a second network card or a special route takes away. */
-function nearVips(behindNat: readonly BehindNat[], routing: Routing): Question[] {
+function nearVips(behindNat: readonly BehindNat[], routing: Routing): ChosenClient[] {
   const { find, hasPolicies } = routing
   return behindNat.flatMap(({ address, link, vip }) => {
     const route = vip === undefined ? undefined : find(vip)
@@ -140,7 +140,7 @@ function makeAsker(
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
-): (question: Question) => Promise<Way> {
+): (question: ChosenClient) => Promise<Way> {
   const asked = new Map<string, Promise<string | undefined>>()
   let first: ReturnType<typeof readNeighbours> | undefined
   const get = (words: readonly string[]): Promise<Outcome<Route>> =>

@@ -14,7 +14,7 @@ import type { Way } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Why packets of a client stop. */
-interface Obstacle {
+interface ClientLoss {
   readonly rule: 'vrf' | 'rp-filter' | 'no-route-back'
   readonly text: Phrase
   readonly action: Action
@@ -74,7 +74,7 @@ function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }:
 }
 
 /** The kernel drops packets of the client before the service sees them. */
-function judgeArrival(way: Way): Obstacle | undefined {
+function judgeArrival(way: Way): ClientLoss | undefined {
   const { arrival, answer, link, served, vrf, rpFilter } = way
   if (arrival === undefined || (arrival.ok && arrival.value.type === 'local')) return undefined
   if (vrf !== undefined)
@@ -118,7 +118,7 @@ function isLost({ nextHop, isDead }: Way): boolean {
 }
 
 /** The answers do not leave this host, or leave it for nowhere. */
-function judgeAnswer(way: Way): Obstacle | undefined {
+function judgeAnswer(way: Way): ClientLoss | undefined {
   const { answer, client, served, link, nextHop, isDead, special } = way
   const [rule, who] = ['no-route-back', nameClients(way)] as const
   const ip = ipFor(client)

@@ -15,7 +15,7 @@ import {
 import { listVips } from '../../vips/vip-state.ts'
 import { countDropped, findPolicyRoutes, findSigns, isForwarding, selectLocal } from './signs.ts'
 
-type Host = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
+type HostFacts = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
 
 interface Redirects {
   /** The same targets, each with its redirect if it needs one. */
@@ -29,7 +29,7 @@ interface Redirects {
  */
 export async function gatherRedirects(
   targets: readonly Target[],
-  host: Host,
+  host: HostFacts,
   open: Outcome<{ readonly sockets: readonly Socket[] }>,
   probes: Probes,
   deadline: Deadline,
@@ -99,7 +99,7 @@ async function followRules(
   targets: readonly Target[],
   lacksVip: (target: Target) => boolean,
   routed: readonly string[],
-  host: Host,
+  host: HostFacts,
   probes: Probes,
 ): Promise<{ readonly target: Target; readonly redirect: Redirect | 'unclear' }[]> {
   const { firewall } = host

@@ -13,7 +13,7 @@ import { failure } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readConntrack } from '../../../kernel/gather.ts'
-import type { Unread } from '../../../packet-filter/facts.ts'
+import type { UnreadRules } from '../../../packet-filter/facts.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**
@@ -24,7 +24,7 @@ export async function findSigns(
   socket: Socket | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Unread | undefined> {
+): Promise<UnreadRules | undefined> {
   if (!(await tracksConnections(socket, probes, deadline))) return undefined
   const modules = await readModules(probes)
   const isUsed = (...names: readonly string[]): boolean => names.some(name => (modules?.get(name) ?? 0) > 0)
