@@ -1,4 +1,4 @@
-import type { Chain, Rule, Ruleset } from './ruleset.ts'
+import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
 import { type Span, spanOf } from './span.ts'
 
 /** A rule that may match, and whether the chain allows other packets up to there. */
@@ -23,8 +23,8 @@ export class ChainIndex {
     for (const entry of this.#all) {
       const address = addressOf(entry.rule)
       const port = portOf(entry.rule)
-      if (address !== undefined) add(this.#byAddress, address, entry)
-      else if (port !== undefined) add(this.#byPort, port, entry)
+      if (address !== undefined) this.#byAddress.getOrInsert(address, []).push(entry)
+      else if (port !== undefined) this.#byPort.getOrInsert(port, []).push(entry)
       else this.#general.push(entry)
     }
   }
@@ -88,23 +88,15 @@ export function countReachable(ruleset: Ruleset): number {
   return ruleset.reduce((sum, chain) => sum + (chain.base === undefined ? 0 : countFrom(chain)), 0)
 }
 
-function add<Key>(entries: Map<Key, Entry[]>, key: Key, entry: Entry): void {
-  const known = entries.get(key)
-  if (known === undefined) entries.set(key, [entry])
-  else known.push(entry)
-}
-
 /** The only port that a rule is about. */
 function portOf({ conditions }: Rule): number | undefined {
-  const ranges = conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
+  const ranges = listPorts(conditions)
   return ranges.length === 1 && ranges[0]?.[0] === ranges[0]?.[1] ? ranges[0]?.[0] : undefined
 }
 
 /** The only address that a rule is about. */
 function addressOf({ conditions }: Rule): number | bigint | undefined {
-  const [value, ...others] = conditions.flatMap(each =>
-    each.on === 'address' && each.not !== true ? each.values : [],
-  )
+  const [value, ...others] = listValues(conditions, 'address')
   if (value === undefined || others.length > 0) return undefined
   const { first, last } = spanOf(value)
   return first === last ? first : undefined

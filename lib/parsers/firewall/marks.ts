@@ -1,7 +1,16 @@
 import { findChain, mapReached } from './chain-index.ts'
 import { type FilterPosition, followMark } from './follow.ts'
 import type { Packet } from './packet.ts'
-import type { Action, Chain, Condition, Range, Rule, Ruleset } from './ruleset.ts'
+import {
+  type Action,
+  type Chain,
+  type Condition,
+  listPorts,
+  listValues,
+  type Range,
+  type Rule,
+  type Ruleset,
+} from './ruleset.ts'
 
 /**
  * The ports of the rules that may give a packet this mark before it reaches a service of this host; `any` if one of them
@@ -9,9 +18,7 @@ import type { Action, Chain, Condition, Range, Rule, Ruleset } from './ruleset.t
  */
 export function findMarkedPorts(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Range[] | 'any' {
   const rules = findSetters(ruleset, family, mark)
-  const ports = rules.map(({ conditions }) =>
-    conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : [])),
-  )
+  const ports = rules.map(({ conditions }) => listPorts(conditions))
   return ports.some(({ length }) => length === 0) ? 'any' : ports.flat()
 }
 
@@ -29,9 +36,7 @@ export function findMarkedValues(
   mark: number,
   on: 'in' | 'address',
 ): string[] {
-  const values = findSetters(ruleset, family, mark).map(({ conditions }) =>
-    conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : [])),
-  )
+  const values = findSetters(ruleset, family, mark).map(({ conditions }) => listValues(conditions, on))
   return values.some(({ length }) => length === 0) ? [] : values.flat()
 }
 
@@ -69,13 +74,11 @@ function packetFor(
   family: 4 | 6,
   findLinks: Parameters<typeof findOverwriter>[3],
 ): Packet {
-  const firstOf = (on: 'address' | 'protocol') =>
-    conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : []))[0]
-  const port = conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))[0]
-  const address = firstOf('address')?.replace(/[/-].*/, '')
+  const [port] = listPorts(conditions)
+  const address = listValues(conditions, 'address')[0]?.replace(/[/-].*/, '')
   return {
     family,
-    protocol: firstOf('protocol') ?? 'tcp',
+    protocol: listValues(conditions, 'protocol')[0] ?? 'tcp',
     address,
     in: findLinks(address),
     port: port?.[0],

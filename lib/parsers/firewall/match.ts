@@ -186,7 +186,5 @@ function isAmong(address: Span, condition: TextCondition): boolean {
 const known = new WeakMap<TextCondition, readonly Span[]>()
 
 function spansOf(condition: TextCondition): readonly Span[] {
-  const spans = known.get(condition) ?? condition.values.map(spanOf)
-  known.set(condition, spans)
-  return spans
+  return known.getOrInsertComputed(condition, () => condition.values.map(spanOf))
 }

@@ -1,4 +1,4 @@
-import { type Fields, isObject, numberIn, objectsIn, textIn } from '../host/json.ts'
+import { type Fields, isObject, numberIn, objectsIn, parseJson, textIn } from '../host/json.ts'
 import { type ArpRule, readNftArpRule } from './arp-rules.ts'
 import { listOf } from './nft-condition.ts'
 import { readRule } from './nft-rule.ts'
@@ -156,14 +156,10 @@ function visitItems(text: string, visit: (item: Fields) => void): boolean {
 }
 
 function readItems(text: string): readonly Fields[] | undefined {
-  try {
-    const value: unknown = JSON.parse(text)
-    if (!isObject(value) || !Array.isArray(value.nftables)) return undefined
-    const items = objectsIn(value.nftables)
-    return items.length === value.nftables.length && items.every(isKnown) ? items : undefined
-  } catch {
-    return undefined
-  }
+  const value = parseJson(text)
+  if (!isObject(value) || !Array.isArray(value.nftables)) return undefined
+  const items = objectsIn(value.nftables)
+  return items.length === value.nftables.length && items.every(isKnown) ? items : undefined
 }
 
 /** A chain or a rule without its place would be lost. */

@@ -99,6 +99,16 @@ export type Action =
   /** It may decide about the packet. */
   | { readonly do: 'unknown' }
 
+/** The ports to which these conditions limit a rule. */
+export function listPorts(conditions: readonly Condition[]): Range[] {
+  return conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
+}
+
+/** The values of a field to which these conditions limit a rule. */
+export function listValues(conditions: readonly Condition[], on: TextField): string[] {
+  return conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : []))
+}
+
 /** The values of the conditions about the sender that pass the test. A host may ban 50,000 clients, so this makes no other list. */
 export function listSources(
   ruleset: Ruleset,

@@ -97,7 +97,8 @@ export class Walk {
     const course: Course = { accepted, returned: [] }
     let ways = entering
     const { to, port } = ways[0]?.packet ?? {}
-    for (const entry of indexOf(chain).select(to, port)) {
+    const index = indexes.getOrInsertComputed(chain, () => new ChainIndex(chain))
+    for (const entry of index.select(to, port)) {
       this.#met += ways.length
       if (this.#met > walkLimits.rules) this.lost ??= { chain, exceeded: 'rules' }
       if (depth > walkLimits.depth) this.lost ??= { chain, exceeded: 'depth' }
@@ -217,10 +218,6 @@ function applyMark(
 }
 
 const indexes = new WeakMap<Chain, ChainIndex>()
-
-function indexOf(chain: Chain): ChainIndex {
-  return indexes.getOrInsertComputed(chain, () => new ChainIndex(chain))
-}
 
 type Bases = Partial<Record<Hook, readonly Chain[]>>
 const bases = new WeakMap<Ruleset, { readonly 4: Bases; readonly 6: Bases }>()

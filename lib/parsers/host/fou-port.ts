@@ -1,5 +1,4 @@
-import { parseAddress } from '../../core/address.ts'
-import { numberIn, readEach, textIn } from './json.ts'
+import { addressIn, numberIn, readEach } from './json.ts'
 
 /** A UDP port on which the kernel unpacks packets. */
 export interface FouPort {
@@ -17,7 +16,7 @@ export function parseFouPorts(text: string): readonly FouPort[] | undefined {
     const port = numberIn(fields.port)
     const isGue: boolean = 'gue' in fields
     if (port === undefined || !(isGue || 'ipproto' in fields)) return undefined
-    const local = parseAddress(textIn(fields.local) ?? '')?.text
+    const local = addressIn(fields.local)
     return { port, family: fields.family === 'inet6' ? 6 : 4, isGue, local }
   })
 }

@@ -1,14 +1,21 @@
+import { parseAddress } from '../../core/address.ts'
+
 /** An object in the JSON output of a program. Each field is checked when it is read. */
 export type Fields = Readonly<Record<string, unknown>>
 
-/** The objects of a JSON list; undefined for any other text. */
-export function parseObjects(text: string): readonly Fields[] | undefined {
+/** undefined if the text is not JSON. */
+export function parseJson(text: string): unknown {
   try {
-    const value: unknown = JSON.parse(text)
-    return Array.isArray(value) && value.every(isObject) ? value : undefined
+    return JSON.parse(text)
   } catch {
     return undefined
   }
+}
+
+/** The objects of a JSON list; undefined for any other text. */
+export function parseObjects(text: string): readonly Fields[] | undefined {
+  const value = parseJson(text)
+  return Array.isArray(value) && value.every(isObject) ? value : undefined
 }
 
 /** Reads each object of a JSON list. undefined if `read` does not understand one. A filter of old versions of ip leaves empty objects. */
@@ -27,6 +34,11 @@ export function objectsIn(value: unknown): readonly Fields[] {
 
 export function textIn(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined
+}
+
+/** Canonical text. */
+export function addressIn(value: unknown): string | undefined {
+  return parseAddress(textIn(value) ?? '')?.text
 }
 
 export function numberIn(value: unknown): number | undefined {

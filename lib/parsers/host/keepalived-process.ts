@@ -103,7 +103,7 @@ function completeName(start: string): string {
 
 /** `-nlf/etc/keepalived.conf`: the rest of the word is the value of -f. */
 function readLetters(word: string): Option[] {
-  if (!word.startsWith('-') || word === '-') return []
+  if (!word.startsWith('-')) return []
   const options: Option[] = []
   for (let at = 1; at < word.length; at++) {
     const name = word[at] ?? ''

@@ -16,24 +16,18 @@ export interface LocalRoute {
  */
 export function parseLocalRoutes(text: string, family?: 4 | 6): readonly LocalRoute[] | undefined {
   return readEach(text, (fields): LocalRoute[] | undefined => {
-    if (textIn(fields.dst) === undefined) return undefined
+    const destination = textIn(fields.dst)
+    const device = textIn(fields.dev)
+    if (destination === undefined) return undefined
     // ip may omit a type that its filter names.
     if ((fields.type ?? 'local') !== 'local') return []
-    if (fields.dst === 'default')
-      return family
-        ? [{ address: family === 4 ? '0.0.0.0' : '::', prefix: 0, device: textIn(fields.dev) }]
-        : []
-    const [, host = '', length] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(textIn(fields.dst) ?? '') ?? []
+    if (destination === 'default')
+      return family ? [{ address: family === 4 ? '0.0.0.0' : '::', prefix: 0, device }] : []
+    const [, host = '', length] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(destination) ?? []
     const address = parseAddress(host)
     if (address === undefined) return undefined
     const whole = address.family === 4 ? 32 : 128
-    return [
-      {
-        address: address.text,
-        prefix: length === undefined ? whole : Number(length),
-        device: textIn(fields.dev),
-      },
-    ]
+    return [{ address: address.text, prefix: Number(length ?? whole), device }]
   })?.flat()
 }
 

@@ -1,5 +1,4 @@
-import { parseAddress } from '../../core/address.ts'
-import { numberIn, readEach, textIn, textsIn } from './json.ts'
+import { addressIn, numberIn, readEach, textIn, textsIn } from './json.ts'
 
 /** The MAC address that the kernel has learned for an address on a link. Plain JSON. */
 export interface Neighbour {
@@ -16,7 +15,7 @@ export interface Neighbour {
 /** The output of `ip -j neigh show` (iproute2's ip/ipneigh.c); undefined for any other text. */
 export function parseNeighbours(text: string): readonly Neighbour[] | undefined {
   return readEach(text, fields => {
-    const address = parseAddress(textIn(fields.dst) ?? '')?.text
+    const address = addressIn(fields.dst)
     const device = textIn(fields.dev)
     const mac = textIn(fields.lladdr)?.toLowerCase()
     if (address === undefined || device === undefined) return undefined

@@ -1,6 +1,16 @@
 import { parseAddress } from '../../core/address.ts'
 import type { BondedLink, Interface, InterfaceAddress, TunnelLimits } from './interface.ts'
-import { type Fields, isFilled, isObject, numberIn, objectsIn, readEach, textIn, textsIn } from './json.ts'
+import {
+  addressIn,
+  type Fields,
+  isFilled,
+  isObject,
+  numberIn,
+  objectsIn,
+  readEach,
+  textIn,
+  textsIn,
+} from './json.ts'
 
 /** The output of `ip -j -d address show` (iproute2's ip/ipaddress.c); undefined for any other text. */
 export function parseInterfaces(text: string): readonly Interface[] | undefined {
@@ -43,8 +53,8 @@ function readInterface(fields: Fields): Interface | undefined {
 /** ip shows an end without an address as `any`. */
 function readLimits({ local, remote, icsum, ikey, iseq }: Fields): TunnelLimits | undefined {
   const limits: TunnelLimits = {
-    local: parseAddress(textIn(local) ?? '')?.text,
-    remote: parseAddress(textIn(remote) ?? '')?.text,
+    local: addressIn(local),
+    remote: addressIn(remote),
     needsChecksum: icsum === true || undefined,
     needsKey: ikey !== undefined || iseq === true || undefined,
   }

@@ -46,21 +46,14 @@ export function parseRoutes6(text: string): RouteEntry[] {
   const routes = lines.flatMap(
     ([, digits = '', length = '', gateway = '', flags = '', device = '']): RouteEntry[] => {
       const [prefix, bits] = [Number.parseInt(length, 16), Number.parseInt(flags, 16)]
+      const isDropped = (bits & reject) !== 0
       // The kernel ends its table with a route for everything that has no other one.
-      if ((bits & own) !== 0 || digits.startsWith('ff') || (prefix === 0 && (bits & reject) !== 0)) return []
+      if ((bits & own) !== 0 || digits.startsWith('ff') || (prefix === 0 && isDropped)) return []
       const network = networks.getOrInsertComputed(
         `${digits}${length}`,
         () => networkOf((digits.match(/.{4}/g) ?? []).join(':'), prefix) ?? '',
       )
-      const isDropped = (bits & reject) !== 0
-      return [
-        {
-          network,
-          prefix,
-          device: isDropped ? undefined : device,
-          hasGateway: /[^0]/.test(gateway),
-        },
-      ]
+      return [{ network, prefix, device: isDropped ? undefined : device, hasGateway: /[^0]/.test(gateway) }]
     },
   )
   return routes.toArray()
@@ -70,7 +63,7 @@ export function parseRoutes6(text: string): RouteEntry[] {
 export function makeRouter(routes: readonly RouteEntry[]): (address: string) => RouteEntry | undefined {
   const byNetwork = new Map<string, RouteEntry>()
   // The kernel prefers the first of several routes to the same network.
-  for (const route of routes) if (!byNetwork.has(route.network)) byNetwork.set(route.network, route)
+  for (const route of routes) byNetwork.getOrInsert(route.network, route)
   const prefixes = [...new Set(routes.map(({ prefix }) => prefix))].toSorted((one, other) => other - one)
   return address => {
     for (const prefix of prefixes) {

@@ -1,5 +1,4 @@
-import { parseAddress } from '../../core/address.ts'
-import { numberIn, parseObjects, readEach, textIn } from './json.ts'
+import { addressIn, numberIn, parseObjects, readEach, textIn } from './json.ts'
 
 /** The route of the kernel to an address, as `ip -j route get ADDRESS` shows it. Plain JSON. */
 export interface Route {
@@ -15,12 +14,11 @@ export interface Route {
 export function parseRouteGet(text: string): Route | undefined {
   const [fields] = parseObjects(text) ?? []
   if (fields?.dst === undefined) return undefined
-  const gateway = parseAddress(textIn(fields.gateway) ?? '')?.text
   return {
     type: textIn(fields.type) ?? 'unicast',
     device: textIn(fields.dev),
-    gateway,
-    source: parseAddress(textIn(fields.prefsrc) ?? '')?.text,
+    gateway: addressIn(fields.gateway),
+    source: addressIn(fields.prefsrc),
   }
 }
 
@@ -50,7 +48,7 @@ export function parseDefaultRoutes(text: string): readonly DefaultRoute[] | unde
   )
   return routes
     ?.map(fields => ({
-      gateway: parseAddress(textIn(fields.gateway) ?? '')?.text,
+      gateway: addressIn(fields.gateway),
       device: textIn(fields.dev),
       metric: numberIn(fields.metric) ?? 0,
     }))
@@ -70,7 +68,7 @@ export function parseTableRoutes(text: string): readonly TableRoute[] | undefine
   return readEach(text, ({ dst, gateway, table }) => {
     const destination = textIn(dst)
     if (destination === undefined) return undefined
-    return { destination, gateway: parseAddress(textIn(gateway) ?? '')?.text, table: textIn(table) ?? 'main' }
+    return { destination, gateway: addressIn(gateway), table: textIn(table) ?? 'main' }
   })
 }
 

@@ -15,12 +15,6 @@ export interface Socket {
   readonly waiting?: number
 }
 
-export interface Expected {
-  readonly protocol: Protocol
-  readonly address: string
-  readonly port: number
-}
-
 export function isWildcard({ address }: Pick<Socket, 'address'>): boolean {
   return address === '0.0.0.0' || address === '::'
 }
@@ -30,7 +24,10 @@ export function isLoopbackAddress(address: string): boolean {
 }
 
 /** Does the socket accept packets for this address and port? `perhaps`: an IPv6 socket may accept IPv4. */
-export function servesAddress(socket: Socket, expected: Expected): 'yes' | 'no' | 'perhaps' {
+export function servesAddress(
+  socket: Socket,
+  expected: Pick<Socket, 'protocol' | 'address' | 'port'>,
+): 'yes' | 'no' | 'perhaps' {
   if (socket.protocol !== expected.protocol || socket.port !== expected.port) return 'no'
   if (socket.address === expected.address) return 'yes'
   const family = familyOf(expected.address)

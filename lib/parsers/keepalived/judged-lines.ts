@@ -1,3 +1,4 @@
+import { baseName } from '../host/processes.ts'
 import type { ConfigRule } from './config-rule.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { KnownFiles } from './read.ts'
@@ -40,5 +41,5 @@ function indexVerdicts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, 
 
 /** keepalived names an included file as the include does, which may be relative. */
 function keyOf(file: string, line: number): string {
-  return `${file.slice(file.lastIndexOf('/') + 1)}:${line}`
+  return `${baseName(file)}:${line}`
 }

@@ -7,9 +7,8 @@ export function indexKeywords(root: Keywords): KeywordBlocks {
   const places = new Map<string, string[]>()
   const walk = (keywords: Keywords, block: string) => {
     for (const [name, { children }] of Object.entries(keywords)) {
-      const known = places.get(name)
-      if (known === undefined) places.set(name, [block])
-      else if (!known.includes(block)) known.push(block)
+      const known = places.getOrInsert(name, [])
+      if (!known.includes(block)) known.push(block)
       if (children !== undefined) walk(children, name)
     }
   }

@@ -1,16 +1,29 @@
 import type { Diagnostic } from './diagnostic.ts'
 
-/** Two diagnostics with the same key are copies: several processes of keepalived found the same problem. */
-export function keyOf({ rule, mark, text }: Diagnostic): string {
-  return `${rule} ${mark?.file}:${mark?.line}:${mark?.column} ${text}`
-}
-
-/** Keeps the first diagnostic for each problem. */
-export function mergeDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  const known = new Map<string, Diagnostic>()
-  for (const diagnostic of diagnostics) {
-    const key = keyOf(diagnostic)
-    if (!known.has(key)) known.set(key, diagnostic)
+/**
+ * Keeps the first item with each key.
+ * @param onRepeat gets each later one, together with the first
+ */
+export function keepFirst<T extends object>(
+  items: Iterable<T>,
+  keyOf: (item: T) => unknown,
+  onRepeat?: (item: T, first: T) => void,
+): T[] {
+  const known = new Map<unknown, T>()
+  for (const item of items) {
+    const key = keyOf(item)
+    const first = known.get(key)
+    if (first === undefined) known.set(key, item)
+    else onRepeat?.(item, first)
   }
   return [...known.values()]
+}
+
+/** Removes copies: several processes of keepalived may find the same problem. */
+export function mergeDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
+  return keepFirst(diagnostics, identifyDiagnostic)
+}
+
+export function identifyDiagnostic({ rule, mark, text }: Diagnostic): string {
+  return `${rule} ${mark?.file}:${mark?.line}:${mark?.column} ${text}`
 }

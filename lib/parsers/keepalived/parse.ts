@@ -4,7 +4,7 @@ import { rootKeywords } from './keywords/root.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { IncludeRequest, Sources } from './sources.ts'
 import { expand } from './syntax/expand.ts'
-import { type Reading, readAs } from './syntax/reading.ts'
+import { readAs } from './syntax/reading.ts'
 import { explainStructure } from './syntax/structure.ts'
 import { reread, wordsFor } from './syntax/word-line.ts'
 import type { Process, Tree } from './tree.ts'
@@ -48,7 +48,7 @@ export function parse(sources: Sources, options: ParseOptions): Parsed {
   const readings = processes.map(process =>
     readAs(process, process === 'parent' ? written : copied, keywords, version),
   )
-  const trees = Object.fromEntries(readings.map(reading => [reading.process, toTree(reading)]))
+  const trees = Object.fromEntries(readings.map(({ process, statements }) => [process, { statements }]))
   const remarks = readings.flatMap(reading => reading.remarks.map(({ diagnostic }) => diagnostic))
   const all = [...diagnostics, ...explainStructure(lines, readings, keywords), ...remarks]
   return {
@@ -59,8 +59,4 @@ export function parse(sources: Sources, options: ParseOptions): Parsed {
     lines: lines.length,
     mentionsVrrp: written.some(({ words }) => words.some(({ text }) => text === 'virtual_router_id')),
   }
-}
-
-function toTree({ process, statements }: Reading): Tree {
-  return { process, statements }
 }

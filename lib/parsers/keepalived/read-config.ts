@@ -3,7 +3,7 @@ import type { Diagnostic } from './diagnostic.ts'
 import { createLines, type Lines } from './file/lines.ts'
 import { lintFiles, unreadableFiles } from './file/lint.ts'
 import { emptyConfiguration, lintModel } from './lint-model.ts'
-import { mergeDiagnostics } from './merge.ts'
+import { keepFirst, mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
 import { type KnownFiles, type ReadConfig, readConfigOf } from './read.ts'
 import type { ParserRule } from './rules.ts'
@@ -77,11 +77,8 @@ function secretsOf({ instances }: Model): string[] {
 
 /** Returns the files that were read, each once. */
 export function filesOf(sources: Sources): SourceFile[] {
-  const known = new Map<string, SourceFile>()
-  for (const file of [...sources.main, ...[...sources.includes.values()].flat()]) {
-    if (file.status === 'read' && !known.has(file.identity)) known.set(file.identity, file)
-  }
-  return [...known.values()]
+  const files = [sources.main, ...sources.includes.values()].flat().filter(({ status }) => status === 'read')
+  return keepFirst(files, ({ identity }) => identity)
 }
 
 /** Returns the lines of all these configurations. The secrets of each are hidden in all of them. */

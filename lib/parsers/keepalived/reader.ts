@@ -2,7 +2,7 @@ import { quote } from '../../core/text.ts'
 import type { BlockDraft, Keyword, Keywords, Value } from './keyword.ts'
 import { valueMark } from './report.ts'
 import type { ParserRule } from './rules.ts'
-import type { Statement, Word } from './tree.ts'
+import { type Statement, textOf, type Word } from './tree.ts'
 import { inBlock } from './value.ts'
 
 /** Reads the lines of a block in order, each with the row of its keyword. */
@@ -89,7 +89,7 @@ function isSame(one: Statement, other: Statement): boolean {
 }
 
 function valuesOf({ words: [, ...values] }: Statement): string {
-  return values.map(word => word.text).join(' ')
+  return textOf(values)
 }
 
 /**
@@ -109,7 +109,7 @@ function reportExtra(
   // The word starts a block on the line of another keyword. The parser has already reported the effect of its brace.
   if (first === undefined || /^(?:[A-Z]+_(?:CHECK|GET)|real_server|url|host)$/.test(first.text)) return
   const isOff = count === 0 && /^(?:false|off|no|0)$/.test(first.text)
-  const text = quote(extra.map(word => word.text).join(' '))
+  const text = quote(textOf(extra))
   draft.report(
     isOff || extra.some(isKeyword) ? rule : 'unused-words',
     first.mark,

@@ -12,6 +12,10 @@ export interface Word {
   readonly mark: Mark
 }
 
+export function textOf(words: readonly Word[]): string {
+  return words.map(({ text }) => text).join(' ')
+}
+
 /** A statement as keepalived reads it: a line, or the part of a line before or after a brace. */
 export interface Statement {
   /** The first word. */
@@ -35,13 +39,11 @@ export interface Block {
    */
   readonly kind: 'statements' | 'values' | 'skipped'
   readonly statements: readonly Statement[]
-  readonly open: Mark | undefined
   /** The closing brace; undefined if the configuration ends before it. */
   readonly close: Mark | undefined
 }
 
 /** The configuration as one of keepalived's processes sees it. */
 export interface Tree {
-  readonly process: Process
   readonly statements: readonly Statement[]
 }

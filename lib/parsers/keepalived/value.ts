@@ -4,9 +4,7 @@ import type { BlockDraft, Value, ValueRules, Written } from './keyword.ts'
 import { quoted, valueMark } from './report.ts'
 import type { Word } from './tree.ts'
 import { type NumberReading, readBoolean, readDecimal, readInt, readUnsigned } from './values/numbers.ts'
-
-export const unsignedMax = 4_294_967_295
-export const signedMax = 2_147_483_647
+import type { ChangeName } from './version.ts'
 
 /** Where to store a value: in a field of the draft, or with a function if it affects more than one field. */
 type Into<Draft, T> =
@@ -25,7 +23,7 @@ function keep<Draft extends object, T>(
   return true
 }
 
-type Owner = Pick<BlockDraft, 'owner' | 'report'>
+export type Owner = Pick<BlockDraft, 'owner' | 'report'>
 
 /** The name of the block, for the end of a message. */
 export function inBlock({ owner }: Pick<Owner, 'owner'>): string {
@@ -83,20 +81,41 @@ function plain(value: number): string {
   return value < 0.001 && value > 0 ? value.toFixed(6) : String(value)
 }
 
+type TakeWord<Draft> =
+  | ((draft: Draft, word: Word, keyword: string, rules: ValueRules) => void)
+  | ((draft: Draft, word: Word, keyword: string, rules: ValueRules) => boolean)
+
+/** A value of one word. `take` returns false if keepalived does not use it. */
+export function oneWord<Draft>(expected: string, take: TakeWord<Draft>): Value<Draft> {
+  return {
+    expected,
+    words: 1,
+    take: (draft, { keyword, words: [, word] }, rules) =>
+      word !== undefined && take(draft, word, keyword, rules) !== false,
+  }
+}
+
+/** A value that keepalived reads differently since a change. The docs describe the later form. */
+export function changedBy<Draft extends BlockDraft>(
+  change: ChangeName,
+  earlier: Value<Draft>,
+  later: Value<Draft>,
+): Value<Draft> {
+  return {
+    ...later,
+    take: (draft, ...line) => (draft.report.changes.has(change) ? later : earlier).take(draft, ...line),
+  }
+}
+
 function number<Draft extends BlockDraft>(
   expected: string,
   read: (word: Word) => NumberReading,
   into: Into<Draft, number> | undefined,
 ): Value<Draft> {
-  return {
-    expected,
-    words: 1,
-    take: (draft, { keyword, words: [, word] }, rules) => {
-      if (word === undefined) return false
-      const value = takeNumber(draft, keyword, word, read(word), rules, `Write ${expected}`)
-      return value !== undefined && keep(draft, into, value, word, keyword)
-    },
-  }
+  return oneWord<Draft>(expected, (draft, word, keyword, rules) => {
+    const value = takeNumber(draft, keyword, word, read(word), rules, `Write ${expected}`)
+    return value !== undefined && keep(draft, into, value, word, keyword)
+  })
 }
 
 /** A whole number without a sign. */
@@ -166,18 +185,13 @@ export function text<Draft extends BlockDraft>(into?: Into<Draft, string>, words
 
 /** A name. keepalived uses at most 15 characters of it. */
 export function shortName<Draft extends BlockDraft>(into?: Into<Draft, string>): Value<Draft> {
-  return {
-    expected: 'a name of at most 15 characters',
-    words: 1,
-    take: (draft, { keyword, words: [, word] }) => {
-      if (word === undefined) return false
-      if (countBytes(word.text) > 15) {
-        const text = `${keyword} ${quoted(word)} is too long: keepalived uses its first 15 characters${inBlock(draft)}`
-        draft.report(draft.report.rules.value, word.mark, text, 'Use at most 15 characters')
-      }
-      return keep(draft, into, cutBytes(word.text, 15), word, keyword)
-    },
-  }
+  return oneWord<Draft>('a name of at most 15 characters', (draft, word, keyword) => {
+    if (countBytes(word.text) > 15) {
+      const text = `${keyword} ${quoted(word)} is too long: keepalived uses its first 15 characters${inBlock(draft)}`
+      draft.report(draft.report.rules.value, word.mark, text, 'Use at most 15 characters')
+    }
+    return keep(draft, into, cutBytes(word.text, 15), word, keyword)
+  })
 }
 
 /** One of these words. */
@@ -186,16 +200,11 @@ export function oneOf<Draft extends BlockDraft>(
   into?: Into<Draft, string>,
 ): Value<Draft> {
   const expected = joinChoices(names)
-  return {
-    expected,
-    words: 1,
-    take: (draft, { keyword, words: [, word] }) => {
-      if (word === undefined) return false
-      if (names.includes(word.text)) return keep(draft, into, word.text, word, keyword)
-      const hint = `Write ${expected}${names.length === 1 ? ' or nothing' : ''}`
-      return refuseWord(draft, keyword, word, `is not ${expected}`, hint)
-    },
-  }
+  return oneWord<Draft>(expected, (draft, word, keyword) => {
+    if (names.includes(word.text)) return keep(draft, into, word.text, word, keyword)
+    const hint = `Write ${expected}${names.length === 1 ? ' or nothing' : ''}`
+    return refuseWord(draft, keyword, word, `is not ${expected}`, hint)
+  })
 }
 
 /** `TCP, UDP or SCTP` */

@@ -1,3 +1,4 @@
+import { type Fields, parseJson } from '../host/json.ts'
 import { withoutEchoes } from './echoes.ts'
 import type { LogLine } from './event.ts'
 import { readJournalValue } from './formats/fields.ts'
@@ -78,16 +79,11 @@ function readEntry(row: string): Entry | undefined {
   }
 }
 
-export function readFields(row: string): Readonly<Record<string, unknown>> | undefined {
-  if (!row.startsWith('{')) return undefined
-  try {
-    return JSON.parse(row) as Readonly<Record<string, unknown>>
-  } catch {
-    return undefined
-  }
+export function readFields(row: string): Fields | undefined {
+  return row.startsWith('{') ? (parseJson(row) as Fields | undefined) : undefined
 }
 
-function sourceOf(fields: Readonly<Record<string, unknown>>, text: string): LogLine['source'] | undefined {
+function sourceOf(fields: Fields, text: string): LogLine['source'] | undefined {
   if (fields._TRANSPORT === 'kernel') return 'kernel'
   if (fields._TRANSPORT === 'driver') return isLossNotice('systemd-journald', text) ? 'logger' : undefined
   if (fields.UNIT !== undefined && fields._PID === '1') return 'systemd'

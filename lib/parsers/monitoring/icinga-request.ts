@@ -1,10 +1,12 @@
+import { isObject, parseJson } from '../host/json.ts'
+
 /**
  * The words of a command line, from the body that the CheckCommand ifw-api sends: `{"--tcp":true,"-p":"80"}`. Returns
  * undefined if it has another form.
  */
 export function parseIcingaArguments(body: string): string[] | undefined {
-  const given = readObject(body)
-  if (given === undefined) return undefined
+  const given = parseJson(body)
+  if (!isObject(given)) return undefined
   const words: string[] = []
   for (const [key, values] of Object.entries(given)) {
     for (const value of [values].flat()) {
@@ -17,15 +19,6 @@ export function parseIcingaArguments(body: string): string[] | undefined {
     }
   }
   return words.some(word => word.includes('\0')) ? undefined : words
-}
-
-function readObject(text: string): object | undefined {
-  try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
-  } catch {
-    return undefined
-  }
 }
 
 /** The answer for ifw-api. Icinga then stores the same text and performance data as from the output of a plugin. */

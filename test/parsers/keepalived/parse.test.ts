@@ -115,7 +115,6 @@ describe('each process has its own tree', () => {
   test('words and blocks have a line and a column', () => {
     const [, server] = read(good).trees.checker.statements
     expect(server?.words[1]?.mark).toEqual({ file: 'keepalived.conf', line: 11, column: 16, length: 10 })
-    expect(server?.block?.open).toMatchObject({ line: 11, column: 30 })
     expect(server?.block?.close).toMatchObject({ line: 22, column: 1 })
   })
 })

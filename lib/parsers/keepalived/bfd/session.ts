@@ -3,7 +3,7 @@ import type { Mark } from '../../../core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
-import { inBlock, refuseLine, takeNumber } from '../value.ts'
+import { inBlock, oneWord, refuseLine, takeNumber } from '../value.ts'
 import { readSocketAddress, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
@@ -42,32 +42,21 @@ function drop(draft: SessionDraft, mark: Mark, problem: string, hint: string): v
   draft.report('bfd-instance-lost', mark, `${draft.owner} ${problem}: keepalived ignores it`, hint)
 }
 
-type SessionValue = Value<SessionDraft>
+export const neighbour = oneWord<SessionDraft>('an IP address', (draft, word, keyword) => {
+  const place = readSocketAddress(word)
+  if ('refused' in place)
+    drop(draft, word.mark, `has the invalid ${keyword} ${quoted(word)}`, `Write: ${keyword} ADDRESS`)
+  else draft.neighbour = place
+})
 
-export const neighbour: SessionValue = {
-  expected: 'an IP address',
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return
-    const place = readSocketAddress(word)
-    if ('refused' in place)
-      drop(draft, word.mark, `has the invalid ${keyword} ${quoted(word)}`, `Write: ${keyword} ADDRESS`)
-    else draft.neighbour = place
-  },
-}
-
-export const source: SessionValue = {
-  expected: 'an IP address',
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return
-    const place = readSocketAddress(word)
-    if ('refused' in place)
-      refuseLine(draft, word, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
-    else draft.source = place
-  },
-}
+export const source = oneWord<SessionDraft>('an IP address', (draft, word, keyword) => {
+  const place = readSocketAddress(word)
+  if ('refused' in place) refuseLine(draft, word, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
+  else draft.source = place
+})
 
 /** The VRRP process reads it, and its complaint is that of the others. */
-export const weight: SessionValue = {
+export const weight: Value<SessionDraft> = {
   expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, { keyword, words: [, word, option] }) => {
     if (word === undefined) return

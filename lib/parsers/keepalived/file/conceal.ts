@@ -94,7 +94,5 @@ const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
 
 function listSecretPieces(line: Line): ReadonlySet<string> {
   const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
-  const pieces = piecesOfLines.get(line) ?? list(line.secrets).difference(list(line.others))
-  piecesOfLines.set(line, pieces)
-  return pieces
+  return piecesOfLines.getOrInsertComputed(line, () => list(line.secrets).difference(list(line.others)))
 }

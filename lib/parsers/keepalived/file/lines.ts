@@ -91,7 +91,7 @@ export function createLines(
 
 function remember<T>(make: (key: string) => T): (key: string) => T {
   const known = new Map<string, T>()
-  return key => (known.has(key) ? known : known.set(key, make(key))).get(key) as T
+  return key => known.getOrInsertComputed(key, make)
 }
 
 /** Bytes of a line that are looked at. keepalived reads a longer line in several parts, and these count too. */

@@ -4,10 +4,11 @@ import type { Mark } from '../../../core/mark.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
+import { keepFirst } from '../merge.ts'
 import type { fileRules } from '../rules/file.ts'
 import type { SourceFile, Sources } from '../sources.ts'
-import { bufferLimit } from '../syntax/frames.ts'
-import { type Piece, piecesOf } from '../syntax/lex.ts'
+import { bufferLimit, withoutReturns } from '../syntax/frames.ts'
+import { findComment } from '../syntax/lex.ts'
 import { type Changes, changesOf } from '../version.ts'
 import { type Foreign, findForeign } from './foreign-character.ts'
 import { findSecret, hidden, maskSecrets } from './secrets.ts'
@@ -22,16 +23,11 @@ const unreadable: readonly Rule[] = ['utf-16', 'not-text']
 /** Reports problems in the bytes of the files. It checks each file once, even if several lines include it. */
 export function lintFiles(sources: Sources, version: string): Diagnostic[] {
   const changes = changesOf(version)
-  const known = new Set<string>()
-  const diagnostics: Diagnostic[] = sources.main
-    .filter(file => file.status === 'executable')
-    .map(describeExecutable)
-  for (const file of [...sources.main, ...[...sources.includes.values()].flat()]) {
-    if (file.status !== 'read' || known.has(file.identity)) continue
-    known.add(file.identity)
-    diagnostics.push(...lintFile(file, changes))
-  }
-  return diagnostics
+  const files = [sources.main, ...sources.includes.values()].flat().filter(({ status }) => status === 'read')
+  return [
+    ...sources.main.filter(({ status }) => status === 'executable').map(describeExecutable),
+    ...keepFirst(files, ({ identity }) => identity).flatMap(file => lintFile(file, changes)),
+  ]
 }
 
 /** Returns the files whose lines are not worth a report, named as in marks. */
@@ -72,11 +68,9 @@ function lintFile(file: SourceFile, changes: Changes): Diagnostic[] {
 }
 
 function note(found: Map<Rule, Diagnostic[]>, rule: Rule, about: Omit<Diagnostic, 'rule'>): void {
-  const list = found.get(rule)
-  const diagnostic = { rule, ...about }
-  if (list === undefined) found.set(rule, [diagnostic])
+  const list = found.getOrInsert(rule, [])
   // The others are only counted.
-  else list.push(list[placesLimit] ?? diagnostic)
+  list.push(list[placesLimit] ?? { rule, ...about })
 }
 
 /** Keeps the first places, and adds the number of the others to the last one. */
@@ -102,13 +96,6 @@ interface Seen {
 /** A line of these characters needs no further check if it has no comment. */
 const plain = /^[\t -~]*$/
 
-/** Removes CR from the end of a line, as keepalived does. */
-function withoutReturns(line: string): string {
-  let end = line.length
-  while (line[end - 1] === '\r') end--
-  return line.slice(0, end)
-}
-
 function lintLine(file: SourceFile, text: string, seen: Seen): void {
   const cr = text.indexOf('\r')
   if (cr >= 0) note(seen.found, 'carriage-return', describeCarriageReturn(file, seen.lines, cr))
@@ -118,9 +105,8 @@ function lintLine(file: SourceFile, text: string, seen: Seen): void {
   if (isPlain && !/[!#]/.test(text)) return
   const nul = text.indexOf('\0')
   if (nul >= 0) note(seen.found, 'nul-byte', describeNulByte(file, seen, nul))
-  const pieces = piecesOf({ text, file: file.path, line: seen.lines, columns: 1 })
-  const comment = pieces.find(({ kind }) => kind === 'comment')?.start ?? text.length
-  const cut = findCutWord(text, comment) ?? findEscapedComment(pieces, text)
+  const { comment, backslash } = findComment(text)
+  const cut = findCutWord(text, comment) ?? describeEscapedComment(text, backslash)
   if (cut !== undefined) note(seen.found, 'comment-in-word', { ...cut, mark: mark(file, seen.lines, cut) })
   if (isPlain) return
   for (const { rule, ...found } of findForeign(text.slice(0, comment)))
@@ -226,16 +212,15 @@ function findCutWord(text: string, comment: number) {
 }
 
 /**
- * Finds `\#`. keepalived's parent process reads it as a plain `#`, but its children read the line again and
+ * Reports `\#`. keepalived's parent process reads it as a plain `#`, but its children read the line again and
  * find a comment.
  */
-function findEscapedComment(pieces: readonly Piece[], text: string) {
-  const backslash = pieces.find(({ kind }) => kind === 'escape')
+function describeEscapedComment(text: string, backslash: number | undefined) {
   if (backslash === undefined) return undefined
-  const character = text[backslash.start + 1] ?? ''
+  const character = text[backslash + 1] ?? ''
   return {
     text: `the \\ before ${character} has no effect: keepalived's children still start a comment at ${character}`,
-    start: backslash.start,
+    start: backslash,
     length: 2,
     hint: [fix('Put the whole word in double quotes')],
   }

@@ -1,17 +1,16 @@
+/** The settings of global_defs that are more than one plain value: see keepalived's global_parser.c. */
+
 import { countBytes } from '../../../core/bytes.ts'
 import { quote } from '../../../core/text.ts'
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, valueMark } from '../report.ts'
-import { onOff, refuseWord, signedMax, takeNumber, unsignedMax } from '../value.ts'
+import { oneWord, onOff, refuseWord, takeNumber } from '../value.ts'
 import { parseSocketAddress } from '../values/address.ts'
-import { readBoolean, readInt, readUnsigned } from '../values/numbers.ts'
+import { readBoolean, readInt, readUnsigned, signedMax, unsignedMax } from '../values/numbers.ts'
 import { accountBehind, accountIn, readScript, refuseScript, runAs } from '../values/scripts.ts'
 import type { GlobalDraft } from './draft.ts'
 
-/** A setting of global_defs that is more than one plain value: see keepalived's global_parser.c. */
-type GlobalValue = Value<GlobalDraft>
-
-export const startScript: GlobalValue = {
+export const startScript: Value<GlobalDraft> = {
   expected: 'a program with its arguments, in double quotes',
   take: (draft, statement) => {
     const script = readScript(statement)
@@ -20,7 +19,7 @@ export const startScript: GlobalValue = {
   },
 }
 
-export const scriptUser: GlobalValue = {
+export const scriptUser: Value<GlobalDraft> = {
   expected: 'a user, and perhaps a group',
   take: (draft, statement) => {
     draft.scriptUser = accountIn(statement)
@@ -36,12 +35,11 @@ export function multicastFamily(text: string): 4 | 6 | undefined {
   return isMulticast ? address.family : undefined
 }
 
-export function multicastGroup(family: 4 | 6): GlobalValue {
+export function multicastGroup(family: 4 | 6): Value<GlobalDraft> {
   const example = family === 4 ? '224.0.0.18' : 'ff02::12'
-  return {
-    expected: `an IPv${family} multicast address, such as ${example}`,
-    take: (draft, { keyword, words: [, word] }) => {
-      if (word === undefined) return
+  return oneWord<GlobalDraft>(
+    `an IPv${family} multicast address, such as ${example}`,
+    (draft, word, keyword) => {
       const address = parseSocketAddress(word.text)
       if (multicastFamily(word.text) !== family || address === undefined) {
         const text = `${keyword} ${quoted(word)} is not an IPv${family} multicast address: keepalived ignores this line`
@@ -54,10 +52,10 @@ export function multicastGroup(family: 4 | 6): GlobalValue {
       }
       draft.multicastGroups = { ...draft.multicastGroups, [family]: address.text }
     },
-  }
+  )
 }
 
-export const nftablesTable: GlobalValue = {
+export const nftablesTable: Value<GlobalDraft> = {
   expected: 'the name of a table, of at most 255 characters, or nothing',
   take: (draft, { keyword, words: [, word] }) => {
     if (word === undefined || countBytes(word.text) <= 255) return true
@@ -71,7 +69,7 @@ export const nftablesTable: GlobalValue = {
   },
 }
 
-export const nftablesForIpvs: GlobalValue = {
+export const nftablesForIpvs: Value<GlobalDraft> = {
   ...nftablesTable,
   take: (draft, statement, rules) => {
     if (nftablesTable.take(draft, statement, rules) === false) return false
@@ -81,13 +79,13 @@ export const nftablesForIpvs: GlobalValue = {
   },
 }
 
-export const ipvsNamespace: GlobalValue = {
+export const ipvsNamespace: Value<GlobalDraft> = {
   take: (draft, { words: [head, word] }) => {
     draft.ipvsNamespace = { value: word?.text ?? '', mark: (word ?? head).mark }
   },
 }
 
-export const dynamicInterfaces: GlobalValue = {
+export const dynamicInterfaces: Value<GlobalDraft> = {
   expected: 'allow_if_changes, or nothing',
   take: (draft, { keyword, words: [, word] }) => {
     draft.dynamicInterfaces = true
@@ -97,7 +95,7 @@ export const dynamicInterfaces: GlobalValue = {
   },
 }
 
-export const smtpServer: GlobalValue = {
+export const smtpServer: Value<GlobalDraft> = {
   expected: 'an address or a name, and perhaps a port',
   take: (draft, { keyword, words: [, , port] }) => {
     const problem = port === undefined ? undefined : readUnsigned(port, 1, 65_535).problem
@@ -107,7 +105,7 @@ export const smtpServer: GlobalValue = {
   },
 }
 
-export const emailAddresses: GlobalValue = {
+export const emailAddresses: Value<GlobalDraft> = {
   expected: 'mail addresses',
   take: (draft, statement) => {
     if (statement.block?.kind !== 'values' || statement.block.statements.length > 0) return
@@ -117,7 +115,7 @@ export const emailAddresses: GlobalValue = {
 }
 
 /** This cannot check whether a processor exists, as that depends on the host. */
-export const processors: GlobalValue = {
+export const processors: Value<GlobalDraft> = {
   expected: 'numbers of processors',
   take: (draft, { keyword, words }) => {
     const bad = words.slice(1).find(word => readInt(word, 0, signedMax).problem !== undefined)
@@ -134,7 +132,7 @@ export const processors: GlobalValue = {
 }
 
 /** A switch that older versions turn on whatever word follows it. */
-export function lateSwitch(into?: 'strict'): GlobalValue {
+export function lateSwitch(into?: 'strict'): Value<GlobalDraft> {
   const later = onOff<GlobalDraft>(into)
   return {
     ...later,
@@ -157,7 +155,7 @@ const includeChecks = ['read', 'match', 'wildcard_match', 'brace_match']
  * keepalived expects `read`, although its manual names it `readable`. It uses one word, and reads the
  * others as repetitions of it.
  */
-export const includeCheck: GlobalValue = {
+export const includeCheck: Value<GlobalDraft> = {
   expected: `one of ${includeChecks.join(', ')}, or nothing for all`,
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word !== undefined && !includeChecks.includes(word.text.replace(/^[+-]/, ''))) {
@@ -176,7 +174,7 @@ export const includeCheck: GlobalValue = {
   },
 }
 
-export const receiveBuffers: GlobalValue = {
+export const receiveBuffers: Value<GlobalDraft> = {
   expected: 'MTU, ADVERT or a size',
   take: (draft, statement) => {
     const [head, ...words] = statement.words
@@ -195,7 +193,7 @@ export const receiveBuffers: GlobalValue = {
 
 const bits = /^(?:I[RWX](?:USR|GRP|OTH)(?:\|(?=I)|$))+$/
 
-export const umask: GlobalValue = {
+export const umask: Value<GlobalDraft> = {
   expected: 'a number such as 0177, or bits such as IWGRP|IWOTH',
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word === undefined) return

@@ -1,6 +1,7 @@
 import type { Keyword, Keywords } from '../keyword.ts'
 import { block } from '../reader.ts'
-import { flag, oneOf, onOff, seconds, text, timerMax, unsignedMax, whole } from '../value.ts'
+import { flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
+import { unsignedMax } from '../values/numbers.ts'
 import { check, checkLinkLocal } from '../virtual-server/checker.ts'
 import {
   bfdName,

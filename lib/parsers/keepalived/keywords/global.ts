@@ -26,12 +26,11 @@ import {
   seconds,
   shortName,
   signed,
-  signedMax,
   single,
   text,
-  unsignedMax,
   whole,
 } from '../value.ts'
+import { signedMax, unsignedMax } from '../values/numbers.ts'
 
 const processName = { missing: 'exits', value: shortName() } as const
 const processPriority = { missing: 'ignored', value: signed(-20, 19) } as const

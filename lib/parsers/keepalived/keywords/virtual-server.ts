@@ -1,6 +1,7 @@
 import type { BlockDraft, Keywords, RootKeywords, Value } from '../keyword.ts'
 import { block } from '../reader.ts'
-import { flag, onOff, shortName, single, text, unsignedMax, whole } from '../value.ts'
+import { flag, onOff, shortName, single, text, whole } from '../value.ts'
+import { unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
 import { forwarding, hashFlag, persistence, protocol, scheduler } from '../virtual-server/balance.ts'
 import type {

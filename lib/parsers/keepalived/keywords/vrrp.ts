@@ -1,17 +1,7 @@
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
-import {
-  flag,
-  garpInterfaces,
-  oneOf,
-  onOff,
-  seconds,
-  signedMax,
-  single,
-  text,
-  unsignedMax,
-  whole,
-} from '../value.ts'
+import { flag, garpInterfaces, oneOf, onOff, seconds, single, text, whole } from '../value.ts'
+import { signedMax, unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
 import { excludedAddresses, virtualAddresses } from '../vrrp/address-line.ts'
 import type { GroupDraft, HmacDraft, InstanceDraft, World } from '../vrrp/draft.ts'

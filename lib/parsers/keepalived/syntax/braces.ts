@@ -19,7 +19,7 @@ export function findUnopenedBlocks({ braces }: Reading): Cause[] {
       rule: 'missing-open-brace',
       text: `${title} has no opening brace: keepalived reads its lines as if they were outside of it`,
       hint: [fix(`Write: ${title} {`)],
-      ...(header.words[0] === undefined ? {} : { mark: header.words[0].mark }),
+      mark: header.words[0].mark,
     }
     return [{ at: at - 1, diagnostic, related: [{ mark, text: 'the opening brace is missing before this' }] }]
   })

@@ -2,7 +2,7 @@ import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { maskSecrets } from '../file/secrets.ts'
 import type { Note } from '../report.ts'
-import type { Statement } from '../tree.ts'
+import { type Statement, textOf } from '../tree.ts'
 
 /** A mistake, the index of its line, and its consequences. */
 export interface Cause {
@@ -35,5 +35,5 @@ export function titleOf(text: string): string {
 }
 
 export function titleOfStatement({ words }: Statement): string {
-  return titleOf(words.map(word => word.text).join(' '))
+  return titleOf(textOf(words))
 }

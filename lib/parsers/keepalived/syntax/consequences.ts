@@ -71,9 +71,9 @@ function toRegion(cause: Diagnostic, { trees }: Parsed): Region[] {
   const { file } = from
   let [first, last] = [from.line, 0]
   for (const { words, block } of Object.values(trees).flatMap(tree => tree.statements)) {
-    const begin = words[0]?.mark
+    const begin = words[0].mark
     const end = block?.close?.line ?? Number.POSITIVE_INFINITY
-    if (begin?.file !== file || begin.line > from.line || end < from.line) continue
+    if (begin.file !== file || begin.line > from.line || end < from.line) continue
     first = Math.min(first, begin.line)
     last = Math.max(last, end)
   }

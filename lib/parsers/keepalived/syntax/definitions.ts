@@ -80,10 +80,9 @@ export function substitute(
     if (found === undefined) return { line: current, more, changed, cost, diagnostics: [] }
     const definition = definitions.get(found.name)
     const atEnd = found.end === current.text.length
-    const usable =
-      definition === undefined ? undefined : definition.multiline && !atEnd ? undefined : definition
-    const value = usable?.lines[0] ?? (usable === undefined ? builtIn(found.name, found.parameters) : '')
-    if (value === undefined || (definition !== undefined && usable === undefined)) {
+    const value =
+      definition === undefined ? builtIn(found.name, found.parameters) : (definition.lines[0] ?? '')
+    if (value === undefined || (definition?.multiline && !atEnd)) {
       from = found.start + 1
       continue
     }
@@ -93,7 +92,7 @@ export function substitute(
     current = replaceIn(current, found.start, found.end, value)
     changed = true
     cost += costOfReading(current.text)
-    if (usable?.multiline === true) more = usable.lines.slice(1)
+    if (definition?.multiline) more = definition.lines.slice(1)
     from = found.start
     if (/^[ \t]*~/.test(value)) return { line: current, more, changed, cost, diagnostics: [] }
   }

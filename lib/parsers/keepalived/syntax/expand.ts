@@ -3,7 +3,7 @@ import type { Diagnostic } from '../diagnostic.ts'
 import { type IncludeRequest, includeKey, type Sources } from '../sources.ts'
 import { changesOf, newestVersion } from '../version.ts'
 import { budgetFor, costOfKeeping, costOfReading } from './budget.ts'
-import { describeLoop, findUndefined, readDefinition, substitute } from './definitions.ts'
+import { describeLoop, findUndefined, readDefinition, type Substituted, substitute } from './definitions.ts'
 import { depthLimit, openFile, readFrame, report, type State, spend } from './frames.ts'
 import { describeInclude, readInclude } from './include.ts'
 import { splitAtBrace } from './lex.ts'
@@ -94,9 +94,7 @@ function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine
     }
     if (line.text.startsWith('~') && startSequence(state, line)) return undefined
     if (isAfterBrace || !line.text.includes('$') || line.text.startsWith('~')) break
-    const replaced = substitute(line, state.definitions, (name, parameters) =>
-      builtIn(state, name, parameters),
-    )
+    const replaced = replaceDefinitions(state, line)
     report(state, replaced.diagnostics)
     if (!spend(state, given, replaced.cost)) return undefined
     if (!replaced.changed) break
@@ -151,9 +149,7 @@ function startSequence(state: State, line: TextLine): boolean {
 function withParameters(state: State, line: TextLine): TextLine {
   const end = line.text.indexOf(')')
   if (end < 0 || !line.text.slice(0, end).includes('$')) return line
-  const replaced = substitute(sliceLine(line, 0, end), state.definitions, (name, parameters) =>
-    builtIn(state, name, parameters),
-  )
+  const replaced = replaceDefinitions(state, sliceLine(line, 0, end))
   state.left -= replaced.cost
   const text = replaced.line.text + line.text.slice(end)
   const columns = Array.from(text, (_, at) =>
@@ -162,6 +158,10 @@ function withParameters(state: State, line: TextLine): TextLine {
       : columnOf(line, at - replaced.line.text.length + end),
   )
   return { ...line, text, columns }
+}
+
+function replaceDefinitions(state: State, line: TextLine): Substituted {
+  return substitute(line, state.definitions, (name, parameters) => builtIn(state, name, parameters))
 }
 
 /**

@@ -75,7 +75,7 @@ function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLi
     const text = frame.texts[at]
     return text === undefined
       ? undefined
-      : { ...frame.use, text, columns: repeat(columnOf(frame.use, 0), text) }
+      : { ...frame.use, text, columns: Array<number>(text.length).fill(columnOf(frame.use, 0)) }
   }
   if (at >= frame.sequence.count) return undefined
   for (const [name, value] of frame.sequence.values(at)) {
@@ -83,10 +83,6 @@ function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLi
     state.definitions.set(name, { lines: [value], multiline: false })
   }
   return frame.sequence.line
-}
-
-function repeat(column: number, text: string): number[] {
-  return Array<number>(text.length).fill(column)
 }
 
 /** Adds diagnostics until there are too many to read. */
@@ -144,7 +140,12 @@ function lineEnd(text: string, start: number): number {
 /** Cuts the text at its first NUL, where a C string ends, and removes CR from its end. */
 function cString(text: string): string {
   const nul = text.indexOf('\0')
-  let end = nul < 0 ? text.length : nul
-  while (end > 0 && text[end - 1] === '\r') end--
-  return text.slice(0, end)
+  return withoutReturns(nul < 0 ? text : text.slice(0, nul))
+}
+
+/** Removes CR from the end of a line, as keepalived does. */
+export function withoutReturns(line: string): string {
+  let end = line.length
+  while (line[end - 1] === '\r') end--
+  return line.slice(0, end)
 }

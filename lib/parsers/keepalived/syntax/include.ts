@@ -3,6 +3,7 @@ import { expandBraces } from '../../../core/brace-list.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
+import { baseName } from '../../host/processes.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { isEmptied, type SourceFile } from '../sources.ts'
 import type { Changes } from '../version.ts'
@@ -68,9 +69,9 @@ function describeMissingParts(
   files: readonly SourceFile[],
 ): Diagnostic[] {
   if (!pattern.includes('{')) return []
-  const existing = new Set(files.map(({ identity }) => lastName(identity)))
+  const existing = new Set(files.map(({ identity }) => baseName(identity)))
   const names = (expandBraces(pattern) ?? []).filter(
-    each => !/[*?[]/.test(each) && !existing.has(lastName(each)),
+    each => !/[*?[]/.test(each) && !existing.has(baseName(each)),
   )
   return names.map(name => ({
     rule: 'include-missing',
@@ -79,10 +80,6 @@ function describeMissingParts(
     hint: [look('Find it', `ls -l ${quoteWord(name)}`)],
     values: { path: name },
   }))
-}
-
-function lastName(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {

@@ -4,13 +4,6 @@ import type { Word } from '../tree.ts'
 import type { Changes } from '../version.ts'
 import { isBlank, markOf, replaceIn, sliceLine, type TextLine, trimEnd } from './text-line.ts'
 
-/** A part of a line. All pieces together make up the whole line. Offsets count from 0. */
-export interface Piece {
-  readonly kind: 'blank' | 'content' | 'escape' | 'comment' | 'continuation'
-  readonly start: number
-  readonly end: number
-}
-
 /** A line without its comment and without the blanks around its content. */
 export interface Decommented {
   readonly line: TextLine
@@ -28,25 +21,26 @@ const special = /[!#"\\]/g
  */
 export function decomment(line: TextLine, changes: Changes): Decommented {
   const { start, end, escapes, continued, unterminated } = scan(line.text, changes.has('endsLinesAtComments'))
-  return { line: assemble(line, start, end, escapes, continued), unterminated }
+  let kept = sliceLine(line, start, end)
+  for (const at of escapes.toReversed()) kept = replaceIn(kept, at - start, at - start + 1, '')
+  if (continued !== undefined) kept = replaceIn(kept, kept.text.length, kept.text.length, '\\')
+  return { line: kept, unterminated }
 }
 
-/** Splits a line into its pieces by the same rule, as older versions do. */
-export function piecesOf({ text }: TextLine): Piece[] {
-  const { start, end, escapes, comment, continued } = scan(text, false)
-  const last = continued ?? text.length
-  return [
-    ...piece('blank', 0, start),
-    ...contentPieces(start, end, escapes),
-    ...piece('blank', end, comment ?? last),
-    ...piece('comment', comment ?? last, last),
-    ...piece('continuation', last, text.length),
-  ]
+/** Where the comment of a line begins, and the first backslash before it that escapes a `#` or `!`. Offsets count from 0. */
+export function findComment(text: string): {
+  readonly comment: number
+  readonly backslash: number | undefined
+} {
+  const { comment = text.length, escapes } = scan(text, true)
+  return { comment, backslash: escapes[0] }
 }
 
 /** Finds the content of a line, its escapes, its comment, and a backslash at its end. */
 function scan(text: string, endsAtComment: boolean) {
-  let [quoted, comment, continued] = [false, undefined as number | undefined, undefined as number | undefined]
+  let quoted = false
+  let comment: number | undefined
+  let continued: number | undefined
   let start = 0
   while (isBlank(text[start])) start++
   const escapes: number[] = []
@@ -67,35 +61,6 @@ function scan(text: string, endsAtComment: boolean) {
   let end = Math.min(comment ?? text.length, continued ?? text.length)
   while (end > start && isBlank(text[end - 1])) end--
   return { start, end, escapes, comment, unterminated: quoted, continued }
-}
-
-function assemble(
-  line: TextLine,
-  start: number,
-  end: number,
-  escapes: readonly number[],
-  continued: number | undefined,
-): TextLine {
-  let kept = sliceLine(line, start, end)
-  for (const at of escapes.toReversed()) {
-    if (at < end) kept = replaceIn(kept, at - start, at - start + 1, '')
-  }
-  return continued === undefined ? kept : replaceIn(kept, kept.text.length, kept.text.length, '\\')
-}
-
-function contentPieces(start: number, end: number, escapes: readonly number[]): Piece[] {
-  const pieces: Piece[] = []
-  let from = start
-  for (const at of escapes) {
-    if (at >= end) break
-    pieces.push(...piece('content', from, at), ...piece('escape', at, at + 1))
-    from = at + 1
-  }
-  return [...pieces, ...piece('content', from, end)]
-}
-
-function piece(kind: Piece['kind'], start: number, end: number): Piece[] {
-  return end > start ? [{ kind, start, end }] : []
 }
 
 /** The white space that parts words: isspace() in the C locale. */
@@ -149,7 +114,6 @@ export function unmatchedQuote(line: TextLine): Diagnostic {
  * is not closed.
  */
 function findBrace(text: string): number {
-  if (text[0] === '{' || text[0] === '}') return 0
   for (let at = 0; at < text.length; at++) {
     const character = text[at]
     if (character === '{' || character === '}') return at

@@ -4,6 +4,7 @@ import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { KeywordBlocks } from '../keyword-index.ts'
 import { adviseForeign, adviseOlder, isHarmless } from '../keywords/foreign.ts'
+import { keepFirst } from '../merge.ts'
 import { changes, isNewer, newestVersion } from '../version.ts'
 import { type Cause, titleOfStatement } from './cause.ts'
 import { beginsComment, describeForeignComment } from './foreign-comment.ts'
@@ -11,11 +12,8 @@ import type { Reading, Stranger } from './reading.ts'
 
 /** Collects the strangers of all processes, one for each line, in the order of the lines. */
 export function collectStrangers(readings: readonly Reading[]): Stranger[] {
-  const seen = new Set<number>()
-  return readings
-    .flatMap(each => each.strangers)
-    .filter(({ at }) => !seen.has(at) && seen.add(at) !== undefined)
-    .sort((a, b) => a.at - b.at)
+  const all = readings.flatMap(each => each.strangers)
+  return keepFirst(all, ({ at }) => at).sort((a, b) => a.at - b.at)
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Block, Process, Statement, Word } from '../tree.ts'
 import { changes, isNewer, noteSince } from '../version.ts'
 import { describeLaterKeyword, mayBeLaterKeyword } from './later-keywords.ts'
 import { unmatchedQuote } from './lex.ts'
-import { markOf } from './text-line.ts'
+import { markOf, type TextLine } from './text-line.ts'
 import type { WordLine } from './word-line.ts'
 
 /** A diagnostic, and the index of the line that caused it. */
@@ -104,7 +104,7 @@ export function readAs(
     refusing: false,
   }
   const statements: Statement[] = []
-  readStatements(state, keywords, [], statements, false)
+  readStatements(state, keywords, [], statements)
   const { remarks, strangers, braces, heads, refused, depth } = state
   return { process, statements, remarks, strangers, braces, heads, refused, unclosed: depth }
 }
@@ -131,7 +131,6 @@ function note<T>(list: T[], item: T): void {
 
 /** How a block ended: at its closing brace, at the end of the configuration, or skipped. */
 interface End {
-  readonly open?: Mark | undefined
   readonly close?: Mark
   readonly skipped: boolean
 }
@@ -141,39 +140,33 @@ function readStatements(
   keywords: Keywords,
   path: readonly Statement[],
   into: Statement[],
-  needsBrace: boolean,
 ): End {
-  let needed = needsBrace
-  let open: Mark | undefined
+  let needsBrace = path.length > 0
   for (let line = readNext(state); line !== undefined; line = readNext(state)) {
     const [first] = line.words
     if (state.skip !== 0) {
-      if (state.skip < 0 && first.text === '{') open = first.mark
       const skipped = skipLine(state, line)
       if (skipped === 'line') {
-        needed = needed && open === undefined
+        needsBrace = false
         continue
       }
       if (skipped === 'block') {
-        if (path.length > 0) return { open, close: first.mark, skipped: true }
+        if (path.length > 0) return { close: first.mark, skipped: true }
         continue
       }
     }
-    if (needed) {
-      needed = false
-      if (first.text === '{' && path.length > 0) {
-        open = first.mark
-        continue
-      }
+    if (needsBrace) {
+      needsBrace = false
+      if (first.text === '{') continue
       note(state.braces, { at: state.at, kind: 'missing-open', mark: first.mark, header: path.at(-1) })
     } else if (first.text === '{') {
       note(state.braces, { at: state.at, kind: 'unexpected', mark: first.mark, header: path.at(-1) })
       continue
     }
-    if (first.text === '}' && path.length > 0) return { open, close: first.mark, skipped: false }
+    if (first.text === '}' && path.length > 0) return { close: first.mark, skipped: false }
     readStatement(state, keywords, path, into, line)
   }
-  return { open, skipped: false }
+  return { skipped: false }
 }
 
 /**
@@ -247,13 +240,13 @@ function readStatement(
     state.refusing = true
   }
   if (keyword.shape === 'block') {
-    if (state.lines[at + 1]?.text.text === '{') state.heads.add(at)
+    if (opensBlock(state)) state.heads.add(at)
     const statements: Statement[] = []
-    const end = readStatements(state, keyword.children ?? {}, [...path, statement], statements, true)
+    const end = readStatements(state, keyword.children ?? {}, [...path, statement], statements)
     const kind = end.skipped ? 'skipped' : 'statements'
-    statement.block = { kind, statements, open: end.open, close: end.close }
+    statement.block = { kind, statements, close: end.close }
   } else if (keyword.shape === 'values' && refusal === undefined)
-    statement.block = readValues(state, keyword, at)
+    statement.block = readValues(state, keyword, text)
 }
 
 function isFor(keyword: Keyword & { readonly processes?: unknown }, process: Process): boolean {
@@ -287,24 +280,21 @@ function remarkWords(state: State, keyword: Keyword, words: Line['words'], unmat
  * Reads all lines up to the next closing brace as values, as alloc_value_block() of keepalived's lib/parser.c
  * does.
  */
-function readValues(state: State, keyword: Keyword, head: number): Block {
+function readValues(state: State, keyword: Keyword, header: TextLine): Block {
+  const head = state.at
   const statements: Statement[] = []
-  let [first, open, isReported] = [true, undefined as Mark | undefined, false]
-  const header = state.lines[head]?.text
-  const skipsIncluded = header !== undefined && isNewer(changes.includesAnywhere.since, state.version)
+  let first = true
+  let isReported = false
+  const skipsIncluded = isNewer(changes.includesAnywhere.since, state.version)
   for (let line = readNext(state); line !== undefined; line = readNext(state)) {
     const { words, text } = line
     if (first) {
       first = false
       if (words[0].text === '{' && words.length === 1) {
-        open = words[0].mark
         state.heads.add(head)
         continue
       }
-      note(state.remarks, {
-        at: state.at,
-        diagnostic: describeMissingBrace(state, head, keyword.named === true),
-      })
+      note(state.remarks, { at: state.at, diagnostic: describeMissingBrace(header, keyword.named === true) })
     }
     if (skipsIncluded && text.file !== header.file && words.at(-1)?.text !== '}') {
       if (!isReported) note(state.remarks, { at: head, diagnostic: describeIncludeInList(header) })
@@ -316,12 +306,12 @@ function readValues(state: State, keyword: Keyword, head: number): Block {
     const [value, ...others] = kept
     if (value !== undefined)
       statements.push({ keyword: value.text, words: [value, ...others], raw: text.text })
-    if (close !== undefined) return { kind: 'values', statements, open, close }
+    if (close !== undefined) return { kind: 'values', statements, close }
   }
-  return { kind: 'values', statements, open, close: undefined }
+  return { kind: 'values', statements, close: undefined }
 }
 
-function describeIncludeInList(header: WordLine['text']): Diagnostic {
+function describeIncludeInList(header: TextLine): Diagnostic {
   return {
     rule: 'include-skipped',
     text: `include does not work in ${header.text.split(/\s/, 1)[0]} ${noteSince('includesAnywhere')}: keepalived skips the file`,
@@ -330,13 +320,12 @@ function describeIncludeInList(header: WordLine['text']): Diagnostic {
   }
 }
 
-function describeMissingBrace(state: State, head: number, exits: boolean): Diagnostic {
-  const line = state.lines[head]?.text
+function describeMissingBrace(header: TextLine, exits: boolean): Diagnostic {
   const effect = exits ? 'exits' : 'reads all lines up to the next } as its values'
   return {
     rule: exits ? 'missing-open-brace' : 'missing-value-brace',
-    text: `${line?.text.split(/\s/, 1)[0]} has no opening brace: keepalived ${effect}`,
-    ...(line === undefined ? {} : { mark: markOf(line) }),
+    text: `${header.text.split(/\s/, 1)[0]} has no opening brace: keepalived ${effect}`,
+    mark: markOf(header),
     hint: [fix('Write { after it')],
     ...(exits && { isFatal: true }),
   }

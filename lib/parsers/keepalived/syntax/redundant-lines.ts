@@ -1,5 +1,5 @@
 import type { KeywordBlocks } from '../keyword-index.ts'
-import type { Statement, Word } from '../tree.ts'
+import { type Statement, textOf } from '../tree.ts'
 import type { Reading, Stranger } from './reading.ts'
 
 /**
@@ -25,12 +25,8 @@ export function isRedundant(
     .values()
     .map(listHomes)
     .find(({ length }) => length > 0)
-  const line: string = joinWords(stranger.words)
+  const line: string = textOf(stranger.words)
   const hasLine = ({ block }: Statement): boolean =>
-    block?.statements.some(({ words }) => joinWords(words) === line) === true
+    block?.statements.some(({ words }) => textOf(words) === line) === true
   return meant?.every(hasLine) === true
-}
-
-function joinWords(words: readonly Word[]): string {
-  return words.map(({ text }) => text).join(' ')
 }

@@ -2,7 +2,7 @@ import { fix } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { RootKeywords } from '../keyword.ts'
 import { indexKeywords } from '../keyword-index.ts'
-import { keyOf } from '../merge.ts'
+import { identifyDiagnostic, keepFirst, mergeDiagnostics } from '../merge.ts'
 import { describeOddBrace, describeStrayBrace, findUnclosedBlocks, findUnopenedBlocks } from './braces.ts'
 import { addNote, toDiagnostic } from './cause.ts'
 import {
@@ -42,10 +42,9 @@ export function explainStructure(
   const unknownBlocks = strangers.filter(each => each.opens && !isDisplaced(each, places))
   const first = Math.min(...[...braces, ...unknownBlocks].map(each => each.at))
   const isCause = (each: Stranger) => each.opens && !(each.at > first && isDisplaced(each, places))
-  const known = new Set<string>()
-  const causes = [...braces, ...strangers.filter(isCause).map(each => describeUnknownBlock(each, places))]
-    .sort((a, b) => a.at - b.at)
-    .filter(({ diagnostic }) => isNew(known, diagnostic))
+  const found = [...braces, ...strangers.filter(isCause).map(each => describeUnknownBlock(each, places))]
+  found.sort((a, b) => a.at - b.at)
+  const causes = keepFirst(found, ({ diagnostic }) => identifyDiagnostic(diagnostic))
   const loose: Diagnostic[] = []
   const attach = (at: number, diagnostic: Diagnostic) => {
     const cause = causes.findLast(each => each.at <= at)
@@ -69,7 +68,7 @@ export function explainStructure(
     causes.length === 0 &&
     readings.every(({ remarks }) => remarks.length === 0) &&
     loose.every(({ rule }) => rule !== 'unknown-keyword')
-  const others = loose.filter(diagnostic => isNew(known, diagnostic))
+  const others = mergeDiagnostics(loose)
   return [...causes.map(toDiagnostic), ...(isIntact ? others.map(excuseExtraBrace) : others)]
 }
 
@@ -78,9 +77,4 @@ function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
   if (diagnostic.rule !== 'extra-brace') return diagnostic
   const text = 'this closing brace ends no block: keepalived ignores it'
   return { rule: 'no-effect', text, mark: diagnostic.mark, hint: [fix('Remove it')] }
-}
-
-function isNew(known: Set<string>, diagnostic: Diagnostic): boolean {
-  const key = keyOf(diagnostic)
-  return !known.has(key) && known.add(key) !== undefined
 }

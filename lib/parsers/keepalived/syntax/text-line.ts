@@ -61,14 +61,14 @@ export function decodeLine(line: TextLine): TextLine {
 export function trimEnd(line: TextLine): TextLine {
   let end = line.text.length
   while (end > 0 && isBlank(line.text[end - 1])) end--
-  return end === line.text.length ? line : sliceLine(line, 0, end)
+  return sliceLine(line, 0, end)
 }
 
 /** Removes blanks and tabs at the beginning of a line. */
 export function trimStart(line: TextLine): TextLine {
   let start = 0
   while (isBlank(line.text[start])) start++
-  return start === 0 ? line : sliceLine(line, start)
+  return sliceLine(line, start)
 }
 
 /** True for blanks and tabs only. Other white space separates words, but keepalived does not strip it. */

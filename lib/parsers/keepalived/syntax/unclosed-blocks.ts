@@ -1,7 +1,8 @@
 import type { Mark } from '../../../core/mark.ts'
 import type { Keywords } from '../keyword.ts'
+import { textOf } from '../tree.ts'
 import { splitWords } from './lex.ts'
-import { markOf, type TextLine } from './text-line.ts'
+import { columnOf, markOf, type TextLine } from './text-line.ts'
 
 /**
  * A block whose closing brace seems to be missing, judged by indentation and by where keywords belong.
@@ -20,10 +21,7 @@ export interface Suspect {
   readonly mark: Mark
 }
 
-interface Open {
-  readonly at: number
-  readonly title: string
-  readonly mark: Mark
+interface Open extends Omit<Suspect, 'seen'> {
   readonly indent: number
   /** undefined for an unknown block, which may contain any word. */
   readonly keywords: Keywords | undefined
@@ -60,12 +58,8 @@ export function findUnclosed(lines: readonly TextLine[], root: Keywords): Suspec
 
 function readHead(line: TextLine, at: number) {
   const { words } = splitWords(line)
-  const title = words.map(word => word.text).join(' ')
-  return { at, title, mark: markOf(line), indent: firstColumn(line), name: words[0]?.text ?? '' }
-}
-
-function firstColumn(line: TextLine): number {
-  return typeof line.columns === 'number' ? line.columns : (line.columns[0] ?? 1)
+  const title = textOf(words)
+  return { at, title, mark: markOf(line), indent: columnOf(line, 0), name: words[0]?.text ?? '' }
 }
 
 /**
@@ -114,7 +108,7 @@ function close(
   if (line === undefined || top === undefined) return
   const before = lines[at - 1]
   const alone = before === undefined || before.line !== line.line || before.file !== line.file
-  const column = firstColumn(line)
+  const column = columnOf(line, 0)
   if (alone && top.indent > column && top.mark.line !== line.line) {
     const near = Math.max(0, stack.length - depthLimit)
     const matching = stack

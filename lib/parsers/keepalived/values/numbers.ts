@@ -15,8 +15,10 @@ export interface NumberReading {
   readonly lenient?: number
 }
 
-const unsignedMax = 4_294_967_295
-const signedMax = 2_147_483_647
+export const unsignedMax = 4_294_967_295
+
+export const signedMax = 2_147_483_647
+
 /** isspace(3) in the C locale. */
 const blanks = /^[ \t\n\v\f\r]*/
 
@@ -53,7 +55,7 @@ function judge(word: Word, value: number, rest: string, min: number, max: number
     const problem = `${quote(word.text)} is not a number`
     return fits ? { problem, lenient: value } : { problem }
   }
-  return fits ? { value } : { problem: describeRange(word, min, max) }
+  return fits ? { value } : { problem: `${quote(word.text)} is not between ${min} and ${max}` }
 }
 
 /**
@@ -71,18 +73,9 @@ export function readDecimal(word: Word, min: number, max: number, places: number
   const { value: scaled, rest } = readDigits(whole + fraction.slice(0, places).padEnd(places, '0'))
   const tooMany = fraction.length > places
   const value = (scaled + (tooMany && (fraction[places] ?? '0') >= '5' ? 1 : 0)) / 10 ** places
-  const fits = value >= min && value <= max
-  if (rest !== '') {
-    const problem = `${quote(text)} is not a number`
-    return fits ? { problem, lenient: value } : { problem }
-  }
-  if (!fits) return { problem: describeRange(word, min, max) }
-  if (!tooMany) return { value }
+  const reading = judge(word, value, rest, min, max)
+  if (!tooMany || reading.problem !== undefined) return reading
   return { value, problem: `${quote(text)} has more than ${places} digits after the point` }
-}
-
-function describeRange({ text }: Word, min: number, max: number): string {
-  return `${quote(text)} is not between ${min} and ${max}`
 }
 
 /** Reads `true`, `on`, `yes`, `false`, `off` and `no`. Returns undefined for anything else. Case matters. */

@@ -3,7 +3,7 @@ import type { Account, Script } from '../model.ts'
 import { valueMark } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Statement } from '../tree.ts'
-import { inBlock } from '../value.ts'
+import { inBlock, type Owner } from '../value.ts'
 import { type ScriptWords, splitEscaped, splitScript } from './words.ts'
 
 const hint = 'Put the program and its arguments into one pair of double quotes'
@@ -22,7 +22,7 @@ export function readScript(
 
 /** Reports that keepalived cannot read the program of a line. */
 export function refuseScript(
-  { owner, report }: Pick<BlockDraft, 'owner' | 'report'>,
+  { owner, report }: Owner,
   statement: Statement,
   rule: ParserRule,
   problem: string,
@@ -60,7 +60,7 @@ export function notify(rule: ParserRule): Value<BlockDraft & { readonly scripts:
 }
 
 /** Reports words after a program that keepalived uses neither as arguments nor as a user. */
-export function reportLostArguments(draft: Pick<BlockDraft, 'owner' | 'report'>, statement: Statement): void {
+export function reportLostArguments(draft: Owner, statement: Statement): void {
   const lost = wordsBehind(statement)
   if (lost.length === 0) return
   const text = `keepalived runs ${statement.keyword} without its arguments${inBlock(draft)}`

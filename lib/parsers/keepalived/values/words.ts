@@ -3,15 +3,9 @@ import { decodeBytes } from '../../../core/bytes.ts'
 /** The words of a line with quotes and backslashes, or the reason why keepalived cannot split it. */
 export type Words = { readonly words: readonly string[] } | { readonly problem: string }
 
-/** A program as keepalived runs it. */
+/** A program with its arguments, as keepalived runs it. */
 export type ScriptWords =
-  | {
-      /** Program and arguments. */
-      readonly words: readonly string[]
-      /** The words after the program are its user and group, unless they are inside the same quotes. */
-      readonly user: string | undefined
-      readonly group: string | undefined
-    }
+  | { readonly words: readonly string[] }
   | {
       readonly problem: string
       readonly isEmpty?: true
@@ -105,11 +99,11 @@ function readEscape(text: string, at: number): [string, number] {
 export function splitScript(raw: string): ScriptWords {
   const line = splitEscaped(raw)
   if ('problem' in line) return { ...line, unsplit: true }
-  const [, script, user, group] = line.words
+  const [, script] = line.words
   const inner = splitEscaped(script ?? '')
   if ('problem' in inner) return inner
   if (inner.words.length === 0) return { problem: 'it names no program', isEmpty: true }
-  return { words: inner.words, user, group }
+  return inner
 }
 
 function toByte(code: number): string {

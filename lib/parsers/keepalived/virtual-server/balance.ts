@@ -1,42 +1,36 @@
+/** Lines of a virtual_server that control how it balances, from check_parser.c of keepalived. */
+
 import { advise } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
 import { schedulers as known } from '../../ipvs/schedulers.ts'
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Method } from '../model.ts'
-import { inBlock, whole } from '../value.ts'
+import { inBlock, oneWord, whole } from '../value.ts'
 import { noteSince } from '../version.ts'
 import type { VirtualServerDraft } from './draft.ts'
 import { takeMethod } from './forwarding.ts'
 
-/** Lines of a virtual_server that control how it balances, from check_parser.c of keepalived. */
-type ServerValue = Value<VirtualServerDraft>
-
 const schedulers = [...known.keys()]
 
-export const scheduler: ServerValue = {
-  expected: schedulers.join(', '),
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    const { text: value, mark } = word
-    if (value === 'twos' && !draft.report.changes.has('readsTwos')) {
-      const text = `${keyword} twos is unknown ${noteSince('readsTwos')}: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
-      draft.report('unknown-scheduler', mark, text, 'Upgrade, or use another scheduler')
-      return false
-    }
-    if (schedulers.includes(value)) {
-      draft.scheduler = { value, mark }
-      return true
-    }
-    const lower = value.toLowerCase()
-    const hint = schedulers.includes(lower)
-      ? `Write ${lower} in small letters`
-      : `Unknown scheduler: ${advise(value, schedulers)}`
-    const text = `${keyword} ${quote(value)} is unknown: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
-    draft.report('unknown-scheduler', mark, text, hint)
+export const scheduler = oneWord<VirtualServerDraft>(schedulers.join(', '), (draft, word, keyword) => {
+  const { text: value, mark } = word
+  if (value === 'twos' && !draft.report.changes.has('readsTwos')) {
+    const text = `${keyword} twos is unknown ${noteSince('readsTwos')}: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
+    draft.report('unknown-scheduler', mark, text, 'Upgrade, or use another scheduler')
     return false
-  },
-}
+  }
+  if (schedulers.includes(value)) {
+    draft.scheduler = { value, mark }
+    return true
+  }
+  const lower = value.toLowerCase()
+  const hint = schedulers.includes(lower)
+    ? `Write ${lower} in small letters`
+    : `Unknown scheduler: ${advise(value, schedulers)}`
+  const text = `${keyword} ${quote(value)} is unknown: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
+  draft.report('unknown-scheduler', mark, text, hint)
+  return false
+})
 
 export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {
   expected: 'NAT, DR or TUN; after TUN its type, port and checksum',
@@ -46,7 +40,7 @@ export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {
 /**
  * A flag of the sh or mh scheduler. It needs the scheduler in a line above, see lbflags_handler() of check_parser.c.
  */
-export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): ServerValue {
+export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): Value<VirtualServerDraft> {
   return {
     words: 0,
     take: (draft, { keyword, words: [{ mark }] }) => {
@@ -67,7 +61,7 @@ export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): ServerValue 
   }
 }
 
-export const protocol: ServerValue = {
+export const protocol: Value<VirtualServerDraft> = {
   expected: 'TCP, UDP or SCTP',
   words: 1,
   take: (draft, { words: [{ mark }, word] }) => {
@@ -83,9 +77,9 @@ export const protocol: ServerValue = {
   },
 }
 
-const timeout: ServerValue = whole(1, 86_400 * 31, 'persistence')
+const timeout: Value<VirtualServerDraft> = whole(1, 86_400 * 31, 'persistence')
 
-export const persistence: ServerValue = {
+export const persistence: Value<VirtualServerDraft> = {
   ...timeout,
   take: (draft, statement, rules) => {
     const [{ mark }, word] = statement.words

@@ -1,30 +1,21 @@
 import { quote } from '../../../core/text.ts'
-import type { BlockDraft } from '../keyword.ts'
-import type { Statement } from '../tree.ts'
-import { inBlock } from '../value.ts'
+import { type Statement, textOf } from '../tree.ts'
+import { inBlock, type Owner } from '../value.ts'
 import type { SocketAddress } from '../values/address.ts'
 
 /** The first two words after the keyword: an address and a port, `fwmark 5`, `group WEB`. */
 export function nameBlock({ words }: Pick<Statement, 'words'>): string {
-  return joinWords(words.slice(1, 3))
-}
-
-export function joinWords(words: Statement['words'] | readonly Statement['words'][number][]): string {
-  return words.map(({ text }) => text).join(' ')
+  return textOf(words.slice(1, 3))
 }
 
 /** Reports parts of an address and port that keepalived does not read as they are written. */
-export function remarkSocketAddress(
-  place: SocketAddress,
-  { words }: Statement,
-  draft: Pick<BlockDraft, 'owner' | 'report'>,
-): void {
+export function remarkSocketAddress(place: SocketAddress, { words }: Statement, draft: Owner): void {
   const [, address, port, ...extra] = words
   if (place.problem !== undefined) {
     const text = `port ${place.problem}: keepalived uses ${place.port}${inBlock(draft)}`
     draft.report('misread-number', port?.mark, text, 'Write a number from 1 to 65535')
   }
-  const ignored = joinWords(extra)
+  const ignored = textOf(extra)
   if (place.ignored === '' && ignored === '') return
   const text = `keepalived ignores ${quote([place.ignored, ignored].filter(each => each !== '').join(' '))}${inBlock(draft)}`
   const mark = (place.ignored === '' ? extra[0] : address)?.mark

@@ -17,8 +17,7 @@ export function questionOf(
     case 'SSL_GET':
       return {
         kind: 'http',
-        protocol:
-          protocol?.value === '1.1' ? '1.1' : protocol === undefined ? '1.0' : readOld(protocol.value),
+        protocol: readProtocol(protocol?.value),
         pages: pages.map(page => finishPage(page, checker, server, outer)),
       }
     case 'SMTP_CHECK':
@@ -37,8 +36,8 @@ export function questionOf(
   }
 }
 
-function readOld(protocol: string): '1.0' | '1.0c' {
-  return protocol === '1.0' ? '1.0' : '1.0c'
+function readProtocol(written: string = '1.0'): '1.0' | '1.0c' | '1.1' {
+  return written === '1.0' || written === '1.1' ? written : '1.0c'
 }
 
 /** The host names of a page, as http_request() of check_http.c and ssl_connect() of check_ssl.c choose them. */

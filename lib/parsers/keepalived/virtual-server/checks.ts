@@ -1,16 +1,15 @@
+/** Lines that belong to one kind of check, and functions for the end of its block. */
+
 import type { Mark } from '../../../core/mark.ts'
 import { count } from '../../../core/text.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { endOf, quoted } from '../report.ts'
-import type { Statement } from '../tree.ts'
-import { inBlock, refuseLine, refuseWord, signedMax, takeNumber } from '../value.ts'
-import { readInt } from '../values/numbers.ts'
+import { type Statement, textOf } from '../tree.ts'
+import { inBlock, oneWord, refuseLine, refuseWord, takeNumber } from '../value.ts'
+import { readInt, signedMax } from '../values/numbers.ts'
 import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
 import { checkLinkLocal, drop, newChecker } from './checker.ts'
 import type { CheckerDraft } from './draft.ts'
-
-/** Lines that belong to one kind of check, and functions for the end of its block. */
-type CheckerValue = Value<CheckerDraft>
 
 // HTTP_GET and SSL_GET: check_http.c of keepalived.
 
@@ -42,23 +41,18 @@ export function closeUrl(
   return true
 }
 
-export const digest: Value<UrlDraft> = {
-  expected: '32 hexadecimal digits',
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    const problem = draft.taken.has(keyword)
-      ? 'is a second one'
-      : word.text.length !== 32
-        ? `has ${count(word.text.length, 'character')}, not 32`
-        : /^[0-9A-Fa-f]{32}$/.test(word.text)
-          ? undefined
-          : 'is not hexadecimal'
-    if (problem !== undefined) return refuseWord(draft, keyword, word, problem, 'Write 32 hexadecimal digits')
-    draft.digest = word.text.toLowerCase()
-    return true
-  },
-}
+export const digest = oneWord<UrlDraft>('32 hexadecimal digits', (draft, word, keyword) => {
+  const problem = draft.taken.has(keyword)
+    ? 'is a second one'
+    : word.text.length !== 32
+      ? `has ${count(word.text.length, 'character')}, not 32`
+      : /^[0-9A-Fa-f]{32}$/.test(word.text)
+        ? undefined
+        : 'is not hexadecimal'
+  if (problem !== undefined) return refuseWord(draft, keyword, word, problem, 'Write 32 hexadecimal digits')
+  draft.digest = word.text.toLowerCase()
+  return true
+})
 
 export const statusCodes: Value<UrlDraft> = {
   expected: 'numbers from 100 to 599, or ranges such as 200-299',
@@ -133,35 +127,25 @@ function connects({ taken }: CheckerDraft): boolean {
 
 const dnsTypes = ['A', 'NS', 'CNAME', 'SOA', 'MX', 'TXT', 'AAAA', 'RRSIG', 'DNSKEY']
 
-export const dnsType: CheckerValue = {
-  expected: dnsTypes.join(', '),
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    const type = word.text.toUpperCase()
-    if (!dnsTypes.includes(type))
-      return refuseWord(draft, keyword, word, 'is unknown', `Write one of ${dnsTypes.join(', ')}`)
-    draft.dnsType = type
-    return true
-  },
-}
+export const dnsType = oneWord<CheckerDraft>(dnsTypes.join(', '), (draft, word, keyword) => {
+  const type = word.text.toUpperCase()
+  if (!dnsTypes.includes(type))
+    return refuseWord(draft, keyword, word, 'is unknown', `Write one of ${dnsTypes.join(', ')}`)
+  draft.dnsType = type
+  return true
+})
 
-export const dnsName: CheckerValue = {
-  expected: 'a name without empty labels',
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    // keepalived also treats a first label with one letter as empty.
-    const problem = /^\..|^.\.|\.\./.test(word.text)
-      ? 'has an empty label, or a first one of one letter'
-      : draft.subject !== undefined
-        ? 'is a second one'
-        : undefined
-    if (problem !== undefined) return refuseWord(draft, keyword, word, problem)
-    draft.subject = word.text
-    return true
-  },
-}
+export const dnsName = oneWord<CheckerDraft>('a name without empty labels', (draft, word, keyword) => {
+  // keepalived also treats a first label with one letter as empty.
+  const problem = /^\..|^.\.|\.\./.test(word.text)
+    ? 'has an empty label, or a first one of one letter'
+    : draft.subject !== undefined
+      ? 'is a second one'
+      : undefined
+  if (problem !== undefined) return refuseWord(draft, keyword, word, problem)
+  draft.subject = word.text
+  return true
+})
 
 // UDP_CHECK: check_udp.c.
 
@@ -169,12 +153,12 @@ export const dnsName: CheckerValue = {
  * Bytes in hexadecimal, from read_hex_str() of keepalived's lib/parser.c.
  * @param digits matches valid bytes
  */
-export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): CheckerValue {
+export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<CheckerDraft> {
   return {
     expected: 'hexadecimal digits',
     take: (draft, { keyword, words: [, ...words] }) => {
       const [first] = words
-      const text = words.map(word => word.text).join(' ')
+      const text = textOf(words)
       const isValid = first === undefined || digits.test(text)
       // keepalived needs a reply even if it cannot read which.
       draft[into] = isValid ? joinBytes(text) : into === 'reply' ? '' : undefined
@@ -202,7 +186,7 @@ export function closeUdp(draft: CheckerDraft, statement: Statement): void {
 
 // MISC_CHECK: check_misc.c.
 
-export const miscPath: CheckerValue = {
+export const miscPath: Value<CheckerDraft> = {
   expected: 'a program with its arguments, in double quotes',
   take: (draft, statement) => {
     const script = readScript(statement)
@@ -235,20 +219,18 @@ export function closeMisc(draft: CheckerDraft, statement: Statement): void {
 
 // FILE_CHECK and BFD_CHECK: check_file.c and check_bfd.c.
 
-export const trackedFile: CheckerValue = {
-  expected: 'the name of a track_file block above',
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
+export const trackedFile = oneWord<CheckerDraft>(
+  'the name of a track_file block above',
+  (draft, word, keyword) => {
     const hint = 'Put the track_file block above the virtual servers'
     if (!draft.server.world.files.has(word.text))
       return refuseWord(draft, keyword, word, 'is not a complete track_file block above', hint)
     draft.subject = word.text
     return true
   },
-}
+)
 
-export const fileWeight: CheckerValue = {
+export const fileWeight: Value<CheckerDraft> = {
   expected: 'a number, and perhaps reverse or noreverse',
   words: 2,
   take: (draft, { keyword, words: [, word, option] }) => {
@@ -264,7 +246,7 @@ export function closeFile(draft: CheckerDraft, statement: Statement): void {
   if (draft.subject === undefined) drop(draft, statement, 'has no track_file', 'Add track_file NAME')
 }
 
-export const bfdName: CheckerValue = {
+export const bfdName: Value<CheckerDraft> = {
   expected: 'the name of a bfd_instance block above',
   take: (draft, { words: [head, word, ...more] }) => {
     const { world, bound } = draft.server

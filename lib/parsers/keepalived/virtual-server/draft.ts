@@ -2,7 +2,7 @@ import type { Mark } from '../../../core/mark.ts'
 import type { Protocol } from '../../../core/service.ts'
 import type { Tunnel } from '../../../core/tunnel.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
-import type { Method, Script } from '../model.ts'
+import type { Method, Page, Script } from '../model.ts'
 import type { Statement } from '../tree.ts'
 
 /** A line of a virtual_server_group. */
@@ -147,14 +147,8 @@ export interface CheckerKind {
   readonly delayBeforeRetry: number | undefined
 }
 
-/** A url block of HTTP_GET or SSL_GET. */
-export interface PageDraft {
-  readonly path: string
-  readonly host: string | undefined
-  readonly status: readonly (readonly [first: number, last: number])[]
-  readonly digest?: string
-  readonly hasRegex?: true
-}
+/** A url block of HTTP_GET or SSL_GET, with only its own host name and status codes. */
+export type PageDraft = Omit<Page, 'tlsName'>
 
 /** A checker while its block is read. It inherits the settings that it does not have. */
 export interface CheckerDraft extends TimingDraft {

@@ -1,24 +1,18 @@
-import type { Value } from '../keyword.ts'
 import { endOf, type Note } from '../report.ts'
 import type { Statement } from '../tree.ts'
-import { inBlock, refuseWord } from '../value.ts'
+import { inBlock, oneWord, refuseWord } from '../value.ts'
 import { type ServerDraft, setFamily, type VirtualServerDraft } from './draft.ts'
 
-export const family: Value<VirtualServerDraft> = {
-  expected: 'inet or inet6',
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    const given = word.text === 'inet' ? 4 : word.text === 'inet6' ? 6 : undefined
-    if (given === undefined)
-      return refuseWord(draft, keyword, word, 'is neither inet nor inet6', 'Write inet or inet6')
-    setFamily(draft, given, word.mark)
-    return (
-      draft.family === given ||
-      refuseWord(draft, keyword, word, `contradicts the IPv${draft.family} addresses above`)
-    )
-  },
-}
+export const family = oneWord<VirtualServerDraft>('inet or inet6', (draft, word, keyword) => {
+  const given = word.text === 'inet' ? 4 : word.text === 'inet6' ? 6 : undefined
+  if (given === undefined)
+    return refuseWord(draft, keyword, word, 'is neither inet nor inet6', 'Write inet or inet6')
+  setFamily(draft, given, word.mark)
+  return (
+    draft.family === given ||
+    refuseWord(draft, keyword, word, `contradicts the IPv${draft.family} addresses above`)
+  )
+})
 
 /** Whether a server has the family of its virtual server. With tunnels the families may differ. */
 export function fitsFamily(

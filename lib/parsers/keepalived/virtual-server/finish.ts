@@ -1,4 +1,5 @@
 import type { Method, VirtualServer } from '../model.ts'
+import { unsignedMax } from '../values/numbers.ts'
 import type { RealServerDraft, SorryDraft, VirtualServerDraft } from './draft.ts'
 import { tunnelOf } from './forwarding.ts'
 import { checkPorts } from './ports.ts'
@@ -154,7 +155,7 @@ function finishQuorum(
     const effect = sorry === undefined ? 'none takes a connection' : 'the sorry server takes all connections'
     const text = `all real servers have weight 0: ${effect} (${owner})`
     report('no-weight', mark, text, 'Raise the weight of at least one')
-    return { quorum: 0, hysteresis: 4_294_967_295 }
+    return { quorum: 0, hysteresis: unsignedMax }
   }
   const given = { quorum: draft.quorum?.value ?? 1, hysteresis: draft.hysteresis?.value ?? 0 }
   const quorum = Math.min(given.quorum, weight)

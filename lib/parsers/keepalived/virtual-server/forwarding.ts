@@ -6,13 +6,11 @@ import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.t
 import type { Statement, Word } from '../tree.ts'
 import { inBlock } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
+import type { ServerDraft } from './draft.ts'
 
-const methods: Readonly<Record<string, Method>> = { NAT: 'NAT', DR: 'DR', TUN: 'TUN' }
+const methods: readonly Method[] = ['NAT', 'DR', 'TUN']
 
-interface Forwarding {
-  method?: Method | undefined
-  tunnel?: Tunnel
-}
+type Forwarding = Pick<ServerDraft, 'method' | 'tunnel'>
 
 /** The tunnel of a server, unless it is IPIP. A server without a method inherits both from its virtual server. */
 export function tunnelOf(server: Forwarding, outer: Forwarding): { readonly tunnel?: Tunnel } {
@@ -26,10 +24,10 @@ export function takeMethod(
   { keyword, words: [, word, ...options] }: Statement,
 ): boolean {
   if (word === undefined) return false
-  const method = Object.hasOwn(methods, word.text) ? methods[word.text] : undefined
+  const method = methods.find(each => each === word.text)
   if (method === undefined) {
     const upper = word.text.toUpperCase()
-    const hint = Object.hasOwn(methods, upper) ? `Write ${upper} in capitals` : 'Write NAT, DR or TUN'
+    const hint = methods.some(each => each === upper) ? `Write ${upper} in capitals` : 'Write NAT, DR or TUN'
     const text = `${keyword} ${quote(word.text)} is unknown: keepalived uses ${draft.method ?? 'NAT'}${inBlock(draft)}`
     draft.report('unknown-forwarding', word.mark, text, hint)
     return false

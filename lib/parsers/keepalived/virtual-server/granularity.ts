@@ -1,6 +1,5 @@
 import { quote } from '../../../core/text.ts'
-import type { Value } from '../keyword.ts'
-import { inBlock, refuseWord, takeNumber } from '../value.ts'
+import { inBlock, oneWord, refuseWord, takeNumber } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
 import { setFamily, type VirtualServerDraft } from './draft.ts'
 
@@ -10,11 +9,9 @@ const exampleMask = 'Write a mask such as 255.255.255.0'
  * persistence_granularity: a mask for IPv4, a prefix length for IPv6. keepalived decides by the family known so far.
  * Like ipvsadm and the kernel, it accepts any IPv4 address in any form as a mask: pgr_handler() of check_parser.c.
  */
-export const granularity: Value<VirtualServerDraft> = {
-  expected: 'a mask such as 255.255.255.0, for IPv6 a prefix length',
-  words: 1,
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
+export const granularity = oneWord<VirtualServerDraft>(
+  'a mask such as 255.255.255.0, for IPv6 a prefix length',
+  (draft, word, keyword) => {
     const family = draft.family ?? (word.text.includes('.') ? 4 : 6)
     if (family === 6) {
       const reading = readUnsigned(word, 1, 128)
@@ -44,7 +41,7 @@ export const granularity: Value<VirtualServerDraft> = {
     draft.persistence ??= { value: 360, mark: word.mark }
     return true
   },
-}
+)
 
 /**
  * Reads an address like inet_aton(3): one to four numbers, decimal, octal or hexadecimal. The last one fills the

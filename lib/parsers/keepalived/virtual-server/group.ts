@@ -1,15 +1,12 @@
 import { quote } from '../../../core/text.ts'
-import type { BlockDraft, Value } from '../keyword.ts'
+import type { Value } from '../keyword.ts'
 import { endOf } from '../report.ts'
-import type { Word } from '../tree.ts'
-import { inBlock, takeNumber, unsignedMax } from '../value.ts'
+import { textOf, type Word } from '../tree.ts'
+import { inBlock, type Owner, takeNumber } from '../value.ts'
 import { fromBits, parsePlain, readSocketAddress, toBits } from '../values/address.ts'
-import { readUnsigned } from '../values/numbers.ts'
+import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
-import { joinWords } from './block-name.ts'
 import type { CheckerWorld, GroupEntry } from './draft.ts'
-
-type Owner = Pick<BlockDraft, 'owner' | 'report'>
 
 /**
  * A virtual_server_group. keepalived removes an unusable one at the end of its block: vsg_handler() of check_parser.c.
@@ -64,7 +61,7 @@ function keepFirstFamily(entries: readonly GroupEntry[], owner: Owner): GroupEnt
 /** Reads an entry like alloc_vsg_entry() of keepalived's check_data.c. */
 function readEntry([word, value, ...extra]: readonly Word[], owner: Owner): GroupEntry | undefined {
   if (word === undefined) return undefined
-  const name = joinWords(value === undefined ? [word] : [word, value])
+  const name = textOf(value === undefined ? [word] : [word, value])
   if (word.text === 'fwmark') return value && readMark(word, value, extra, name, owner)
   const place = readSocketAddress(word, value)
   if ('refused' in place) return refuseEntry(owner, word, name, place.refused)
@@ -99,7 +96,7 @@ function refuseEntry(owner: Owner, { mark }: Word, name: string, problem: string
 function remarkIgnored(owner: Owner, extra: readonly Word[]): void {
   const [first] = extra
   if (first === undefined) return
-  const text = `keepalived ignores ${quote(joinWords(extra))} after an entry${inBlock(owner)}`
+  const text = `keepalived ignores ${quote(textOf(extra))} after an entry${inBlock(owner)}`
   owner.report('ignored-words', first.mark, text, 'Put each entry on a line of its own')
 }
 

@@ -2,11 +2,11 @@ import { fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
-import type { Statement } from '../tree.ts'
-import { inBlock, takeNumber, unsignedMax } from '../value.ts'
+import { type Statement, textOf } from '../tree.ts'
+import { inBlock, takeNumber } from '../value.ts'
 import { readSocketAddress } from '../values/address.ts'
-import { readUnsigned } from '../values/numbers.ts'
-import { joinWords, nameBlock, remarkSocketAddress } from './block-name.ts'
+import { readUnsigned, unsignedMax } from '../values/numbers.ts'
+import { nameBlock, remarkSocketAddress } from './block-name.ts'
 import type { CheckerWorld, Front, VirtualServerDraft } from './draft.ts'
 
 /** Returns the reason if keepalived skips a whole virtual_server block, like alloc_vs() of check_data.c. */
@@ -83,6 +83,6 @@ function remarkFront(draft: VirtualServerDraft): void {
   if (front.kind === 'fwmark' && second !== undefined)
     takeNumber(draft, 'fwmark', second, readUnsigned(second, 0, unsignedMax))
   if (extra.length === 0) return
-  const text = `keepalived ignores ${quote(joinWords(extra))}${inBlock(draft)}`
+  const text = `keepalived ignores ${quote(textOf(extra))}${inBlock(draft)}`
   draft.report('ignored-words', extra[0]?.mark, text, 'Remove it')
 }

@@ -6,10 +6,7 @@ import type { VirtualServerDraft } from './draft.ts'
 export function reportDoubts(draft: VirtualServerDraft, made: Omit<VirtualServer, 'targets'>): void {
   const { owner, report, engine, granularity } = draft
   reportUnchecked(draft)
-  reportSlow(
-    draft,
-    made.realServers.filter(({ checkers }) => checkers.length > 0),
-  )
+  reportSlow(draft, made.realServers)
   reportCopied(draft, made.realServers)
   reportNarrow(draft, made.realServers)
   for (const server of made.realServers) reportServer(server, draft)
@@ -78,7 +75,8 @@ function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: read
 const patience = 900
 
 function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): void {
-  const longest = Math.max(0, ...servers.map(({ checkers }) => Math.min(...checkers.map(timeToFail))))
+  const checked = servers.filter(({ checkers }) => checkers.length > 0)
+  const longest = Math.max(0, ...checked.map(({ checkers }) => Math.min(...checkers.map(timeToFail))))
   if (longest <= patience) return
   const minutes = Math.round(longest / 60)
   const text = `a real server that fails gets clients for up to ${minutes} minutes, because its health check runs too rarely (${draft.owner})`

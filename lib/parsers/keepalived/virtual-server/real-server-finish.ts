@@ -1,4 +1,5 @@
 import type { Written } from '../keyword.ts'
+import { keepFirst } from '../merge.ts'
 import type { Checker, Method, RealServer } from '../model.ts'
 import { questionOf, sourceOf } from './check-request.ts'
 import type { CheckerDraft, RealServerDraft, ServerDraft, TimingDraft, VirtualServerDraft } from './draft.ts'
@@ -11,21 +12,14 @@ export type PortRule = (server: ServerDraft, method: Method) => number | undefin
  * Returns the real servers that keepalived keeps. It compares address and port as written (validate_check_config()).
  */
 export function dropDuplicates({ realServers, owner, report }: VirtualServerDraft): RealServerDraft[] {
-  const seen = new Map<string, RealServerDraft>()
   const effect = report.changes.has('removesDoubleServers')
     ? 'removes the second one'
     : 'runs the checks of both for one entry of the IPVS table'
-  return realServers.filter(server => {
-    const key = `${server.address} ${server.port}`
-    const first = seen.get(key)
-    if (first === undefined) {
-      seen.set(key, server)
-      return true
-    }
+  const keyOf = ({ address, port }: RealServerDraft): string => `${address} ${port}`
+  return keepFirst(realServers, keyOf, (server, first) => {
     const text = `${owner} has real server ${server.name} twice: keepalived ${effect}`
     const note = { mark: first.mark, text: 'the first one' }
     report('duplicate-real-server', server.mark, text, 'Remove one of the two blocks', note)
-    return false
   })
 }
 

@@ -14,7 +14,7 @@ import { fitsFamily } from './family.ts'
 export function refuseRealServer(
   words: Statement['words'],
   _seen: Set<string>,
-  outer: readonly Statement[] = [],
+  outer: readonly Statement[],
 ): Diagnostic | undefined {
   const [, address, port] = words
   const place = address === undefined ? undefined : readSocketAddress(address, port)

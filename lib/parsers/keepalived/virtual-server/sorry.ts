@@ -7,9 +7,7 @@ import { nameBlock, remarkSocketAddress } from './block-name.ts'
 import type { SorryDraft, VirtualServerDraft } from './draft.ts'
 import { takeMethod } from './forwarding.ts'
 
-type ServerValue = Value<VirtualServerDraft>
-
-export const sorryServer: ServerValue = {
+export const sorryServer: Value<VirtualServerDraft> = {
   expected: 'an address and a port',
   take: (draft, statement) => {
     const [, word, port] = statement.words
@@ -33,7 +31,7 @@ export const sorryServer: ServerValue = {
 /** A setting of the sorry server. keepalived ignores it unless sorry_server is above it. */
 function ofSorry(
   take: (sorry: SorryDraft, draft: VirtualServerDraft, statement: Statement) => void,
-): ServerValue {
+): Value<VirtualServerDraft> {
   return {
     take: (draft, statement) => {
       if (draft.sorry !== undefined) {

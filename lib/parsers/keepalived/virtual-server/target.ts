@@ -24,13 +24,11 @@ export function findTargets(
   if (group === undefined) return []
   if (pool !== undefined && isByMark(group)) {
     const key = `${protocol} ${group.name}`
-    const fwmark = pool.taken.get(key) ?? pool.next++
-    pool.taken.set(key, fwmark)
+    const fwmark = pool.taken.getOrInsertComputed(key, () => pool.next++)
     const families = [...(group.has4 ? [4 as const] : []), ...(group.has6 ? [6 as const] : [])]
     return families.map(each => ({ kind: 'fwmark', family: each, fwmark, mark }))
   }
-  const known = unrolled.get(group) ?? {}
-  unrolled.set(group, known)
+  const known = unrolled.getOrInsert(group, {})
   known[family] ??= group.entries.flatMap(entry => unrollEntry(entry, family, draft))
   return known[family]
 }

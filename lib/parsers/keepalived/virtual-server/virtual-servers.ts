@@ -1,6 +1,8 @@
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords, Value } from '../keyword.ts'
 import { virtualServerKeywords } from '../keywords/virtual-server.ts'
+import { keepFirst } from '../merge.ts'
 import type { GlobalModel, RealServer, Script, VirtualServer } from '../model.ts'
 import { readLines } from '../reader.ts'
 import { collect, type Report } from '../report.ts'
@@ -138,23 +140,16 @@ function collapse(
   servers: readonly RealServer[],
   { owner, report }: VirtualServerDraft,
 ): readonly RealServer[] {
-  const seen = new Map<string, RealServer>()
-  return servers.filter(server => {
-    const { address, port, mark } = server
-    const key = `${address} ${port ?? ''}`
-    const first = seen.get(key)
-    if (first === undefined) {
-      seen.set(key, server)
-      return true
-    }
+  return keepFirst(servers, identifyRealServer, ({ address, port, mark }, first) => {
     const name = port ? `${address} ${port}` : address
     const text = `keepalived gives two real servers the same port: the kernel only keeps the first ${name} (${owner})`
-    report('collapsed-real-server', mark, text, 'Remove one of the two blocks', {
-      mark: first.mark,
-      text: 'the first one',
-    })
-    return false
+    const note = { mark: first.mark, text: 'the first one' }
+    report('collapsed-real-server', mark, text, 'Remove one of the two blocks', note)
   })
+}
+
+function identifyRealServer({ address, port }: RealServer): string {
+  return `${address} ${port}`
 }
 
 /**
@@ -164,17 +159,17 @@ function collapse(
 function mergeDuplicates(all: readonly VirtualServer[], report: Report): readonly VirtualServer[] {
   // The key of a large group is long, so it is made once.
   const keys = new Map<VirtualServer['targets'], Record<string, string>>()
-  const alike = Map.groupBy(all, server => {
-    const known = keys.get(server.targets) ?? {}
-    keys.set(server.targets, known)
+  const alike = groupAlike(all, server => {
+    const known = keys.getOrInsert(server.targets, {})
     known[server.protocol] ??= keyOf(server)
     return known[server.protocol]
   })
-  const kept = [...alike.values()].flatMap(servers => {
+  const kept = alike.map(servers => {
     const [first, ...others] = servers
-    if (first === undefined || others.length === 0) return servers
+    if (others.length === 0) return first
     for (const server of others) reportDuplicate(server, first, 'is defined twice', report)
-    return { ...first, realServers: unite(servers) }
+    const realServers = servers.flatMap(each => each.realServers)
+    return { ...first, realServers: keepFirst(realServers, identifyRealServer) }
   })
   for (const [first, second] of findOverlaps(kept)) {
     reportDuplicate(second, first, `has services of virtual server ${first.name} too`, report)
@@ -213,13 +208,6 @@ function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, Virtua
 
 function compare<T extends string | bigint>(a: T, b: T): number {
   return a < b ? -1 : a > b ? 1 : 0
-}
-
-function unite(servers: readonly VirtualServer[]): readonly RealServer[] {
-  const all = servers.flatMap(({ realServers }) => realServers)
-  return [...Map.groupBy(all, ({ address, port }) => `${address} ${port ?? ''}`).values()].flatMap(
-    ([first]) => first ?? [],
-  )
 }
 
 function reportDuplicate(

@@ -5,7 +5,7 @@ import { quoted, type Report } from '../report.ts'
 import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.ts'
 import type { Statement, Word } from '../tree.ts'
 import { parsePlain } from '../values/address.ts'
-import { readUnsigned } from '../values/numbers.ts'
+import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { type ChangeName, noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
 
@@ -104,7 +104,7 @@ const options: Readonly<Record<string, Option>> = {
     return undefined
   },
   preferred_lft(draft, value) {
-    const { problem } = readUnsigned(value, 0, 4_294_967_295)
+    const { problem } = readUnsigned(value, 0, unsignedMax)
     draft.preferred = value.text
     if (value.text === 'forever' || problem === undefined) return undefined
     return remark(draft, value, `preferred_lft ${problem}`, 'Write seconds or forever')

@@ -1,11 +1,11 @@
 import { type Candidate, listTrackers, mostTrackers, plainProgram, type Watch } from '../candidate.ts'
 import type { Script, VrrpInstance } from '../model.ts'
+import { owner } from './complete-setting.ts'
 import { type Defaults, readConduct } from './conduct.ts'
 import type { InstanceDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 import { countTracked, listWatches } from './watches.ts'
 
-const owner = 255
 const startCommand = /^(?:systemctl (?:re)?start (\w[\w.-]{0,59})|service (\w[\w.-]{0,59}) (?:re)?start)$/
 
 /** Adds to each instance what decides its elections. One with too many trackers gets nothing. */
@@ -28,13 +28,7 @@ export function addCandidates(
     const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
     if (found === undefined) return watch
     const { script, interval, fall, rise } = found
-    return {
-      ...watch,
-      program: findProgram(script),
-      interval,
-      fall,
-      rise,
-    }
+    return { ...watch, program: findProgram(script), interval, fall, rise }
   }
   return instances.map((instance, at) => {
     const draft = world.instances[at] as InstanceDraft

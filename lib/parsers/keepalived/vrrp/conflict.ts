@@ -18,7 +18,7 @@ export function checkRouterIds(
     const keys = keysOf(instance, drafts[at]?.family ?? 4)
     const other = keys.map(key => owners.get(key)).find(owner => owner !== undefined)
     if (other !== undefined) reportConflict(instance, other, report)
-    for (const key of keys) if (!owners.has(key)) owners.set(key, instance)
+    for (const key of keys) owners.getOrInsert(key, instance)
   }
 }
 

@@ -1,10 +1,8 @@
 import { fix } from '../../../core/action.ts'
-import type { Mark } from '../../../core/mark.ts'
-import type { Value } from '../keyword.ts'
 import type { Hmac, HmacKey } from '../model.ts'
 import type { Statement } from '../tree.ts'
-import { oneOf } from '../value.ts'
-import type { HmacDraft, InstanceDraft } from './draft.ts'
+import { changedBy, oneOf } from '../value.ts'
+import type { HmacDraft, InstanceDraft, KeyLine } from './draft.ts'
 
 /** Several auth_hmac blocks of an instance complete each other. */
 export function openHmac(draft: InstanceDraft, { words: [{ mark }] }: Statement): HmacDraft {
@@ -14,14 +12,11 @@ export function openHmac(draft: InstanceDraft, { words: [{ mark }] }: Statement)
 }
 
 const modes = ['enforce', 'permissive', 'receive-only'] as const
-const allModes = oneOf<HmacDraft>(modes, 'mode')
-const firstModes = oneOf<HmacDraft>(modes.slice(0, 2), 'mode')
-
-export const hmacMode: Value<HmacDraft> = {
-  ...allModes,
-  take: (draft, ...line) =>
-    (draft.report.changes.has('completesHmac') ? allModes : firstModes).take(draft, ...line),
-}
+export const hmacMode = changedBy<HmacDraft>(
+  'completesHmac',
+  oneOf(modes.slice(0, 2), 'mode'),
+  oneOf(modes, 'mode'),
+)
 
 /**
  * Checks the keys after everything is read, and returns what keepalived uses. Without a key for active_key it drops the
@@ -58,11 +53,7 @@ export function completeHmac(instance: InstanceDraft, family: 4 | 6, strict: boo
 }
 
 /** A key that keepalived does not use. */
-interface Refused {
-  readonly id: number | undefined
-  readonly mark: Mark
-  readonly problem: string
-}
+type Refused = Required<Pick<KeyLine, 'id' | 'mark' | 'problem'>>
 
 /** The first valid line of each id counts. */
 function sortKeys({ keys: lines }: HmacDraft) {

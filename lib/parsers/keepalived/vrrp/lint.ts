@@ -2,6 +2,7 @@ import type { GlobalModel, Vip, VrrpInstance } from '../model.ts'
 import { nameOf, type Report } from '../report.ts'
 import { noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft, World } from './draft.ts'
+import type { LinkedGroup } from './group.ts'
 import { isLinkLocal } from './strict.ts'
 
 /** Reports problems of one instance that keepalived does not report. */
@@ -66,11 +67,8 @@ export function lintDoubleVips(instances: readonly VrrpInstance[], report: Repor
     const instance = nameOf(name)
     for (const vip of vips) {
       const key = isLinkLocal(vip.address) ? `${vip.address} ${vip.device}` : vip.address
-      const first = known.get(key)
-      if (first === undefined) {
-        known.set(key, { vip, instance })
-        continue
-      }
+      const first = known.getOrInsert(key, { vip, instance })
+      if (first.vip === vip) continue
       const isSame = first.instance === instance
       const where = isSame ? `${instance} twice` : `${instance} and in ${first.instance}`
       const note = { mark: first.vip.mark, text: `${vip.address} of ${first.instance}` }
@@ -86,7 +84,13 @@ export function lintDoubleVips(instances: readonly VrrpInstance[], report: Repor
 }
 
 /** Reports scripts that nothing tracks. keepalived logs them when it starts, and drops them. */
-export function lintUnusedScripts({ scripts, report }: World, used: ReadonlySet<string>): void {
+export function lintUnusedScripts(
+  { instances, scripts, report }: World,
+  linked: readonly LinkedGroup[],
+): void {
+  if (instances.length === 0) return
+  const places = [...instances, ...linked.map(({ group }) => group)]
+  const used = new Set(places.flatMap(({ tracks }) => tracks.script.map(({ name }) => name)))
   for (const { name, mark } of scripts) {
     if (used.has(name)) continue
     const text = `nothing tracks vrrp_script ${nameOf(name)}: keepalived never runs it`

@@ -2,6 +2,7 @@ import { fix } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword } from '../keyword.ts'
 import { nameOf } from '../report.ts'
+import { textOf } from '../tree.ts'
 
 type Refuse = NonNullable<Keyword['refuse']>
 
@@ -25,12 +26,12 @@ export const refuseUnnamed: Refuse = ([{ text: kind, mark }, name, more], seen) 
 
 /** Refuses a second list of members. keepalived skips it, and treats its brace as the end of the enclosing block. */
 export const refuseSecondGroup: Refuse = ([{ mark }], seen, outer) => {
-  const place = outer.at(-1)?.words.map(({ text }) => text) ?? []
-  const key = `group of ${place.join(' ')}`
+  const place = textOf(outer.at(-1)?.words ?? [])
+  const key = `group of ${place}`
   if (!seen.has(key)) {
     seen.add(key)
     return undefined
   }
-  const text = `${nameOf(place.join(' '))} has a second group block: its brace ends the enclosing block, what follows is lost`
+  const text = `${nameOf(place)} has a second group block: its brace ends the enclosing block, what follows is lost`
   return { rule, text, mark, hint: [fix('Put all members into one group block')] }
 }

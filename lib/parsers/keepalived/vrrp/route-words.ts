@@ -1,4 +1,4 @@
-const max32 = 4_294_967_295
+import { signedMax, unsignedMax } from '../values/numbers.ts'
 
 /** What must follow a word of a route or rule. */
 export type Operand =
@@ -11,7 +11,7 @@ export type Operand =
 
 const nothing: Operand = { kind: 'nothing' }
 const word: Operand = { kind: 'word' }
-const number: Operand = { kind: 'number', max: max32 }
+const number: Operand = { kind: 'number', max: unsignedMax }
 const lockable: Operand = { ...number, lock: true }
 const network: Operand = { kind: 'network' }
 
@@ -93,8 +93,8 @@ export const ruleWords: Readonly<Record<string, Operand>> = {
   dsfield: word,
   fwmark: word,
   realms: word,
-  suppress_prefixlength: { kind: 'number', max: 2_147_483_647 },
-  sup_pl: { kind: 'number', max: 2_147_483_647 },
+  suppress_prefixlength: { kind: 'number', max: signedMax },
+  sup_pl: { kind: 'number', max: signedMax },
   suppress_ifgroup: word,
   sup_group: word,
   dev: word,

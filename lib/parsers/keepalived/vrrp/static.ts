@@ -1,3 +1,5 @@
+/** Other blocks outside instances that keepalived's VRRP process reads, from its vrrp_parser.c. */
+
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { endOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -5,10 +7,7 @@ import { readDecimal } from '../values/numbers.ts'
 import { readAddressLine } from './address-line.ts'
 import { noteInterfaces, type World } from './draft.ts'
 
-/** Other blocks outside instances that keepalived's VRRP process reads, from its vrrp_parser.c. */
-type WorldValue = Value<World>
-
-export const staticAddresses: WorldValue = {
+export const staticAddresses: Value<World> = {
   expected: 'addresses, each with dev and others if needed',
   take: (world, { keyword, block }) => {
     for (const line of block?.statements ?? []) {
@@ -81,12 +80,11 @@ export const garpInterfaceList: Value<GarpDraft> = {
 
 const linkbeatTypes = ['MII', 'ETHTOOL', 'IOCTL']
 
-export const linkbeatInterfaces: WorldValue = {
+export const linkbeatInterfaces: Value<World> = {
   expected: `interfaces, each with ${linkbeatTypes.join(', ')} or nothing`,
   take: ({ report }, { keyword, block }) => {
-    for (const {
-      words: [, type, more],
-    } of block?.statements ?? []) {
+    for (const { words } of block?.statements ?? []) {
+      const [, type, more] = words
       if (type === undefined || (linkbeatTypes.includes(type.text) && more === undefined)) continue
       const text = `unknown word ${quoted(more ?? type)} (${keyword})`
       report('vrrp-value', type.mark, text, 'Write MII, ETHTOOL, IOCTL or nothing')
@@ -94,7 +92,7 @@ export const linkbeatInterfaces: WorldValue = {
   },
 }
 
-export const interfaceDelays: WorldValue = {
+export const interfaceDelays: Value<World> = {
   expected: 'interfaces, each with one or two delays from 0 to 255 seconds',
   take: ({ report }, { keyword, block }) => {
     for (const word of (block?.statements ?? []).flatMap(({ words }) => words.slice(1, 3))) {

@@ -3,8 +3,8 @@ import type { BlockDraft, Value, Written } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
 import { endOf, nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
-import { inBlock, seconds, signedMax, takeNumber, whole } from '../value.ts'
-import { readInt } from '../values/numbers.ts'
+import { changedBy, inBlock, seconds, takeNumber, whole } from '../value.ts'
+import { readInt, signedMax, unsignedMax } from '../values/numbers.ts'
 import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
 import type { Weight, World } from './draft.ts'
 
@@ -25,8 +25,6 @@ export interface TrackedDraft extends BlockDraft {
   quorumMax: number
 }
 
-type TrackedValue = Value<TrackedDraft>
-
 /**
  * Creates the draft of such a block.
  * @param weight the default weight
@@ -36,11 +34,11 @@ export function openTracked(weight: number) {
     if (name === undefined) return undefined
     const { report } = world
     const draft = { owner: `${keyword} ${nameOf(name.text)}`, taken: new Map(), report, world, name, weight }
-    return { ...draft, isReversed: false, quorum: 1, quorumMax: 4_294_967_295 }
+    return { ...draft, isReversed: false, quorum: 1, quorumMax: unsignedMax }
   }
 }
 
-export const trackedScript: TrackedValue = {
+export const trackedScript: Value<TrackedDraft> = {
   expected: 'a program with its arguments, in double quotes',
   take: (draft, statement) => {
     if (statement.words.length === 1) return
@@ -56,18 +54,13 @@ export const trackedScript: TrackedValue = {
 }
 
 /** The interval and the timeout of a vrrp_script. */
-export function scriptTime(into?: 'interval'): TrackedValue {
+export function scriptTime(into?: 'interval'): Value<TrackedDraft> {
   const wholeSeconds = whole<TrackedDraft>(0, 4294, into)
   const decimals = seconds<TrackedDraft>(0, 4294, into, 3)
-  return {
-    ...wholeSeconds,
-    take: (draft, ...line) =>
-      (draft.report.changes.has('readsMilliseconds') ? decimals : wholeSeconds).take(draft, ...line) !==
-      false,
-  }
+  return { ...changedBy('readsMilliseconds', wholeSeconds, decimals), expected: wholeSeconds.expected }
 }
 
-export const trackedUser: TrackedValue = {
+export const trackedUser: Value<TrackedDraft> = {
   expected: 'a user, and perhaps a group',
   take: (draft, statement) => {
     draft.account = accountIn(statement)
@@ -85,13 +78,11 @@ function readReverse(draft: TrackedDraft, { keyword, words: [, , word] }: Statem
 const weightHint = 'Write a number from -253 to 253'
 
 /** keepalived uses the weight even if it is out of range. */
-export const scriptWeight: TrackedValue = {
+export const scriptWeight: Value<TrackedDraft> = {
   expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, statement) => {
-    const {
-      keyword,
-      words: [, word],
-    } = statement
+    const { keyword } = statement
+    const [, word] = statement.words
     if (word === undefined) return
     const instead = Math.trunc(Number.parseInt(word.text, 10) || 0)
     const reading = readInt(word, -253, 253)
@@ -101,13 +92,11 @@ export const scriptWeight: TrackedValue = {
 }
 
 /** The weight of a process or file. keepalived only detects that it was set if it differs from the default. */
-export const trackedWeight: TrackedValue = {
+export const trackedWeight: Value<TrackedDraft> = {
   expected: 'a number from -254 to 254, and perhaps reverse',
   take: (draft, statement, rules) => {
-    const {
-      keyword,
-      words: [, word],
-    } = statement
+    const { keyword } = statement
+    const [, word] = statement.words
     if (word === undefined) return false
     const before = draft.weight
     draft.weight = takeNumber(draft, keyword, word, readInt(word, -254, 254), rules, weightHint) ?? before
@@ -135,7 +124,7 @@ export function takeQuorumMax(draft: TrackedDraft, value: number, mark: Mark): v
   else if (draft.quorum === 0) draft.quorum = 1
 }
 
-export const initialFile: TrackedValue = {
+export const initialFile: Value<TrackedDraft> = {
   expected: 'a number from -254 to 254 and overwrite, or nothing',
   take: (draft, { keyword, words: [, ...words] }) => {
     for (const word of words) {

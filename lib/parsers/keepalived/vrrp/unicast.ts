@@ -1,17 +1,16 @@
+/** unicast_* and mcast_*: the source and destination of adverts, from vrrp_parser.c and vrrp_data.c of keepalived. */
+
 import type { Value } from '../keyword.ts'
 import { quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
-import { inBlock } from '../value.ts'
+import { inBlock, oneWord } from '../value.ts'
 import { parseSocketAddress } from '../values/address.ts'
 import { readUnsigned } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
 import type { InstanceDraft } from './draft.ts'
 
-/** unicast_* and mcast_*: the source and destination of adverts, from vrrp_parser.c and vrrp_data.c of keepalived. */
-type InstanceValue = Value<InstanceDraft>
-
 /** Marks a keyword that makes the instance send unicast. */
-export function asksForUnicast(value: InstanceValue): InstanceValue {
+export function asksForUnicast(value: Value<InstanceDraft>): Value<InstanceDraft> {
   return {
     ...value,
     take: (draft, statement, rules) => {
@@ -35,20 +34,15 @@ function takeAddress(draft: InstanceDraft, what: string, word: Word) {
   return undefined
 }
 
-export const source: InstanceValue = {
-  expected: 'an IP address',
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return
-    const address = takeAddress(draft, keyword, word)
-    if (address !== undefined) draft.source = { family: address.family, value: address.text, mark: word.mark }
-    else if (parseSocketAddress(word.text) !== undefined) draft.source = undefined
-  },
-}
+export const source = oneWord<InstanceDraft>('an IP address', (draft, word, keyword) => {
+  const address = takeAddress(draft, keyword, word)
+  if (address !== undefined) draft.source = { family: address.family, value: address.text, mark: word.mark }
+  else if (parseSocketAddress(word.text) !== undefined) draft.source = undefined
+})
 
-export const multicastGroup: InstanceValue = {
-  expected: 'a multicast address, such as 224.0.0.18',
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return
+export const multicastGroup = oneWord<InstanceDraft>(
+  'a multicast address, such as 224.0.0.18',
+  (draft, word, keyword) => {
     if (parseSocketAddress(word.text) !== undefined) draft.multicastGroup = undefined
     const address = takeAddress(draft, keyword, word)
     if (address === undefined) return
@@ -66,7 +60,7 @@ export const multicastGroup: InstanceValue = {
       `Write: ${keyword} ${family === 6 ? 'ff02::12' : '224.0.0.18'}`,
     )
   },
-}
+)
 
 /** Whether the address is in 224.0.0.0/4, or for IPv6 is a link-local multicast address such as ff02::12. */
 function isMulticast(family: 4 | 6, text: string): boolean {
@@ -75,7 +69,7 @@ function isMulticast(family: 4 | 6, text: string): boolean {
   return first >= 224 && first < 240
 }
 
-export const peers: InstanceValue = {
+export const peers: Value<InstanceDraft> = {
   expected: 'IP addresses, each with min_ttl and max_ttl if needed',
   take: (draft, { block }) => {
     for (const line of block?.statements ?? []) readPeer(line, draft)

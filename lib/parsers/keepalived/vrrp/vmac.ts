@@ -1,19 +1,18 @@
+/** use_vmac and use_ipvlan give an instance a separate interface. From vrrp_parser.c of keepalived. */
+
 import { countBytes } from '../../../core/bytes.ts'
 import type { Value } from '../keyword.ts'
 import { quoted } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Word } from '../tree.ts'
-import { refuseWord } from '../value.ts'
+import { oneWord, refuseWord } from '../value.ts'
 import { parsePlain } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 import { isInterfaceName } from './settings.ts'
 
-/** use_vmac and use_ipvlan give an instance a separate interface. From vrrp_parser.c of keepalived. */
-type InstanceValue = Value<InstanceDraft>
-
 const types = ['bridge', 'private', 'vepa']
 
-export const vmac: InstanceValue = {
+export const vmac: Value<InstanceDraft> = {
   expected: 'a name for the interface and a MAC address, or nothing',
   words: 2,
   take: (draft, { words: [{ mark }, ...words] }) => {
@@ -25,7 +24,7 @@ export const vmac: InstanceValue = {
   },
 }
 
-export const ipvlan: InstanceValue = {
+export const ipvlan: Value<InstanceDraft> = {
   expected: 'an address, a name for the interface and its type, or nothing',
   take: (draft, { words: [{ mark }, ...words] }) => {
     draft.ipvlan = { value: true, mark }
@@ -48,23 +47,19 @@ export const ipvlan: InstanceValue = {
   },
 }
 
-export const vrf: InstanceValue = {
-  expected: 'the name of a VRF',
-  take: (draft, { keyword, words: [, word] }) => {
-    if (word === undefined) return false
-    const problem =
-      countBytes(word.text) > 15
-        ? 'has more than 15 characters'
-        : draft.interface !== undefined
-          ? 'contradicts interface'
-          : draft.vrf !== undefined
-            ? 'is set again'
-            : undefined
-    if (problem !== undefined) return refuseWord(draft, keyword, word, problem)
-    draft.vrf = { value: word.text, mark: word.mark }
-    return true
-  },
-}
+export const vrf = oneWord<InstanceDraft>('the name of a VRF', (draft, word, keyword) => {
+  const problem =
+    countBytes(word.text) > 15
+      ? 'has more than 15 characters'
+      : draft.interface !== undefined
+        ? 'contradicts interface'
+        : draft.vrf !== undefined
+          ? 'is set again'
+          : undefined
+  if (problem !== undefined) return refuseWord(draft, keyword, word, problem)
+  draft.vrf = { value: word.text, mark: word.mark }
+  return true
+})
 
 /** Reports a word after use_vmac or use_ipvlan that keepalived ignores. */
 function ignore(

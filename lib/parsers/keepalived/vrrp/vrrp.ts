@@ -87,7 +87,7 @@ export function readVrrp(tree: Tree, global: GlobalModel, parent?: Tree): Vrrp {
   for (const group of linked) checkOwners(group, report)
   const instances = world.instances.map(draft => completeInstance(draft, global))
   checkTracking(world, instances, linked)
-  checkScripts(world, linked)
+  lintUnusedScripts(world, linked)
   for (const [at, draft] of world.instances.entries()) lintInstance(draft, instances[at]?.strict === true)
   lintSyncDaemon(global, world)
   checkRouterIds(instances, world.instances, report)
@@ -135,12 +135,6 @@ function checkTracking(
     checkGroupWeights(group, priorities)
     checkGroupProcesses(group)
   }
-}
-
-function checkScripts(world: World, linked: readonly LinkedGroup[]): void {
-  if (world.instances.length === 0) return
-  const places = [...world.instances, ...linked.map(({ group }) => group)]
-  lintUnusedScripts(world, new Set(places.flatMap(({ tracks }) => tracks.script.map(({ name }) => name))))
 }
 
 function scriptsOf({ instances, groups, scripts }: World): Script[] {

@@ -1,4 +1,5 @@
 import type { Watch } from '../candidate.ts'
+import type { Written } from '../keyword.ts'
 import type { Statement } from '../tree.ts'
 import type { GroupDraft, InstanceDraft, StateDraft } from './draft.ts'
 
@@ -87,7 +88,7 @@ function listImplied({ interface: own, vmacName, statement }: InstanceDraft): Wa
   }))
 }
 
-function listNamed({ keyword, block }: Statement): NonNullable<InstanceDraft['interface']>[] {
+function listNamed({ keyword, block }: Statement): Written<string>[] {
   const before = interfaceWords.get(keyword)
   if (before === undefined) return []
   return (block?.statements ?? [])

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   decomment,
-  piecesOf,
+  findComment,
   splitAtBrace,
   splitWords,
 } from '../../../../lib/parsers/keepalived/syntax/lex.ts'
@@ -88,17 +88,12 @@ describe('any line', () => {
     maxLength: 40,
   })
 
-  test('the pieces make up the whole line', () => {
+  test('a comment begins with # or !, and an escape comes before it', () => {
     fc.assert(
       fc.property(anyLine, text => {
-        const pieces = piecesOf(lineOf(text))
-        let at = 0
-        for (const piece of pieces) {
-          expect(piece.start).toBe(at)
-          expect(piece.end).toBeGreaterThan(piece.start)
-          at = piece.end
-        }
-        expect(at).toBe(text.length)
+        const { comment, backslash } = findComment(text)
+        expect(text.slice(comment)).toMatch(/^(?:[#!]|$)/)
+        if (backslash !== undefined) expect(text.slice(backslash, comment)).toMatch(/^\\[#!]/)
       }),
     )
   })

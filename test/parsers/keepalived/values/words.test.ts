@@ -29,10 +29,10 @@ test.each([
 })
 
 test.each([
-  ['script /bin/check', { words: ['/bin/check'], user: undefined, group: undefined }],
-  ['script "/bin/check -a 1"', { words: ['/bin/check', '-a', '1'], user: undefined, group: undefined }],
-  [`script "/bin/check 'a b'"`, { words: ['/bin/check', 'a b'], user: undefined, group: undefined }],
-  ['notify /bin/notify www adm', { words: ['/bin/notify'], user: 'www', group: 'adm' }],
+  ['script /bin/check', { words: ['/bin/check'] }],
+  ['script "/bin/check -a 1"', { words: ['/bin/check', '-a', '1'] }],
+  [`script "/bin/check 'a b'"`, { words: ['/bin/check', 'a b'] }],
+  ['notify /bin/notify www adm', { words: ['/bin/notify'] }],
   ['notify', { problem: 'it names no program', isEmpty: true }],
   ['notify ""', { problem: 'it names no program', isEmpty: true }],
   ['notify "/bin/x', { problem: 'its " is not closed', unsplit: true }],
