@@ -1,5 +1,5 @@
 import { parseMac } from './mac.ts'
-import { type Answer, makeRound, type Round } from './round.ts'
+import { type ArpAnswer, makeRound, type Round } from './round.ts'
 
 /** Three programs are called arping. They do the same, but their options differ. `old-iputils` ignores `-s 0.0.0.0`. */
 export type ArpingKind = 'iputils' | 'old-iputils' | 'habets' | 'busybox'
@@ -73,7 +73,7 @@ export function hasAnnounced(stdout: string): boolean {
 }
 
 /** `Unicast reply from 192.0.2.10 [00:00:5E:00:53:01]  0.553ms`, `42 bytes from 00:00:5e:00:53:01 (192.0.2.10): index=0 time=8.650 usec`. */
-function readAnswers(stdout: string): Answer[] {
+function readAnswers(stdout: string): ArpAnswer[] {
   return stdout.split('\n').flatMap(line => {
     const [, iputils, habets] =
       /^(?:(?:Uni|Broad)cast re(?:ply|quest) from \S{1,50} \[([0-9a-f:]{17})\]|\d{1,9} bytes from ([0-9a-f:]{17}) \()/i.exec(

@@ -1,5 +1,5 @@
 /** An answer to an ARP request or to a neighbour solicitation. */
-export interface Answer {
+export interface ArpAnswer {
   /** Lower case with colons. */
   readonly mac: string
   /** Milliseconds since the last request, if the program prints them. */
@@ -13,7 +13,7 @@ export interface Round {
   /** Requests; undefined if the program was killed before it printed their number. */
   readonly sent: number | undefined
   /** At most `answerLimit`, but at least one for each MAC. */
-  readonly answers: readonly Answer[]
+  readonly answers: readonly ArpAnswer[]
   /** The number of all answers. */
   readonly replies: number
   /** Why answers may be missing: the program ends at the first one, or a part of its output is cut or unknown. */
@@ -24,7 +24,7 @@ const answerLimit = 100
 const macLimit = 20
 
 /** Keeps a flood of answers small, without losing a MAC that answers late. */
-export function makeRound(answers: readonly Answer[], sent: number | undefined): Round {
+export function makeRound(answers: readonly ArpAnswer[], sent: number | undefined): Round {
   const known = new Set<string>()
   const kept = answers.filter(({ mac }, at) => {
     const isNew = !known.has(mac) && known.size < macLimit

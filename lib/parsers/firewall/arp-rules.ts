@@ -18,7 +18,7 @@ export function stopsArp(rules: readonly ArpRule[], what: ArpRule['stops'][numbe
   )
 }
 
-interface Match {
+interface ArpMatch {
   /** `input`, `output`, or anything else for a chain that only other chains lead to. */
   readonly hook: string
   readonly field: 'sender' | 'target'
@@ -28,7 +28,7 @@ interface Match {
 }
 
 /** The VIP is the target of the requests that arrive, and the sender of all that leaves. */
-function toRule({ hook, field, addresses, isNegated, operation }: Match): ArpRule[] {
+function toRule({ hook, field, addresses, isNegated, operation }: ArpMatch): ArpRule[] {
   if (hook === (field === 'target' ? 'output' : 'input') || hook === 'forward') return []
   const answers = operation !== (field === 'target' ? 'reply' : 'request')
   const announcements = field === 'sender' && operation !== 'reply'

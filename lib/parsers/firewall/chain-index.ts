@@ -2,7 +2,7 @@ import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ru
 import { type Span, spanOf } from './span.ts'
 
 /** A rule that may match, and whether the chain allows other packets up to there. */
-export interface Entry {
+export interface IndexedRule {
   readonly at: number
   readonly rule: Rule
   readonly allows: boolean
@@ -10,10 +10,10 @@ export interface Entry {
 
 /** Many hosts have a rule for each address or port. Each packet needs only those for its own. */
 export class ChainIndex {
-  readonly #all: readonly Entry[]
-  readonly #general: Entry[] = []
-  readonly #byAddress = new Map<number | bigint, Entry[]>()
-  readonly #byPort = new Map<number, Entry[]>()
+  readonly #all: readonly IndexedRule[]
+  readonly #general: IndexedRule[] = []
+  readonly #byAddress = new Map<number | bigint, IndexedRule[]>()
+  readonly #byPort = new Map<number, IndexedRule[]>()
 
   constructor({ rules }: Chain) {
     const accepting = rules.findIndex(
@@ -30,7 +30,7 @@ export class ChainIndex {
   }
 
   /** The rules that may match packets to this address and port, in their order. */
-  select(address: Span | undefined, port: number | undefined): readonly Entry[] {
+  select(address: Span | undefined, port: number | undefined): readonly IndexedRule[] {
     if ((address === undefined && this.#byAddress.size > 0) || (port === undefined && this.#byPort.size > 0))
       return this.#all
     const own = (this.#byAddress.get(address?.first ?? -1) ?? []).concat(this.#byPort.get(port ?? -1) ?? [])

@@ -54,7 +54,6 @@ export function trace(packet: Packet, hooks: readonly Hook[] = []): Traced {
   } satisfies Record<keyof Traced, unknown>
 }
 
-/** Whether all conditions match. */
 export function matchAll(conditions: readonly Condition[], packet: Traced, assume?: Assume): Match {
   let result: Match = 'yes'
   for (const condition of conditions) {

@@ -1,5 +1,5 @@
 import { limits } from '../../core/limits.ts'
-import { ChainIndex, type Entry, findChain } from './chain-index.ts'
+import { ChainIndex, findChain, type IndexedRule } from './chain-index.ts'
 import { type Assume, matchAll, type Traced, trace } from './match.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
@@ -19,7 +19,6 @@ export interface Stop {
   readonly clients?: readonly string[]
 }
 
-/** A rule with its chain. */
 export interface FilterPosition {
   readonly chain: Chain
   readonly rule: Rule
@@ -113,7 +112,13 @@ export class Walk {
   }
 
   /** Returns the ways to the next rule; undefined if the rule has no effect. */
-  #meet(entry: Entry, chain: Chain, way: Way, course: Course, depth: number): readonly Way[] | undefined {
+  #meet(
+    entry: IndexedRule,
+    chain: Chain,
+    way: Way,
+    course: Course,
+    depth: number,
+  ): readonly Way[] | undefined {
     const { rule } = entry
     if (rule.actions.length === 0) return undefined
     const isUntracked = way.packet.states?.[0] === 'untracked'
@@ -132,7 +137,14 @@ export class Walk {
     return match === 'yes' ? ways : merge([forked, ...ways])
   }
 
-  #act(action: Action, entry: Entry, chain: Chain, way: Way, course: Course, depth: number): readonly Way[] {
+  #act(
+    action: Action,
+    entry: IndexedRule,
+    chain: Chain,
+    way: Way,
+    course: Course,
+    depth: number,
+  ): readonly Way[] {
     const { rule } = entry
     const { packet } = way
     const end = (how: Stop['how'], ending: Way, to?: string) =>
@@ -186,7 +198,7 @@ export class Walk {
 }
 
 function makeStop(
-  { rule, allows }: Entry,
+  { rule, allows }: IndexedRule,
   chain: Chain,
   packet: Traced,
   how: Stop['how'],

@@ -4,14 +4,14 @@ import type { Table, TableServer, TableService } from './table.ts'
 import { TableError } from './table-error.ts'
 
 /** A virtual server whose real servers are still being read. */
-export interface Draft extends Omit<TableService, 'servers' | 'familyAssumed' | 'service'> {
+export interface ServiceDraft extends Omit<TableService, 'servers' | 'familyAssumed' | 'service'> {
   service: TableService['service']
   /** No line so far shows whether this firewall mark is IPv4 or IPv6. */
   familyUnknown?: boolean
   readonly servers: Map<string, TableServer>
 }
 
-export function addServer(draft: Draft, server: TableServer): void {
+export function addServer(draft: ServiceDraft, server: TableServer): void {
   const key = formatEndpoint(server.address, server.port)
   if (draft.servers.has(key)) throw new TableError(`real server ${key} is listed twice`)
   draft.servers.set(key, server)
@@ -25,7 +25,7 @@ export function addServer(draft: Draft, server: TableServer): void {
 }
 
 /** The finished virtual servers by their keys. */
-export function finishDrafts(drafts: readonly Draft[]): Table['services'] {
+export function finishDrafts(drafts: readonly ServiceDraft[]): Table['services'] {
   const certain = drafts.filter(({ familyUnknown }) => familyUnknown !== true)
   const taken = new Set(certain.map(({ service }) => formatService(service)))
   const services = new Map<string, TableService>()

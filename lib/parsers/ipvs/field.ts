@@ -24,7 +24,6 @@ export function parseUnsigned(word: string | undefined): number | undefined {
   return below === undefined ? parseDecimal(word, 2 ** 32 - 1) : (2 ** 32 - below) % 2 ** 32
 }
 
-/** A number with exactly this many hexadecimal digits. */
 export function parseHex(word: string | undefined, digits: number): number | undefined {
   return word?.length === digits && /^[0-9A-Fa-f]+$/.test(word) ? Number.parseInt(word, 16) : undefined
 }

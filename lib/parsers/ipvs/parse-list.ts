@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/service.ts'
 import { quote } from '../../core/text.ts'
-import type { Draft } from './drafts.ts'
+import type { ServiceDraft } from './drafts.ts'
 import { parseDecimal, readEndpoint, readMark, readMask } from './field.ts'
 import type { RowFormat } from './rows.ts'
 import type { TableService } from './table.ts'
@@ -12,7 +12,7 @@ import { TableError } from './table-error.ts'
  */
 export const listFormat: RowFormat = { readService, readEndpoint }
 
-function readService(kind: string, place: string, words: readonly string[]): Draft {
+function readService(kind: string, place: string, words: readonly string[]): ServiceDraft {
   if (kind !== 'FWM') {
     const service = { kind: 'address', protocol: kind as Protocol, ...readEndpoint(place) } as const
     return { service, ...readSettings(words, service.family), servers: new Map() }

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../core/service.ts'
 import { quote } from '../../core/text.ts'
-import type { Draft } from './drafts.ts'
+import type { ServiceDraft } from './drafts.ts'
 import { countBits, parseHex, parseUnsigned, readHexEndpoint } from './field.ts'
 import type { RowFormat } from './rows.ts'
 import { TableError } from './table-error.ts'
@@ -12,9 +12,13 @@ import { TableError } from './table-error.ts'
  */
 export const procFormat: RowFormat = { readService, readEndpoint: readHexEndpoint }
 
-function readService(kind: string, place: string, [scheduler = '', ...rest]: readonly string[]): Draft {
+function readService(
+  kind: string,
+  place: string,
+  [scheduler = '', ...rest]: readonly string[],
+): ServiceDraft {
   const onePacket = rest[0] === 'ops'
-  const service: Draft['service'] =
+  const service: ServiceDraft['service'] =
     kind === 'FWM'
       ? { kind: 'fwmark', family: 4, mark: readHexMark(place) }
       : { kind: 'address', protocol: kind as Protocol, ...readHexEndpoint(place) }

@@ -1,7 +1,7 @@
 import { formatService, type Service } from '../../core/service.ts'
 import { quote } from '../../core/text.ts'
 import type { Tunnel } from '../../core/tunnel.ts'
-import { addServer, type Draft } from './drafts.ts'
+import { addServer, type ServiceDraft } from './drafts.ts'
 import { parseDecimal, readEndpoint, readMark, readMask } from './field.ts'
 import { splitWords } from './lines.ts'
 import type { Forward, TableServer } from './table.ts'
@@ -50,8 +50,8 @@ export function isCommand(word: string): boolean {
  * A real server gets the port in its line, because ipvsadm writes the port that the kernel uses. But `ipvsadm-restore`
  * uses the port of the virtual server for DR and TUN.
  */
-export function readSavedLines(lines: Iterable<string>): Draft[] {
-  const drafts = new Map<string, Draft>()
+export function readSavedLines(lines: Iterable<string>): ServiceDraft[] {
+  const drafts = new Map<string, ServiceDraft>()
   for (const line of lines) {
     const [command = '#', ...words] = splitWords(line)
     if (command.startsWith('#')) continue
@@ -103,7 +103,7 @@ function readTarget(options: Options): Service {
   return { kind: 'address', protocol, ...readEndpoint(value, 0) }
 }
 
-function readService(options: Options, service: Service): Draft {
+function readService(options: Options, service: Service): ServiceDraft {
   const time = options.get('-p')
   const mask = options.get('-M')
   const granularity = mask === undefined ? (service.family === 6 ? 128 : 32) : readMask(mask, service.family)

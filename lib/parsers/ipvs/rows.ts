@@ -1,6 +1,6 @@
 import { quote } from '../../core/text.ts'
 import type { Tunnel } from '../../core/tunnel.ts'
-import { addServer, type Draft } from './drafts.ts'
+import { addServer, type ServiceDraft } from './drafts.ts'
 import { type NumericEndpoint, parseDecimal, parseUnsigned } from './field.ts'
 import { splitWords } from './lines.ts'
 import type { Forward, TableServer } from './table.ts'
@@ -9,13 +9,13 @@ import { TableError } from './table-error.ts'
 /** The functions that differ between the rows of `/proc/net/ip_vs` and of `ipvsadm -Ln`. */
 export interface RowFormat {
   /** Reads the row of a virtual server: `TCP`, `UDP`, `SCTP` or `FWM`, its address or mark, and the rest. */
-  readService(kind: string, place: string, rest: readonly string[]): Draft
+  readService(kind: string, place: string, rest: readonly string[]): ServiceDraft
   readEndpoint(word: string): NumericEndpoint
 }
 
 /** Reads the rows below the titles: each virtual server, and below it its real servers. */
-export function readRows(lines: Iterable<string>, format: RowFormat, hasTunnels: boolean): Draft[] {
-  const drafts: Draft[] = []
+export function readRows(lines: Iterable<string>, format: RowFormat, hasTunnels: boolean): ServiceDraft[] {
+  const drafts: ServiceDraft[] = []
   for (const line of lines) {
     const [kind = '', place = '', ...rest] = splitWords(line)
     if (kind === '->') {

@@ -11,7 +11,6 @@ export function lintModel(model: Model): Diagnostic[] {
   return [...findStrayAddresses(model), ...findDroppedVips(model)]
 }
 
-/** Reports a configuration with which keepalived runs but does nothing. */
 export function emptyConfiguration(path: string): Diagnostic {
   return {
     rule: 'empty-configuration',

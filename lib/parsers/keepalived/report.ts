@@ -36,7 +36,6 @@ export interface Report {
   readonly changes: Changes
 }
 
-/** Creates a list of diagnostics and the function that adds to it. */
 export function collect(
   rules: CommonRules,
   version: string,

@@ -118,7 +118,6 @@ function number<Draft extends BlockDraft>(
   })
 }
 
-/** A whole number without a sign. */
 export function whole<Draft extends BlockDraft>(
   min: number,
   max: number,
@@ -127,7 +126,6 @@ export function whole<Draft extends BlockDraft>(
   return number(`a number from ${min} to ${max}`, word => readUnsigned(word, min, max), into)
 }
 
-/** A whole number that may have a sign. */
 export function signed<Draft extends BlockDraft>(
   min: number,
   max: number,
@@ -194,7 +192,6 @@ export function shortName<Draft extends BlockDraft>(into?: Into<Draft, string>):
   })
 }
 
-/** One of these words. */
 export function oneOf<Draft extends BlockDraft>(
   names: readonly string[],
   into?: Into<Draft, string>,

@@ -136,7 +136,6 @@ export function isKnown(version: string): boolean {
   return !isNewer(oldestVersion, version) && !isNewer(version, newestVersion)
 }
 
-/** The changes that a version of keepalived has. */
 export function changesOf(version: string): Changes {
   const names = Object.keys(changes) as ChangeName[]
   const isCertain = ({ breaks }: Change) => breaks !== true || version !== unknownVersion

@@ -4,7 +4,7 @@ import type { Configured, TroubleKind } from './trouble-kind.ts'
 export type Groups = readonly (string | undefined)[]
 
 /** What a line says about a trouble. */
-export interface Match {
+export interface TroubleMatch {
   readonly kind: TroubleKind
   readonly groups: Groups
   readonly sender: string | undefined
@@ -13,7 +13,7 @@ export interface Match {
 }
 
 /** Lines of one kind about one subject. Times in milliseconds since the epoch. */
-export interface Bundle extends Match {
+export interface Bundle extends TroubleMatch {
   readonly subject: string
   readonly count: number
   /** Identities that were counted already. */
@@ -32,12 +32,12 @@ export const longestPause = 900_000
 /** After so many different lines, a repeated one may be counted twice. */
 const mostSeen = 500
 
-export function subjectOf({ kind, groups }: Match): string {
+export function subjectOf({ kind, groups }: TroubleMatch): string {
   return kind.subject === undefined ? (groups[0] ?? '') : kind.subject(...groups)
 }
 
 /** @param known the lines of the same kind and subject until now */
-export function addLine(known: Bundle | undefined, match: Match, { time }: LogLine): Bundle {
+export function addLine(known: Bundle | undefined, match: TroubleMatch, { time }: LogLine): Bundle {
   const { kind, groups, sender } = match
   const passed = time === undefined || known?.time === undefined ? 0 : time - known.time
   const isRepeated = kind.lasts !== undefined && kind.lasts !== 'until ended'
@@ -64,7 +64,6 @@ export function addLine(known: Bundle | undefined, match: Match, { time }: LogLi
   }
 }
 
-/** Whether another trouble is the cause. */
 export function isExplained(bundle: Bundle, all: readonly Bundle[]): boolean {
   return Object.entries(bundle.kind.explainedBy ?? {}).some(([id, whose]) =>
     all.some(other => {

@@ -10,7 +10,7 @@ import { longestText } from './parse-text.ts'
 /** The fields that parseJournal reads. */
 export const journalFields = 'MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT'
 
-interface Entry {
+interface JournalEntry {
   readonly line: LogLine
   /** From stdout or stderr: with --log-console, keepalived also writes there what it sends to syslog. */
   readonly isEcho: boolean
@@ -56,7 +56,7 @@ export function findOldest(stdout: string): JournalPlace | undefined {
   return time > 0 ? { cursor: String(fields?.__CURSOR), time } : undefined
 }
 
-function readEntry(row: string): Entry | undefined {
+function readEntry(row: string): JournalEntry | undefined {
   const fields = readFields(row)
   if (fields === undefined) return undefined
   const text = readJournalValue(fields.MESSAGE)

@@ -1,7 +1,7 @@
 import { isFuture, type LogClock } from './clock.ts'
 import { withoutEchoes } from './echoes.ts'
 import type { LogLine } from './event.ts'
-import type { Entry, Row } from './formats/entry.ts'
+import type { LogEntry, Row } from './formats/entry.ts'
 import { readRows } from './formats/rows.ts'
 import { readStamp } from './formats/stamp.ts'
 import { readTag } from './formats/tags.ts'
@@ -76,13 +76,17 @@ interface Collected extends ParsedText {
   readonly strangers: ReadonlySet<string | undefined>
 }
 
-function collect(rows: Iterable<Row>, clock: LogClock, isKeepalived: (entry: Entry) => boolean): Collected {
+function collect(
+  rows: Iterable<Row>,
+  clock: LogClock,
+  isKeepalived: (entry: LogEntry) => boolean,
+): Collected {
   const lines: LogLine[] = []
   const printed = new Set<LogLine>()
   const strangers = new Set<string | undefined>()
   let begins: number | undefined
   let unclear: Unclear | undefined
-  let last: Entry | undefined
+  let last: LogEntry | undefined
   let previous: LogLine | undefined
   /** Lines from before the clock was set back, and the first possible time after each of them. */
   const corrected = new Map<LogLine, number | undefined>()
@@ -128,22 +132,22 @@ function pickEarlier(one: number | undefined, other: number | undefined): number
   return one === undefined || other === undefined ? (one ?? other) : Math.min(one, other)
 }
 
-function isNamed({ tag, isConsole = false }: Entry): boolean {
+function isNamed({ tag, isConsole = false }: LogEntry): boolean {
   return tag === undefined ? isConsole : readTag(tag) !== undefined
 }
 
-function soundsLikeKeepalived({ tag, text = '', isConsole = false }: Entry): boolean {
+function soundsLikeKeepalived({ tag, text = '', isConsole = false }: LogEntry): boolean {
   return (isConsole && /keepalived/i.test(tag ?? '')) || beginsLikeKeepalived(text)
 }
 
-function findSource({ tag, text = '' }: Entry): LogLine['source'] | undefined {
+function findSource({ tag, text = '' }: LogEntry): LogLine['source'] | undefined {
   if (tag === 'kernel') return 'kernel'
   if (isLossNotice(tag ?? '', text)) return 'logger'
   return (tag === 'systemd' || tag === 'init.scope') && text.includes('keepalived') ? 'systemd' : undefined
 }
 
 /** Other programs write rows without a time too, such as stack traces. They only matter if they may be from keepalived. */
-function isUnclear(raw: string, entry: Entry | undefined, line: LogLine | undefined): boolean {
+function isUnclear(raw: string, entry: LogEntry | undefined, line: LogLine | undefined): boolean {
   if (entry === undefined) return hasTraces(raw) || isBinary(raw)
   const { tag, text } = entry
   if (text !== undefined && containsLine(text)) return true
@@ -160,7 +164,7 @@ function isUnclear(raw: string, entry: Entry | undefined, line: LogLine | undefi
 
 function makeLine(
   source: LogLine['source'],
-  { time, host, tag = '', pid, priority, text = '' }: Entry,
+  { time, host, tag = '', pid, priority, text = '' }: LogEntry,
 ): LogLine {
   const message = source === 'kernel' ? text.replace(uptime, '') : text
   return {

@@ -1,5 +1,5 @@
 import type { LogLine } from './event.ts'
-import type { Entry } from './formats/entry.ts'
+import type { LogEntry } from './formats/entry.ts'
 
 /** rsyslog on Ubuntu joins equal messages. */
 const repeated = /^message repeated (\d{1,9}) times: \[ ?(.*)\]$/
@@ -8,7 +8,7 @@ const repeatedLast = /^(?:\S{1,255} )?(?:--- )?last message repeated (\d{1,9}) t
 
 /** The line that an entry stands for, and how often. */
 export function readRepeats(
-  entry: Entry | undefined,
+  entry: LogEntry | undefined,
   line: LogLine | undefined,
   previous: LogLine | undefined,
 ): { readonly line: LogLine | undefined; readonly times: number } {

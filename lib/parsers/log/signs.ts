@@ -28,7 +28,7 @@ export interface Sign {
 }
 
 type Groups = Readonly<Record<string, string | undefined>>
-type Row = readonly [SignKind, RegExp, (groups: Groups) => readonly [text: string, detail?: string]]
+type SignRow = readonly [SignKind, RegExp, (groups: Groups) => readonly [text: string, detail?: string]]
 
 const name = String.raw`(?<name>[^()\s]{1,200})`
 const line = (pattern: string): RegExp => new RegExp(`^${pattern}`)
@@ -37,7 +37,7 @@ const script = String.raw`VRRP_Script\(${name}\)`
 const ofLink = '(?:Netlink reports|Kernel is reporting: interface)'
 const inFault = String.raw`entering FAULT state \(`
 
-const rows: readonly Row[] = [
+const rows: readonly SignRow[] = [
   ['slow script', line(`${script} timed[_ ]out`), ({ name }) => [`the tracked script ${name} timed out`]],
   [
     'script',

@@ -9,7 +9,7 @@ import { configTroubles } from './config-troubles.ts'
 import type { LogLine, Trouble } from './event.ts'
 import { followCourse, type Present } from './fault-duration.ts'
 import { faultTroubles } from './fault-troubles.ts'
-import { addLine, type Bundle, describe, isExplained, type Match, subjectOf } from './group-lines.ts'
+import { addLine, type Bundle, describe, isExplained, subjectOf, type TroubleMatch } from './group-lines.ts'
 import { hmacTroubles } from './hmac-troubles.ts'
 import { kernelTroubles } from './kernel-troubles.ts'
 import { findMaster, refresh } from './masters.ts'
@@ -141,8 +141,8 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
 }
 
 /** Some lines are repeated thousands of times. */
-function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => Match | undefined {
-  const found = new Map<string, Match | undefined>()
+function rememberMatches(config: JudgedConfig | undefined): (line: LogLine) => TroubleMatch | undefined {
+  const found = new Map<string, TroubleMatch | undefined>()
   return line => {
     const key = `${line.source} ${line.child} ${line.priority} ${line.text}`
     const match = found.has(key) ? found.get(key) : findKind(line)
@@ -158,7 +158,7 @@ export function isKnownLine(line: LogLine): boolean {
 
 /** A line of keepalived as it may be stored. It shows the same role, tracker or trouble again. */
 export function admitLine(line: LogLine): string {
-  const match: Match | undefined = findKind(line)
+  const match: TroubleMatch | undefined = findKind(line)
   if (match !== undefined) return match.admitted ?? line.text
   const { text } = line
   const isFixed =
@@ -166,7 +166,7 @@ export function admitLine(line: LogLine): string {
   return isFixed ? text : admitOfKeepalived(text)
 }
 
-function findKind(line: LogLine): Match | undefined {
+function findKind(line: LogLine): TroubleMatch | undefined {
   if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
   const isError =
     line.source === 'keepalived' && line.priority !== undefined && line.priority <= errorPriority
@@ -192,7 +192,6 @@ function tidy(group: string | undefined): string | undefined {
   return group && shorten(clean(group), 160)
 }
 
-/** Removes the troubles that are over after this line. */
 function removeEnded(bundles: Map<string, Bundle>, { source, text }: LogLine): void {
   if (bundles.size === 0) return
   for (const ending of endings) {

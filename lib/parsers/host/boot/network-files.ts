@@ -39,7 +39,7 @@ export function listStanzas(lines: readonly Line[]): Stanza[] | undefined {
 /** The fields of `nmcli -t connection show` that parseConnections() needs. */
 export const connectionFields = 'UUID,AUTOCONNECT,DEVICE,FILENAME'
 
-export interface Connection {
+export interface Profile {
   readonly uuid: string
   readonly isAutomatic: boolean
   /** Empty if the profile is not active. */
@@ -48,7 +48,7 @@ export interface Connection {
 }
 
 /** The profiles of NetworkManager that outlast a reboot. netplan writes its own into /run at each boot. */
-export function parseConnections(text: string): Connection[] {
+export function parseConnections(text: string): Profile[] {
   return text.split('\n').flatMap(line => {
     const [, uuid, automatic, device = '', file = ''] =
       /^([\da-f-]{36}):(yes|no):([^:]*):(\/.{1,500})$/.exec(line) ?? []
@@ -59,19 +59,25 @@ export function parseConnections(text: string): Connection[] {
 
 /** What systemd-networkd has taken from its files, according to `networkctl --json=short list`. undefined for any other text. */
 export function parseNetworkd(text: string): Change[] | undefined {
-  interface Entry {
+  interface NetworkdEntry {
     readonly ConfigSource?: string
     readonly Address?: number[]
     readonly Gateway?: number[]
     readonly DestinationPrefixLength?: number
   }
   try {
-    const links: { Name: string; NetworkFile?: string; Addresses?: Entry[]; Routes?: Entry[] }[] =
-      JSON.parse(text).Interfaces
+    const links: {
+      Name: string
+      NetworkFile?: string
+      Addresses?: NetworkdEntry[]
+      Routes?: NetworkdEntry[]
+    }[] = JSON.parse(text).Interfaces
     return links.flatMap(({ Name, NetworkFile, Addresses = [], Routes = [] }): Change[] => {
       if (typeof NetworkFile !== 'string' || !NetworkFile.includes('-netplan-')) return []
-      const isStatic = ({ ConfigSource }: Entry): boolean => ConfigSource === 'static'
-      const defaults: Entry[] = Routes.filter(each => isStatic(each) && each.DestinationPrefixLength === 0)
+      const isStatic = ({ ConfigSource }: NetworkdEntry): boolean => ConfigSource === 'static'
+      const defaults: NetworkdEntry[] = Routes.filter(
+        each => isStatic(each) && each.DestinationPrefixLength === 0,
+      )
       const isLeased: boolean = Addresses.some(({ ConfigSource }) => ConfigSource === 'DHCPv4')
       return [
         { kind: 'interface', name: `${Name}` },

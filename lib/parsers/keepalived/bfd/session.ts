@@ -7,13 +7,11 @@ import { inBlock, oneWord, refuseLine, takeNumber } from '../value.ts'
 import { readSocketAddress, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
-/** What the BFD process reads. */
 export interface BfdWorld extends BlockDraft {
   readonly names: Set<string>
   readonly sessions: Map<string, SessionDraft>
 }
 
-/** A bfd_instance while it is read. */
 export interface SessionDraft extends BlockDraft {
   readonly name: Word
   neighbour?: SocketAddress

@@ -196,7 +196,6 @@ function describeByteOrderMark(file: SourceFile): [Rule, Omit<Diagnostic, 'rule'
   return ['byte-order-mark', { ...about, text }]
 }
 
-/** Finds a comment character that cuts off a word. */
 function findCutWord(text: string, comment: number) {
   const before = text[comment - 1]
   if (comment >= text.length || before === undefined || /[\s{}"]/.test(before)) return undefined

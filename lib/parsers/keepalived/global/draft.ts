@@ -1,7 +1,6 @@
 import type { BlockDraft, Written } from '../keyword.ts'
 import type { Account, GlobalModel, Script, SyncDaemon } from '../model.ts'
 
-/** The global definitions while the reader collects them. */
 export interface GlobalDraft extends BlockDraft {
   routerId?: Written<string>
   strict?: Written<boolean>

@@ -4,14 +4,13 @@ import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { RootKeywords } from '../keyword.ts'
 import type { KeywordBlocks } from '../keyword-index.ts'
-import { type Cause, titleOf, titleOfStatement } from './cause.ts'
+import { type Mistake, titleOf, titleOfStatement } from './cause.ts'
 import { collectStrangers, extraBrace } from './misplaced-keywords.ts'
 import type { Reading } from './reading.ts'
 import { markOf, type TextLine } from './text-line.ts'
 import { findUnclosed, type Suspect } from './unclosed-blocks.ts'
 
-/** Blocks whose keyword is not followed by a brace. */
-export function findUnopenedBlocks({ braces }: Reading): Cause[] {
+export function findUnopenedBlocks({ braces }: Reading): Mistake[] {
   return braces.flatMap(({ at, kind, mark, header }) => {
     if (kind !== 'missing-open' || header === undefined) return []
     const title = titleOfStatement(header)
@@ -41,7 +40,7 @@ export function describeStrayBrace(
   mark: Mark,
   before: TextLine | undefined,
   places: KeywordBlocks,
-): Cause {
+): Mistake {
   const last = /(?<![^ \t"])[^ \t"]+$/.exec(before?.text ?? '')?.[0]
   const hint =
     last !== undefined && before?.text !== last && places.has(last)
@@ -62,7 +61,7 @@ export function findUnclosedBlocks(
   lines: readonly TextLine[],
   readings: readonly Reading[],
   root: RootKeywords,
-): Cause[] {
+): Mistake[] {
   const unclosed = Math.max(0, ...readings.map(each => each.unclosed))
   const lost = findLost(lines, readings, root)
   const strangers = collectStrangers(readings).filter(each => each.opens)
@@ -80,7 +79,7 @@ export function findUnclosedBlocks(
   })
 }
 
-function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Cause {
+function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Mistake {
   const last = lines.at(-1)
   const diagnostic: Diagnostic = {
     rule: 'missing-brace',
@@ -128,7 +127,11 @@ function describeReload(
   ]
 }
 
-function describeMissingBrace(suspect: Suspect, lines: readonly TextLine[], lost: readonly number[]): Cause {
+function describeMissingBrace(
+  suspect: Suspect,
+  lines: readonly TextLine[],
+  lost: readonly number[],
+): Mistake {
   const seen = lines[suspect.seen]
   const first = lost[0] ?? (seen === undefined || seen.text === '}' ? undefined : suspect.seen)
   const swallowed = first === undefined ? undefined : lines[first]

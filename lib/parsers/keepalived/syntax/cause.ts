@@ -5,14 +5,14 @@ import type { Note } from '../report.ts'
 import { type Statement, textOf } from '../tree.ts'
 
 /** A mistake, the index of its line, and its consequences. */
-export interface Cause {
+export interface Mistake {
   readonly at: number
   readonly diagnostic: Diagnostic
   readonly related: Note[]
 }
 
 /** Adds a consequence to a cause, at most one for each place. */
-export function addNote({ related }: Cause, { text, mark }: Diagnostic): void {
+export function addNote({ related }: Mistake, { text, mark }: Diagnostic): void {
   if (mark === undefined) return
   const { file, line, column } = mark
   const known = related.some(({ mark: at }) => at.line === line && at.column === column && at.file === file)
@@ -20,7 +20,7 @@ export function addNote({ related }: Cause, { text, mark }: Diagnostic): void {
 }
 
 /** Returns the diagnostic of a cause with all its consequences, in the order of the lines. */
-export function toDiagnostic({ diagnostic, related }: Cause): Diagnostic {
+export function toDiagnostic({ diagnostic, related }: Mistake): Diagnostic {
   const all = [...(diagnostic.related ?? []), ...related]
   if (all.length === 0) return diagnostic
   const inOrder = all.toSorted(({ mark: a }, { mark: b }) =>

@@ -30,7 +30,6 @@ export function readDefinition(text: string): { name: string; definition: Defini
   return { name, definition: { lines: first === '' ? [] : [first], multiline: true } }
 }
 
-/** A use of a definition in a line. */
 interface Use {
   readonly start: number
   readonly end: number
@@ -55,7 +54,6 @@ function findUse(text: string, from: number): Use | undefined {
   }
 }
 
-/** A line after its definitions have been replaced. */
 export interface Substituted {
   readonly line: TextLine
   /** The further lines of a multi-line definition that was at the end of the line. */

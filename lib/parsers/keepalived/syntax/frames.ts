@@ -17,7 +17,6 @@ export const bufferLimit = 1023
 export const depthLimit = 50
 const diagnosticLimit = 1_000
 
-/** A file that is being read. */
 export interface FileFrame {
   readonly kind: 'file'
   readonly file: SourceFile

@@ -9,7 +9,6 @@ import { isEmptied, type SourceFile } from '../sources.ts'
 import type { Changes } from '../version.ts'
 import { markOf, type TextLine } from './text-line.ts'
 
-/** An include line as written. */
 export interface Include {
   /** `include`, perhaps with a letter that makes keepalived stricter about missing files. */
   readonly keyword: string
@@ -46,7 +45,6 @@ function isRequired(keyword: string, letters: RegExp): boolean {
 /** With these letters, keepalived does not start if it skips a file. */
 const needsRegularFile: RegExp = /[rmwba]/
 
-/** Reports problems of the files that an include finds. */
 export function describeInclude(
   include: Include,
   files: readonly SourceFile[],

@@ -6,7 +6,7 @@ import type { KeywordBlocks } from '../keyword-index.ts'
 import { adviseForeign, adviseOlder, isHarmless } from '../keywords/foreign.ts'
 import { keepFirst } from '../merge.ts'
 import { changes, isNewer, newestVersion } from '../version.ts'
-import { type Cause, titleOfStatement } from './cause.ts'
+import { type Mistake, titleOfStatement } from './cause.ts'
 import { beginsComment, describeForeignComment } from './foreign-comment.ts'
 import type { Reading, Stranger } from './reading.ts'
 
@@ -54,7 +54,6 @@ function isTranslated({ word, words: [, value] }: Stranger): boolean {
   return /^[^ -~]/.test(word.text) && /^[ -~]+$/.test(value?.text ?? '')
 }
 
-/** Reports a line that keepalived ignores. */
 export function describeUnknownKeyword(stranger: Stranger, places: KeywordBlocks): Diagnostic {
   const { word, path } = stranger
   if (word.text === '}') return { ...extraBrace, mark: word.mark }
@@ -83,7 +82,7 @@ export function describeRedundantLine({ word, path }: Stranger): Diagnostic {
  * Reports an unknown keyword with a block after it. keepalived ignores the keyword, and reads the block as part
  * of the enclosing block.
  */
-export function describeUnknownBlock(stranger: Stranger, places: KeywordBlocks): Cause {
+export function describeUnknownBlock(stranger: Stranger, places: KeywordBlocks): Mistake {
   const { word, path, at } = stranger
   const outer = path.at(-1)
   const effect =
@@ -110,9 +109,6 @@ function listPlaces(blocks: readonly string[]): string {
   return blocks.map(block => (block === '' ? 'at the top level' : `in ${block}`)).join(' or ')
 }
 
-/**
- * Suggests a similar keyword of this block, the block where the word belongs, or the keyword that replaced it.
- */
 function suggest(stranger: Stranger, places: KeywordBlocks): Action {
   const { word, keywords, version } = stranger
   const here = Object.keys(keywords).filter(name => !isNewer(keywords[name]?.since, version))

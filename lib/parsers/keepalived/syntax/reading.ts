@@ -11,7 +11,6 @@ import { unmatchedQuote } from './lex.ts'
 import { markOf, type TextLine } from './text-line.ts'
 import type { WordLine } from './word-line.ts'
 
-/** A diagnostic, and the index of the line that caused it. */
 export interface Remark {
   readonly at: number
   readonly diagnostic: Diagnostic

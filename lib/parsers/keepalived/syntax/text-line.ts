@@ -57,14 +57,12 @@ export function decodeLine(line: TextLine): TextLine {
   return { ...line, text: parts.map(({ text }) => text).join(''), columns }
 }
 
-/** Removes blanks and tabs at the end of a line. */
 export function trimEnd(line: TextLine): TextLine {
   let end = line.text.length
   while (end > 0 && isBlank(line.text[end - 1])) end--
   return sliceLine(line, 0, end)
 }
 
-/** Removes blanks and tabs at the beginning of a line. */
 export function trimStart(line: TextLine): TextLine {
   let start = 0
   while (isBlank(line.text[start])) start++

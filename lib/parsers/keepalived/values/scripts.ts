@@ -20,7 +20,6 @@ export function readScript(
   return { keyword: statement.keyword, words: split.words, mark: valueMark(statement) }
 }
 
-/** Reports that keepalived cannot read the program of a line. */
 export function refuseScript(
   { owner, report }: Owner,
   statement: Statement,
@@ -72,7 +71,6 @@ export function runAs(account: Account | undefined): Pick<Script, 'account'> {
   return account === undefined ? {} : { account }
 }
 
-/** Reads a user, and perhaps a group, after the keyword of a line. */
 export function accountIn({ words: [, user, group] }: Statement): Account | undefined {
   if (user === undefined) return undefined
   return { user: user.text, ...(group === undefined ? {} : { group: group.text }), mark: user.mark }

@@ -4,7 +4,6 @@ import { endOf } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import type { CheckerDraft, CheckerKind, RealServerDraft } from './draft.ts'
 
-/** Runs at the closing brace of a check. */
 type Close = (draft: CheckerDraft, statement: Statement) => void
 
 /** Most kinds connect to the real server, and keepalived runs them at intervals. */

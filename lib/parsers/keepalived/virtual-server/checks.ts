@@ -13,7 +13,6 @@ import type { CheckerDraft } from './draft.ts'
 
 // HTTP_GET and SSL_GET: check_http.c of keepalived.
 
-/** A url block while it is read. */
 export interface UrlDraft extends BlockDraft {
   path?: Written<string>
   virtualHost?: Written<string>

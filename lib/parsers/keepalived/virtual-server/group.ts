@@ -129,14 +129,14 @@ function readMark(
   return { kind: 'fwmark', family: number, fwmark, name, mark }
 }
 
-type Range = { readonly first: bigint; readonly last: bigint } | { readonly problem: string }
+type AddressRange = { readonly first: bigint; readonly last: bigint } | { readonly problem: string }
 
 /** Old versions ignore a prefix length, and read only the first number of an address after the dash. */
 function cutRange(text: string, family: 4 | 6): string {
   return text.replace(/\/.*/s, '').replace(family === 4 ? /(-\d+)\..*/s : /(-[\dA-Fa-f]+):.*/s, '$1')
 }
 
-function readRange(text: string, first: bigint, family: 4 | 6): Range {
+function readRange(text: string, first: bigint, family: 4 | 6): AddressRange {
   const slash = text.indexOf('/')
   if (slash >= 0) return readPrefix(text.slice(slash + 1), first, family)
   const dash = text.indexOf('-')
@@ -147,7 +147,7 @@ function readRange(text: string, first: bigint, family: 4 | 6): Range {
     : readLastPart(end, first, family)
 }
 
-function readPrefix(text: string, first: bigint, family: 4 | 6): Range {
+function readPrefix(text: string, first: bigint, family: 4 | 6): AddressRange {
   const size = family === 4 ? 32 : 128
   const length = /^\s*\+?\d+$/.test(text) ? Number(text) : 0
   if (length < 1 || length > size)
@@ -157,7 +157,7 @@ function readPrefix(text: string, first: bigint, family: 4 | 6): Range {
   return { problem: `its network begins at ${fromBits(first & ~rest, family)}` }
 }
 
-function readEnd(text: string, first: bigint, family: 4 | 6): Range {
+function readEnd(text: string, first: bigint, family: 4 | 6): AddressRange {
   const cut = /^[^-/]*/.exec(text)?.[0] ?? text
   const end = parsePlain(cut)
   if (end === undefined) return { problem: `the end of the range ${quote(text)} is not an IP address` }
@@ -170,7 +170,7 @@ function readEnd(text: string, first: bigint, family: 4 | 6): Range {
  * Reads the end of a range: the last byte in decimal (IPv4) or the last group in hexadecimal (IPv6). See inet_stor() of
  * keepalived's lib/utils.c.
  */
-function readLastPart(text: string, first: bigint, family: 4 | 6): Range {
+function readLastPart(text: string, first: bigint, family: 4 | 6): AddressRange {
   const digits = (family === 4 ? /^\d+/ : /^[0-9A-Fa-f]+/).exec(text)?.[0] ?? ''
   const max = family === 4 ? 255n : 65_535n
   // If other characters follow the number, keepalived itself accepts it, but keepalived -t does not.

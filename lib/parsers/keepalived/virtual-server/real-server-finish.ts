@@ -23,7 +23,6 @@ export function dropDuplicates({ realServers, owner, report }: VirtualServerDraf
   })
 }
 
-/** Completes a real server with the settings that it inherits. */
 export function finishRealServer(
   draft: RealServerDraft,
   outer: VirtualServerDraft,

@@ -93,14 +93,14 @@ function reportRange(
 }
 
 /** A range of services as numbers, to find overlaps. */
-export interface Stretch {
+export interface ServiceSpan {
   /** The same for all services that differ only in their address. */
   readonly line: string
   readonly first: bigint
   readonly last: bigint
 }
 
-export function stretchOf(target: Target, protocol: string): Stretch {
+export function stretchOf(target: Target, protocol: string): ServiceSpan {
   if (target.kind === 'fwmark') {
     const mark = BigInt(target.fwmark)
     return { line: `fwmark ${target.family}`, first: mark, last: mark }

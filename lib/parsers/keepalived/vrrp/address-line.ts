@@ -39,7 +39,6 @@ const laterWords: ReadonlyMap<string, ChangeName> = new Map([
   ['use_vmac', 'readsAddressVmac'],
 ])
 
-/** Reports an address that keepalived ignores. */
 function drop(
   { report, title }: Pick<LineDraft, 'report' | 'title'>,
   word: Word,

@@ -14,7 +14,6 @@ export interface Completing {
   readonly priority: number
 }
 
-/** Returns the configured version, or derives it from the family and vrrp_version. */
 export function completeVersion(
   { owner: name, version, report }: InstanceDraft,
   family: 4 | 6,
@@ -28,10 +27,9 @@ export function completeVersion(
   return { value: 3 }
 }
 
-type State = Sourced<'MASTER' | 'BACKUP'>
+type InitialState = Sourced<'MASTER' | 'BACKUP'>
 
-/** Returns the configured state, or derives it from the priority. */
-export function completeState({ draft, priority, strict }: Completing): State {
+export function completeState({ draft, priority, strict }: Completing): InitialState {
   const { state, report } = draft
   const byPriority = priority === owner ? 'MASTER' : 'BACKUP'
   if (state === undefined) return { value: byPriority }
@@ -70,8 +68,8 @@ export function completeAuthentication(completing: Completing): VrrpInstance['au
 export function clearAhMaster(
   { draft, priority }: Completing,
   type: string | undefined,
-  state: State,
-): State {
+  state: InitialState,
+): InitialState {
   if (type !== 'AH' || priority === owner || state.value === 'BACKUP') return state
   const text = `state MASTER does not work with auth_type AH: keepalived uses BACKUP (${draft.owner})`
   draft.report('vrrp-state', state.mark ?? draft.mark, text, 'Write: state BACKUP')

@@ -75,7 +75,6 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
   }
 }
 
-/** Reports the processes of a group if this keepalived ignores them. */
 export function checkGroupProcesses({ group: { owner, tracks, report } }: LinkedGroup): void {
   if (report.changes.has('tracksGroupProcesses')) return
   for (const { name, mark } of tracks.process) {
@@ -84,7 +83,6 @@ export function checkGroupProcesses({ group: { owner, tracks, report } }: Linked
   }
 }
 
-/** Reports weights of a group if one of its members has priority 255. */
 export function checkGroupWeights(
   { group, members }: LinkedGroup,
   priorities: ReadonlyMap<string, number>,
@@ -113,7 +111,6 @@ function reportWeights(
   }
 }
 
-/** Reports interfaces that both a member and its group track. */
 export function checkDoubleTracks({ owner, tracks, report }: InstanceDraft, { group }: LinkedGroup): void {
   for (const { name, mark } of tracks.interface) {
     if (!group.listed.has(`interface ${name}`)) continue

@@ -68,7 +68,6 @@ export interface StateDraft extends NamingDraft {
   readonly scripts: Script[]
 }
 
-/** A sync group while it is read. */
 export interface GroupDraft extends StateDraft {
   members?: readonly Word[]
   /** The group block, if it is empty: messages point to its end. */
@@ -106,7 +105,6 @@ export interface KeyLine {
   readonly file?: string
 }
 
-/** An auth_hmac block while it is read. */
 export interface HmacDraft extends BlockDraft {
   readonly mark: Mark
   readonly keys: KeyLine[]
@@ -178,7 +176,6 @@ export function newStateDraft(world: World, { words: [head, name] }: Statement):
   }
 }
 
-/** Records the interfaces that a block names. */
 export function noteInterfaces(
   { owner, interfaces }: NamingDraft,
   { keyword }: Statement,

@@ -2,7 +2,6 @@ import { endOf } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { type InstanceDraft, newStateDraft, type World } from './draft.ts'
 
-/** Creates the draft of a vrrp_instance. */
 export function openInstance(world: World, statement: Statement): InstanceDraft | undefined {
   const draft = newStateDraft(world, statement)
   if (draft === undefined) return undefined

@@ -98,7 +98,6 @@ export function lintUnusedScripts(
   }
 }
 
-/** Reports a sync daemon that follows a missing instance. */
 export function lintSyncDaemon({ syncDaemon }: GlobalModel, { instances, report }: World): void {
   const name = syncDaemon?.value.instance
   if (name === undefined || instances.some(each => each.name === name)) return

@@ -83,7 +83,6 @@ export const rules = lines('rule', (line, { found }, report) => {
   }
 })
 
-/** Returns the number after the first of these words. */
 function numberOf({ words }: Statement, names: readonly string[]): number {
   const at = words.findIndex(each => names.includes(each.text))
   return Number(words[at + 1]?.text)

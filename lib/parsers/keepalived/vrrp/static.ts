@@ -34,7 +34,6 @@ export function closeTrackGroup({ taken, report }: BlockDraft, _world: World, st
   report('vrrp-value', head.mark, `track_group ${name === undefined ? '' : quoted(name)} has no members`)
 }
 
-/** A garp_group while it is read. */
 export interface GarpDraft extends BlockDraft {
   readonly world: World
   interval?: Written<number>

@@ -67,7 +67,6 @@ export const trackedUser: Value<TrackedDraft> = {
   },
 }
 
-/** Reads the word after a weight. */
 function readReverse(draft: TrackedDraft, { keyword, words: [, , word] }: Statement): void {
   draft.isReversed = word?.text === 'reverse'
   if (word === undefined || word.text === 'reverse') return

@@ -1,5 +1,5 @@
 /** A message of a log, without its format. */
-export interface Entry {
+export interface LogEntry {
   /** Milliseconds since the epoch, computed on demand. */
   readonly time: () => number | undefined
   /** The name of the program; undefined if the format has none. */
@@ -16,7 +16,7 @@ export interface Entry {
 /** The rows of one entry, and what they mean; no entry if their format is unknown. */
 export interface Row {
   readonly raw: string
-  readonly entry: Entry | undefined
+  readonly entry: LogEntry | undefined
 }
 
 const levels = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug']
@@ -33,7 +33,6 @@ export function readPid(word: string | undefined): number | undefined {
   return word !== undefined && /^\d{1,10}$/.test(word) ? Number(word) : undefined
 }
 
-/** Removes the colours of a terminal. */
 export function withoutColours(text: string): string {
   return text.includes('\u001b') ? text.replace(/\u001b\[[\d;]{0,30}[mK]/g, '') : text
 }

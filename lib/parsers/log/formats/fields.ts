@@ -1,5 +1,5 @@
 import type { LogClock } from '../clock.ts'
-import { type Entry, readPid, readPriority, withoutColours } from './entry.ts'
+import { type LogEntry, readPid, readPriority, withoutColours } from './entry.ts'
 import { readStamp } from './stamp.ts'
 import { readOutput, readTextLine, withMessage } from './text-line.ts'
 
@@ -37,10 +37,10 @@ const names = {
 } as const
 
 /** Names in lower case; those of nested objects with dots. */
-export type Fields = ReadonlyMap<string, string>
+export type LogFields = ReadonlyMap<string, string>
 
 /** undefined if the text is not a JSON object. */
-export function readJsonFields(text: string): Fields | undefined {
+export function readJsonFields(text: string): LogFields | undefined {
   if (!text.trimEnd().endsWith('}')) return undefined
   // If a piece between two entries is missing, the rest may be one valid object.
   const keys = text.match(/"(?:MESSAGE|message|log|stream|time)" ?:/g) ?? []
@@ -76,7 +76,11 @@ export function readJournalValue(value: unknown): string | undefined {
  * The entry of a format with named fields; undefined if it has no time.
  * @param given its time, if that is not one of the fields
  */
-export function readFields(fields: Fields, clock: LogClock, given?: Entry['time']): Entry | undefined {
+export function readFields(
+  fields: LogFields,
+  clock: LogClock,
+  given?: LogEntry['time'],
+): LogEntry | undefined {
   const pick = (kind: keyof typeof names) => fields.get(names[kind].find(name => fields.has(name)) ?? '')
   const written = pick('message')
   const message = written === undefined ? undefined : withoutColours(written)
@@ -96,7 +100,7 @@ export function readFields(fields: Fields, clock: LogClock, given?: Entry['time'
 }
 
 /** A date, or the time since the epoch in seconds, milliseconds, microseconds or nanoseconds. */
-function readTime(text: string, clock: LogClock): Entry['time'] | undefined {
+function readTime(text: string, clock: LogClock): LogEntry['time'] | undefined {
   const digits = /^(\d{10}|\d{13}|\d{16}|\d{19})(?:\.\d+)?$/.exec(text)?.[1]
   if (digits !== undefined) return () => Math.trunc(Number(text) * 10 ** (13 - digits.length))
   const stamped = readStamp(text, clock)

@@ -1,6 +1,6 @@
 import type { LogClock } from '../clock.ts'
 import { type Row, withoutColours } from './entry.ts'
-import { type Fields, readFields, readJsonFields } from './fields.ts'
+import { type LogFields, readFields, readJsonFields } from './fields.ts'
 import { readStamp } from './stamp.ts'
 import { readTextLine, skimLine } from './text-line.ts'
 
@@ -77,7 +77,7 @@ function readBlock(rows: readonly string[], clock: LogClock): Row {
 }
 
 /** Rows such as `MESSAGE=text`. undefined if they are the rows of two entries. */
-function readAssignments(rows: readonly string[]): Fields | undefined {
+function readAssignments(rows: readonly string[]): LogFields | undefined {
   const fields = new Map<string, string>()
   for (const row of rows) {
     const [start, name] = /^(?: {4})?([A-Z_\d]{1,64})=/.exec(row) ?? []

@@ -1,5 +1,5 @@
 import type { LogClock } from '../clock.ts'
-import { type Entry, readPid, readPriority } from './entry.ts'
+import { type LogEntry, readPid, readPriority } from './entry.ts'
 import { readStamp, type Stamped, withoutConsoleStamp } from './stamp.ts'
 import { readTag } from './tags.ts'
 
@@ -23,13 +23,13 @@ const usualLine =
 const mayMatter = /eepalived|kernel|\d\d \d{4}: | STATE|rate-limiting|message repeated/
 
 /** A usual line of another program, without its tag and message. undefined if the line may matter. */
-export function skimLine(row: string, clock: LogClock): Entry | undefined {
+export function skimLine(row: string, clock: LogClock): LogEntry | undefined {
   if (!usualLine.test(row) || mayMatter.test(row)) return undefined
   return { time: () => readStamp(row, clock)?.time(), tag: 'other', text: '' }
 }
 
 /** A line of syslog, of journalctl, of a container, or of keepalived's own log. undefined if it has no time. */
-export function readTextLine(row: string, clock: LogClock): Entry | undefined {
+export function readTextLine(row: string, clock: LogClock): LogEntry | undefined {
   const stamped = readStamp(row.replace(containerName, ''), clock)
   if (stamped === undefined) return undefined
   const stream = cri.exec(stamped.rest)
@@ -38,7 +38,7 @@ export function readTextLine(row: string, clock: LogClock): Entry | undefined {
 }
 
 /** What a container has printed. The time of its runtime counts, because the container may have another time zone. */
-export function readOutput(text: string, time: Entry['time'], clock: LogClock): Entry {
+export function readOutput(text: string, time: LogEntry['time'], clock: LogClock): LogEntry {
   const entry = readRest(readStamp(text, clock) ?? { time, style: 'syslog', rest: text })
   // A script may print any word with a colon.
   const isKnown =
@@ -46,7 +46,7 @@ export function readOutput(text: string, time: Entry['time'], clock: LogClock): 
   return isKnown ? { ...entry, time } : { time, text }
 }
 
-function readRest({ time, style, rest }: Stamped, priority?: number): Entry {
+function readRest({ time, style, rest }: Stamped, priority?: number): LogEntry {
   if (style === 'console') return { time, text: rest, isConsole: true }
   const found = (style === 'syslog' ? tagged : tagged5424).exec(rest)
   const { level, host, tag, pid } = found?.groups ?? {}
@@ -58,7 +58,7 @@ function readRest({ time, style, rest }: Stamped, priority?: number): Entry {
 }
 
 /** rsyslog keeps the blank after the tag in the message. trim() also removes the BOM of RFC 5424. */
-export function withMessage(head: Omit<Entry, 'text'>, message: string): Entry {
+export function withMessage(head: Omit<LogEntry, 'text'>, message: string): LogEntry {
   const whole = message.trimStart()
   const text = withoutConsoleStamp(whole)
   const { time, host, tag, pid, priority } = head
