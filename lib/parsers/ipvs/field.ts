@@ -11,6 +11,10 @@ export interface NumericEndpoint {
   readonly port: number
 }
 
+export function splitWords(line: string): string[] {
+  return line.match(/[^ \t]+/g) ?? []
+}
+
 /** A whole number in decimal digits, up to `max`; undefined for anything else. */
 export function parseDecimal(word: string | undefined, max: number): number | undefined {
   if (word === undefined || word.length > 20 || !/^\d+$/.test(word)) return undefined

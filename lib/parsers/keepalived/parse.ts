@@ -4,9 +4,9 @@ import { rootKeywords } from './keywords/root.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { IncludeRequest, Sources } from './sources.ts'
 import { expand } from './syntax/expand.ts'
+import { reread, toWords } from './syntax/lex.ts'
 import { readAs } from './syntax/reading.ts'
 import { explainStructure } from './syntax/structure.ts'
-import { reread, wordsFor } from './syntax/word-line.ts'
 import type { Process, Tree } from './tree.ts'
 import { changesOf, newestVersion } from './version.ts'
 
@@ -43,7 +43,8 @@ export function parse(sources: Sources, options: ParseOptions): Parsed {
   const { configId, version = newestVersion, keywords = rootKeywords } = options
   const changes = changesOf(version)
   const { lines, diagnostics, wanted, conditions } = expand(sources, configId, version)
-  const written = wordsFor(lines)
+  // All processes share these words, as a large configuration has many.
+  const written = lines.map(toWords)
   const copied = reread(written, changes)
   const readings = processes.map(process =>
     readAs(process, process === 'parent' ? written : copied, keywords, version),

@@ -1,12 +1,14 @@
-import { lintBfd } from './bfd/bfd.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import { readGlobals } from './global/globals.ts'
+import { bfdKeywords } from './keywords/bfd.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
 import { type Parsed, type ParseOptions, parse } from './parse.ts'
+import { readLines } from './reader.ts'
+import { collect } from './report.ts'
 import type { ConfigFiles, Sources } from './sources.ts'
-import { foldConsequences } from './syntax/consequences.ts'
-import { findRepaired } from './syntax/repair.ts'
+import { findRepaired, foldConsequences } from './syntax/consequences.ts'
+import type { Tree } from './tree.ts'
 import { newestVersion } from './version.ts'
 import { readVirtualServers } from './virtual-server/virtual-servers.ts'
 import { readVrrp } from './vrrp/vrrp.ts'
@@ -75,4 +77,16 @@ function readWithConsequences(sources: Sources, options: ParseOptions): ReadConf
     ],
     parsed,
   }
+}
+
+/** What is wrong with the bfd_instance blocks, from the tree of the BFD process. */
+function lintBfd(tree: Tree, version: string): Diagnostic[] {
+  const rule = 'bfd-value'
+  const { diagnostics, report } = collect(
+    { value: rule, misread: rule, again: rule, deprecated: rule },
+    version,
+  )
+  const world = { owner: '', taken: new Map(), report, names: new Set<string>(), sessions: new Map() }
+  readLines(tree.statements, bfdKeywords, world)
+  return diagnostics
 }

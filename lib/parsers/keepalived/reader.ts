@@ -88,8 +88,8 @@ function isSame(one: Statement, other: Statement): boolean {
   return one.block === undefined && other.block === undefined && valuesOf(one) === valuesOf(other)
 }
 
-function valuesOf({ words: [, ...values] }: Statement): string {
-  return textOf(values)
+function valuesOf({ words }: Statement): string {
+  return textOf(words.slice(1))
 }
 
 /**

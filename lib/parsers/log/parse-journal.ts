@@ -1,11 +1,10 @@
 import { type Fields, parseJson } from '../host/json.ts'
-import { withoutEchoes } from './echoes.ts'
 import type { LogLine } from './event.ts'
+import { readTag } from './formats/entry.ts'
 import { readJournalValue } from './formats/fields.ts'
 import { withoutConsoleStamp } from './formats/stamp.ts'
-import { readTag } from './formats/tags.ts'
 import { isLossNotice } from './lost-lines.ts'
-import { longestText } from './parse-text.ts'
+import { longestText, withoutEchoes } from './parse-text.ts'
 
 /** The fields that parseJournal reads. */
 export const journalFields = 'MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT'

@@ -1,10 +1,8 @@
 import { isFuture, type LogClock } from './clock.ts'
-import { withoutEchoes } from './echoes.ts'
 import type { LogLine } from './event.ts'
-import type { LogEntry, Row } from './formats/entry.ts'
+import { type LogEntry, type Row, readTag } from './formats/entry.ts'
 import { readRows } from './formats/rows.ts'
 import { readStamp } from './formats/stamp.ts'
-import { readTag } from './formats/tags.ts'
 import {
   beginsLikeKeepalived,
   containsLine,
@@ -16,7 +14,6 @@ import {
   isMixedUp,
 } from './formats/traces.ts'
 import { isLossNotice } from './lost-lines.ts'
-import { readRepeats } from './repeats.ts'
 
 export interface ParsedText {
   /** Lines of keepalived, of the kernel, of systemd about keepalived, and about dropped messages, oldest first. */
@@ -128,6 +125,24 @@ function collect(
   return { lines: dated, begins, unclear, strangers, ends: last?.time() }
 }
 
+/** rsyslog on Ubuntu joins equal messages. */
+const repeated = /^message repeated (\d{1,9}) times: \[ ?(.*)\]$/
+/** Other syslog daemons write this after the first of the equal messages. */
+const repeatedLast = /^(?:\S{1,255} )?(?:--- )?last message repeated (\d{1,9}) times?\b/
+
+/** The line that an entry stands for, and how often. */
+function readRepeats(
+  entry: LogEntry | undefined,
+  line: LogLine | undefined,
+  previous: LogLine | undefined,
+): { readonly line: LogLine | undefined; readonly times: number } {
+  const again = previous && repeatedLast.exec(entry?.text ?? '')
+  if (again) return { line: { ...previous, time: entry?.time() }, times: Number(again[1]) }
+  const joined = line && repeated.exec(line.text)
+  if (joined) return { line: { ...line, text: joined[2] ?? '' }, times: Number(joined[1]) }
+  return { line, times: 1 }
+}
+
 function pickEarlier(one: number | undefined, other: number | undefined): number | undefined {
   return one === undefined || other === undefined ? (one ?? other) : Math.min(one, other)
 }
@@ -192,4 +207,15 @@ function putInOrder({ lines, begins, ends, unclear }: Collected): ParsedText {
     unclear: unclear && { ...unclear, until: undefined },
     isReversed: true,
   }
+}
+
+/**
+ * With --log-console, keepalived also prints what it sends to syslog, and systemd logs both.
+ * @param printed the lines from its console
+ */
+export function withoutEchoes(lines: readonly LogLine[], printed: ReadonlySet<LogLine>): readonly LogLine[] {
+  if (printed.size === 0 || printed.size === lines.length) return lines
+  const keyOf = ({ time = 0, text }: LogLine, shift = 0) => `${Math.trunc(time / 1000) + shift} ${text}`
+  const logged = new Set(lines.flatMap(line => (printed.has(line) ? [] : keyOf(line))))
+  return lines.filter(line => !printed.has(line) || ![-1, 0, 1].some(shift => logged.has(keyOf(line, shift))))
 }

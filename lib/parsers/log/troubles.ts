@@ -9,10 +9,18 @@ import { configTroubles } from './config-troubles.ts'
 import type { LogLine, Trouble } from './event.ts'
 import { followCourse, type Present } from './fault-duration.ts'
 import { faultTroubles } from './fault-troubles.ts'
-import { addLine, type Bundle, describe, isExplained, subjectOf, type TroubleMatch } from './group-lines.ts'
+import {
+  addLine,
+  type Bundle,
+  describe,
+  findMaster,
+  isExplained,
+  refresh,
+  subjectOf,
+  type TroubleMatch,
+} from './group-lines.ts'
 import { hmacTroubles } from './hmac-troubles.ts'
 import { kernelTroubles } from './kernel-troubles.ts'
-import { findMaster, refresh } from './masters.ts'
 import { processTroubles } from './process-troubles.ts'
 import { rejectionTroubles } from './rejection-troubles.ts'
 import { readSign } from './signs.ts'

@@ -1,5 +1,5 @@
 import { nearest } from '../../../core/nearest.ts'
-import { indexKeywords } from '../keyword-index.ts'
+import { indexKeywords } from '../keyword.ts'
 import { rootKeywords } from '../keywords/root.ts'
 
 let keywords: ReadonlyMap<string, unknown> | undefined

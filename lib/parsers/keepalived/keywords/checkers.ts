@@ -2,7 +2,7 @@ import type { Keyword, Keywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
-import { check, checkLinkLocal } from '../virtual-server/checker.ts'
+import { bindInterface, bindTo, check, checkLinkLocal, connectIp } from '../virtual-server/checker.ts'
 import {
   bfdName,
   closeBfd,
@@ -26,7 +26,6 @@ import {
   trackedFile,
   type UrlDraft,
 } from '../virtual-server/checks.ts'
-import { bindInterface, bindTo, connectIp } from '../virtual-server/connection.ts'
 import type { CheckerDraft, RealServerDraft, TimingDraft } from '../virtual-server/draft.ts'
 
 /**

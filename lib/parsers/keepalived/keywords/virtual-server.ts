@@ -1,9 +1,18 @@
 import type { BlockDraft, Keywords, RootKeywords, Value } from '../keyword.ts'
 import { block } from '../reader.ts'
+import type { Statement } from '../tree.ts'
 import { flag, onOff, shortName, single, text, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
-import { forwarding, hashFlag, persistence, protocol, scheduler } from '../virtual-server/balance.ts'
+import {
+  forwarding,
+  granularity,
+  hashFlag,
+  persistence,
+  protocol,
+  scheduler,
+  weight,
+} from '../virtual-server/balance.ts'
 import type {
   CheckerWorld,
   RealServerDraft,
@@ -11,14 +20,28 @@ import type {
   VirtualServerDraft,
 } from '../virtual-server/draft.ts'
 import { closeVirtualServer, family } from '../virtual-server/family.ts'
-import { granularity } from '../virtual-server/granularity.ts'
 import { groupEntries } from '../virtual-server/group.ts'
 import { openVirtualServer, refuseVirtualServer } from '../virtual-server/header.ts'
 import { closeRealServer, openRealServer, refuseRealServer } from '../virtual-server/real-server.ts'
 import { sorryInhibit, sorryMethod, sorryServer } from '../virtual-server/sorry.ts'
-import { openSsl, tlsFile } from '../virtual-server/ssl.ts'
-import { weight } from '../virtual-server/weight.ts'
 import { checkerKeywords, connectTimeout, intervals } from './checkers.ts'
+
+/**
+ * Reports a repeated SSL block, or a repeated line in it. keepalived logs that it uses the last one: check_parser.c.
+ */
+function reportSecond({ taken, report }: BlockDraft, { keyword, words }: Statement): void {
+  const first = taken.get(keyword)?.words[0].mark
+  if (first === undefined) return
+  const text = `${keyword} is set twice: keepalived uses the second one (SSL)`
+  report('second-ssl', words[0].mark, text, 'Remove one of the two', { mark: first, text: 'the first one' })
+}
+
+function openSsl(world: CheckerWorld, statement: Statement): BlockDraft {
+  reportSecond(world, statement)
+  return { owner: 'SSL', taken: new Map(), report: world.report }
+}
+
+const tlsFile: Value<BlockDraft> = { expected: 'a word', take: reportSecond }
 
 const tls: Keywords<BlockDraft> = {
   password: { missing: 'ignored', repeated: 'all', value: tlsFile },

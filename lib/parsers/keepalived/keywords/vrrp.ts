@@ -6,21 +6,21 @@ import { notify } from '../values/scripts.ts'
 import { excludedAddresses, virtualAddresses } from '../vrrp/address-line.ts'
 import type { GroupDraft, HmacDraft, InstanceDraft, World } from '../vrrp/draft.ts'
 import { members, openGroup } from '../vrrp/group.ts'
-import { hmacMode, openHmac } from '../vrrp/hmac.ts'
-import { hmacKey } from '../vrrp/hmac-key.ts'
-import { closeInstance, openInstance } from '../vrrp/instance.ts'
-import { refuseSecondGroup, refuseUnnamed } from '../vrrp/refuse.ts'
-import { routes, rules } from '../vrrp/route.ts'
+import { hmacKey, hmacMode, openHmac } from '../vrrp/hmac.ts'
 import {
   authPass,
+  closeInstance,
   device,
   expiredTimer,
   nativeIpv6,
+  openInstance,
   state,
   strictly,
   syncDaemon,
   version,
-} from '../vrrp/settings.ts'
+} from '../vrrp/instance.ts'
+import { refuseSecondGroup, refuseUnnamed } from '../vrrp/refuse.ts'
+import { routes, rules } from '../vrrp/route.ts'
 import {
   closeGarpGroup,
   closeTrackGroup,

@@ -136,3 +136,23 @@ export function splitAtBrace(line: TextLine): { line: TextLine; rest: TextLine |
   const rest = cut < line.text.length ? trimEnd(sliceLine(line, cut)) : undefined
   return { line: trimEnd(sliceLine(line, 0, cut)), rest: rest?.text === '' ? undefined : rest }
 }
+
+export interface WordLine {
+  readonly text: TextLine
+  readonly words: readonly Word[]
+  readonly unmatched: boolean
+}
+
+/**
+ * Returns the lines as keepalived's children read them. They read the parent's output, and remove comments a
+ * second time.
+ */
+export function reread(lines: readonly WordLine[], changes: Changes): WordLine[] {
+  return lines.map(line =>
+    /[!#\\]/.test(line.text.text) ? toWords(decomment(line.text, changes).line) : line,
+  )
+}
+
+export function toWords(text: TextLine): WordLine {
+  return { text, ...splitWords(text) }
+}

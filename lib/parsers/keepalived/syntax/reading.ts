@@ -7,9 +7,8 @@ import type { ParserRule } from '../rules.ts'
 import type { Block, Process, Statement, Word } from '../tree.ts'
 import { changes, isNewer, noteSince } from '../version.ts'
 import { describeLaterKeyword, mayBeLaterKeyword } from './later-keywords.ts'
-import { unmatchedQuote } from './lex.ts'
+import { unmatchedQuote, type WordLine } from './lex.ts'
 import { markOf, type TextLine } from './text-line.ts'
-import type { WordLine } from './word-line.ts'
 
 export interface Remark {
   readonly at: number

@@ -1,8 +1,8 @@
 import { fix } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
-import type { RootKeywords } from '../keyword.ts'
-import { indexKeywords } from '../keyword-index.ts'
+import { indexKeywords, type KeywordBlocks, type RootKeywords } from '../keyword.ts'
 import { identifyDiagnostic, keepFirst, mergeDiagnostics } from '../merge.ts'
+import { type Statement, textOf } from '../tree.ts'
 import { describeOddBrace, describeStrayBrace, findUnclosedBlocks, findUnopenedBlocks } from './braces.ts'
 import { addNote, toDiagnostic } from './cause.ts'
 import {
@@ -13,7 +13,6 @@ import {
   isDisplaced,
 } from './misplaced-keywords.ts'
 import type { Reading, Stranger } from './reading.ts'
-import { isRedundant } from './redundant-lines.ts'
 import type { TextLine } from './text-line.ts'
 
 /**
@@ -77,4 +76,29 @@ function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
   if (diagnostic.rule !== 'extra-brace') return diagnostic
   const text = 'this closing brace ends no block: keepalived ignores it'
   return { rule: 'no-effect', text, mark: diagnostic.mark, hint: [fix('Remove it')] }
+}
+
+/**
+ * True if a line is in the wrong block, but each block that it may be meant for has the same line. These are the blocks
+ * that know its keyword, within the nearest enclosing block that has any.
+ */
+function isRedundant(stranger: Stranger, places: KeywordBlocks, readings: readonly Reading[]): boolean {
+  const homes: readonly string[] = places.get(stranger.word.text) ?? []
+  if (homes.length === 0) return false
+  const listHomes = (statements: readonly Statement[]): Statement[] =>
+    statements.flatMap(each =>
+      homes.includes(each.keyword) ? [each] : listHomes(each.block?.statements ?? []),
+    )
+  const scopes = [
+    ...stranger.path.toReversed().map(each => [each]),
+    readings.flatMap(each => each.statements),
+  ]
+  const meant: Statement[] | undefined = scopes
+    .values()
+    .map(listHomes)
+    .find(({ length }) => length > 0)
+  const line: string = textOf(stranger.words)
+  const hasLine = ({ block }: Statement): boolean =>
+    block?.statements.some(({ words }) => textOf(words) === line) === true
+  return meant?.every(hasLine) === true
 }

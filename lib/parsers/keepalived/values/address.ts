@@ -91,3 +91,8 @@ export function fromBits(bits: bigint, family: 4 | 6): string {
   const text = family === 4 ? groups.join('.') : groups.map(group => group.toString(16)).join(':')
   return parseAddress(text)?.text ?? text
 }
+
+/** fe80::/10 */
+export function isLinkLocal(address: string): boolean {
+  return /^fe[89ab][0-9a-f]:/.test(address)
+}

@@ -1,5 +1,6 @@
 import type { Mark } from '../../../core/mark.ts'
 import type { Sourced, VrrpInstance } from '../model.ts'
+import { isLinkLocal } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 
 /** The priority of an instance that owns its addresses. */
@@ -143,5 +144,36 @@ export function checkNeeds({ draft, priority }: Completing, nopreempt: Mark | un
   if (ignoresAdverts?.value === true && priority !== owner) {
     const text = `owner_ignore_adverts needs priority 255: keepalived ignores it (${name})`
     report('no-effect', ignoresAdverts.mark, text, 'Remove the line')
+  }
+}
+
+/** The only value that strict mode allows for each keyword. */
+const strictValues: Readonly<Record<string, number>> = {
+  garp_lower_prio_repeat: 0,
+  garp_lower_prio_delay: 0,
+  lower_prio_no_advert: 1,
+  higher_prio_send_advert: 0,
+  down_timer_adverts: 3,
+}
+
+/**
+ * Reports settings that keepalived ignores in strict mode (vrrp_strict, strict_mode), like vrrp_complete_instance() of
+ * its vrrp.c.
+ */
+export function checkStrict({ draft, priority, version }: Completing): void {
+  const { owner, report, vips, accept, vmacAddress, transmitBase } = draft
+  const undo = (mark: Mark, what: string) => {
+    const text = `strict mode does not allow ${what}: keepalived ignores it (${owner})`
+    report('strict-conflict', mark, text, 'Remove it, or strict mode')
+  }
+  for (const [keyword, { value, mark }] of draft.strictly)
+    if (strictValues[keyword] !== value) undo(mark, keyword)
+  if (vmacAddress !== undefined) undo(vmacAddress, 'a MAC address')
+  if (accept?.value === true && priority !== 255 && version === 2) undo(accept.mark, 'accept')
+  if (draft.vmac !== undefined && transmitBase !== undefined) undo(transmitBase.mark, 'vmac_xmit_base')
+  const [first] = vips
+  if (draft.family === 6 && draft.peers.length === 0 && first !== undefined && !isLinkLocal(first.address)) {
+    const text = `strict mode needs a link-local address as the first VIP (${owner})`
+    report('strict-conflict', first.mark, text, 'Put an address from fe80::/10 before it')
   }
 }

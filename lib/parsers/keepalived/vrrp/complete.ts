@@ -2,6 +2,7 @@ import type { GlobalModel, Hmac, Vip, VrrpInstance } from '../model.ts'
 import {
   type Completing,
   checkNeeds,
+  checkStrict,
   clearAhMaster,
   completeAuthentication,
   completeDrops,
@@ -11,11 +12,10 @@ import {
   completeVersion,
   owner,
 } from './complete-setting.ts'
-import { checkVmac } from './complete-vmac.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
 import { completeHmac } from './hmac.ts'
-import { checkStrict } from './strict.ts'
 import { toTrackedInterface, toTrackedScript } from './track.ts'
+import { checkVmac } from './vmac.ts'
 
 /**
  * Completes an instance after everything is read, in the order of vrrp_complete_instance() in keepalived's vrrp.c.
@@ -33,7 +33,7 @@ export function completeInstance(draft: InstanceDraft, global: GlobalModel): Vrr
   const authentication = completeAuthentication(completing)
   const isUnicast = draft.peers.length > 0
   checkUnicast(draft, isUnicast)
-  if (strict) checkStrict(draft, priority.value, version.value)
+  if (strict) checkStrict(completing)
   const master = clearAhMaster(completing, authentication?.type, state)
   const nopreempt = completePreemption(completing, master.value)
   checkNeeds(completing, nopreempt)

@@ -118,3 +118,12 @@ export function checkDoubleTracks({ owner, tracks, report }: InstanceDraft, { gr
     report('track-option', mark, text, 'Remove it from one of the two')
   }
 }
+
+/** keepalived always tracks the interface of an instance, so it ignores a track_interface line for it. */
+export function checkOwnInterface({ owner, report, tracks, interface: own }: InstanceDraft): void {
+  for (const { name, mark } of tracks.interface) {
+    if (name !== own?.value) continue
+    const text = `track_interface ${name} is the instance's own interface: keepalived ignores it (${owner})`
+    report('no-effect', mark, text, 'Remove it: keepalived tracks it anyway')
+  }
+}

@@ -1,9 +1,9 @@
 import type { GlobalModel, Vip, VrrpInstance } from '../model.ts'
 import { nameOf, type Report } from '../report.ts'
+import { isLinkLocal } from '../values/address.ts'
 import { noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
-import { isLinkLocal } from './strict.ts'
 
 /** Reports problems of one instance that keepalived does not report. */
 export function lintInstance(draft: InstanceDraft, isStrict: boolean): void {

@@ -1,6 +1,7 @@
 /** use_vmac and use_ipvlan give an instance a separate interface. From vrrp_parser.c of keepalived. */
 
 import { countBytes } from '../../../core/bytes.ts'
+import type { Mark } from '../../../core/mark.ts'
 import type { Value } from '../keyword.ts'
 import { quoted } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
@@ -8,7 +9,7 @@ import type { Word } from '../tree.ts'
 import { oneWord, refuseWord } from '../value.ts'
 import { parsePlain } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
-import { isInterfaceName } from './settings.ts'
+import { isInterfaceName } from './instance.ts'
 
 const types = ['bridge', 'private', 'vepa']
 
@@ -107,5 +108,34 @@ function takeName(word: Word, draft: InstanceDraft, isValid: boolean): void {
   else {
     vmacNames.set(word.text, draft.owner)
     draft.vmacName = word.text
+  }
+}
+
+/**
+ * Checks use_vmac and use_ipvlan after the whole instance is read, like vrrp_complete_instance() of keepalived's
+ * vrrp.c.
+ */
+export function checkVmac(draft: InstanceDraft, family: 4 | 6): void {
+  const { owner, report, vmac, ipvlan, promoteSecondaries, transmitBase } = draft
+  const conflict = (mark: Mark, text: string, hint = 'Remove the line') =>
+    report('vmac-conflict', mark, `${text} (${owner})`, hint)
+  if ((vmac ?? ipvlan) !== undefined && promoteSecondaries !== undefined)
+    conflict(promoteSecondaries.mark, 'promote_secondaries is always on with a vmac: keepalived ignores it')
+  if (ipvlan !== undefined && family === 4 && draft.ipvlanAddress === undefined) {
+    const text = `use_ipvlan has no source address: the instance stays in FAULT (${owner})`
+    report('ipvlan-without-source', ipvlan.mark, text, 'Write the address after use_ipvlan')
+  }
+  if (transmitBase !== undefined && vmac === undefined)
+    conflict(transmitBase.mark, 'vmac_xmit_base needs use_vmac: keepalived ignores it')
+  for (const { vmac: hasOwn, device, mark, address, family: own } of [...draft.vips, ...draft.excluded]) {
+    if (!hasOwn) continue
+    const isOnInterface = device === undefined || device.value === draft.interface?.value
+    const what = isOnInterface && own === family ? vmac && 'use_vmac' : draft.vmacForAll && 'use_vmac_addr'
+    if (what)
+      conflict(
+        mark,
+        `use_vmac of ${address} is not needed beside ${what} of the instance`,
+        'Remove it from the address',
+      )
   }
 }

@@ -9,12 +9,12 @@ import type { Tree } from '../tree.ts'
 import { readInt } from '../values/numbers.ts'
 import { addCandidates } from './candidate.ts'
 import { completeInstance } from './complete.ts'
-import { checkOwnInterface } from './complete-vmac.ts'
 import { readDefaults } from './conduct.ts'
 import {
   checkDoubleTracks,
   checkGroupProcesses,
   checkGroupWeights,
+  checkOwnInterface,
   checkRouterIds,
   checkWeights,
 } from './conflict.ts'

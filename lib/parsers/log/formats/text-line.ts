@@ -1,7 +1,6 @@
 import type { LogClock } from '../clock.ts'
-import { type LogEntry, readPid, readPriority } from './entry.ts'
+import { type LogEntry, readPid, readPriority, readTag } from './entry.ts'
 import { readStamp, type Stamped, withoutConsoleStamp } from './stamp.ts'
-import { readTag } from './tags.ts'
 
 /**
  * `Keepalived_vrrp[31]: …`. Before it may be the time of `logread -t`, a host, and the facility and priority of BusyBox.
