@@ -63,7 +63,6 @@ export function nameOf(text: string): string {
   return shorten(clean(text), 60)
 }
 
-/** Puts a word in quotes, safe and short enough for a message. */
 export function quoted({ text }: Word): string {
   return `'${nameOf(text)}'`
 }

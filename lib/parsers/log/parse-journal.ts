@@ -9,27 +9,23 @@ import { longestText, withoutEchoes } from './parse-text.ts'
 /** The fields that parseJournal reads. */
 export const journalFields = 'MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT'
 
-interface JournalEntry {
-  readonly line: LogLine
-  /** From stdout or stderr: with --log-console, keepalived also writes there what it sends to syslog. */
-  readonly isEcho: boolean
-}
-
 /**
  * Reads the output of `journalctl -r -o json`: one object per line, newest first. Ignores incomplete lines, and messages
  * that are too large for journalctl (null).
  * @returns oldest first
  */
 export function parseJournal(stdout: string): readonly LogLine[] {
-  const entries = stdout
-    .split('\n')
-    .flatMap(row => readEntry(row) ?? [])
-    .reverse()
-  const printed = new Set(entries.flatMap(({ line, isEcho }) => (isEcho ? line : [])))
-  return withoutEchoes(
-    entries.map(({ line }) => line),
-    printed,
-  )
+  const lines: LogLine[] = []
+  const printed = new Set<LogLine>()
+  for (const row of stdout.split('\n').reverse()) {
+    const fields = readFields(row)
+    const line = fields && readLine(fields)
+    if (line === undefined) continue
+    lines.push(line)
+    // With --log-console, keepalived also writes to stdout or stderr what it sends to syslog.
+    if (fields?._TRANSPORT === 'stdout') printed.add(line)
+  }
+  return withoutEchoes(lines, printed)
 }
 
 /** Whether each row of that output is an entry with a time, or a remark of journalctl. */
@@ -55,9 +51,7 @@ export function findOldest(stdout: string): JournalPlace | undefined {
   return time > 0 ? { cursor: String(fields?.__CURSOR), time } : undefined
 }
 
-function readEntry(row: string): JournalEntry | undefined {
-  const fields = readFields(row)
-  if (fields === undefined) return undefined
+function readLine(fields: Fields): LogLine | undefined {
   const text = readJournalValue(fields.MESSAGE)
   if (text === undefined) return undefined
   const source = sourceOf(fields, text)
@@ -66,15 +60,12 @@ function readEntry(row: string): JournalEntry | undefined {
   // The runtime of a container gives everything on stderr the priority err.
   const isPrinted = withoutConsoleStamp(text) !== text
   return {
-    line: {
-      time: Number.isFinite(time) && time > 0 ? Math.trunc(time) : undefined,
-      source,
-      pid: readNumber(fields.SYSLOG_PID) ?? readNumber(fields._PID),
-      ...readTag(String(fields.SYSLOG_IDENTIFIER)),
-      priority: isPrinted ? undefined : readNumber(fields.PRIORITY),
-      text: withoutConsoleStamp(text).slice(0, longestText).trimEnd(),
-    },
-    isEcho: fields._TRANSPORT === 'stdout',
+    time: Number.isFinite(time) && time > 0 ? Math.trunc(time) : undefined,
+    source,
+    pid: readNumber(fields.SYSLOG_PID) ?? readNumber(fields._PID),
+    ...readTag(String(fields.SYSLOG_IDENTIFIER)),
+    priority: isPrinted ? undefined : readNumber(fields.PRIORITY),
+    text: withoutConsoleStamp(text).slice(0, longestText).trimEnd(),
   }
 }
 

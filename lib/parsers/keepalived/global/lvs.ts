@@ -132,12 +132,8 @@ export const timeouts: Value<GlobalDraft> = {
     const words = statement.words.slice(1)
     if (words.length < 2) {
       const text = 'lvs_timeouts has no value: keepalived ignores this line'
-      report(
-        'sync-daemon-option',
-        valueMark(statement),
-        text,
-        'Write: lvs_timeouts tcp 900 tcpfin 120 udp 300',
-      )
+      const hint = 'Write: lvs_timeouts tcp 900 tcpfin 120 udp 300'
+      report('sync-daemon-option', valueMark(statement), text, hint)
       return
     }
     for (let at = 0; at < words.length; at++) {

@@ -160,12 +160,8 @@ export const includeCheck: Value<GlobalDraft> = {
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word !== undefined && !includeChecks.includes(word.text.replace(/^[+-]/, ''))) {
       const text = `keepalived does not know ${quoted(word)} and ignores it (${keyword})`
-      draft.report(
-        'global-value',
-        word.mark,
-        text,
-        `Write one of ${includeChecks.join(', ')}, or nothing for all`,
-      )
+      const hint = `Write one of ${includeChecks.join(', ')}, or nothing for all`
+      draft.report('global-value', word.mark, text, hint)
     }
     for (const each of others) {
       const text = `keepalived takes one word and ignores ${quoted(each)} (${keyword})`

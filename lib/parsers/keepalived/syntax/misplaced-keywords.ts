@@ -67,7 +67,6 @@ export function describeUnknownKeyword(stranger: Stranger, places: KeywordBlocks
   }
 }
 
-/** Reports a line in the wrong block that the right block has too. */
 export function describeRedundantLine({ word, path }: Stranger): Diagnostic {
   return {
     rule: 'no-effect',

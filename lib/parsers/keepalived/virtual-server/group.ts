@@ -48,12 +48,8 @@ function keepFirstFamily(entries: readonly GroupEntry[], owner: Owner): GroupEnt
   return entries.filter(entry => {
     if (entry.kind === 'fwmark' || entry.family === family) return true
     const text = `keepalived ignores the entry ${quote(entry.name)}: a group cannot mix IPv4 and IPv6 ${noteSince('mixesFamilies')}${inBlock(owner)}`
-    owner.report(
-      'invalid-group-entry',
-      entry.mark,
-      text,
-      'Write one group and one virtual_server for each family',
-    )
+    const hint = 'Write one group and one virtual_server for each family'
+    owner.report('invalid-group-entry', entry.mark, text, hint)
     return false
   })
 }
@@ -77,12 +73,8 @@ function readEntry([word, value, ...extra]: readonly Word[], owner: Owner): Grou
   if ('problem' in range) return refuseEntry(owner, word, name, isCut ? misread : range.problem)
   if (isCut) {
     const text = `keepalived misreads the entry ${quote(name)}: ${misread}${inBlock(owner)}`
-    owner.report(
-      'invalid-group-entry',
-      word.mark,
-      text,
-      'Write a range such as 192.0.2.10-20, or each address',
-    )
+    const hint = 'Write a range such as 192.0.2.10-20, or each address'
+    owner.report('invalid-group-entry', word.mark, text, hint)
   }
   return { kind: 'address', family: place.family, ...range, port: place.port, name, mark: word.mark }
 }

@@ -17,12 +17,8 @@ export function reportDoubts(draft: VirtualServerDraft, made: Omit<VirtualServer
   const isLost = granularity !== undefined && made.persistence?.granularity !== granularity
   if (draft.group !== undefined && isLost) {
     const text = `persistence_granularity has no effect with a group: keepalived tells clients apart by their whole address (${owner})`
-    report(
-      'idle-granularity',
-      draft.mark,
-      text,
-      'Write a virtual_server for each address instead of the group',
-    )
+    const hint = 'Write a virtual_server for each address instead of the group'
+    report('idle-granularity', draft.mark, text, hint)
   }
 }
 
@@ -80,12 +76,8 @@ function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): 
   if (longest <= patience) return
   const minutes = Math.round(longest / 60)
   const text = `a real server that fails gets clients for up to ${minutes} minutes, because its health check runs too rarely (${draft.owner})`
-  draft.report(
-    'slow-check',
-    draft.delayLoop?.mark ?? draft.mark,
-    text,
-    'Write a shorter delay_loop, such as 6',
-  )
+  const hint = 'Write a shorter delay_loop, such as 6'
+  draft.report('slow-check', draft.delayLoop?.mark ?? draft.mark, text, hint)
 }
 
 /** The longest time until keepalived removes a failed real server. */
@@ -106,11 +98,7 @@ function reportServer(
     // A check uses the port of the real_server line, not the port that keepalived adds later.
     if (check.port !== 0 || check.type === 'PING_CHECK') continue
     const text = `${check.type} has no port to connect to: it always fails (${owner})`
-    draft.report(
-      'portless-check',
-      check.mark,
-      text,
-      'Add connect_port to the check, or a port to the real server',
-    )
+    const hint = 'Add connect_port to the check, or a port to the real server'
+    draft.report('portless-check', check.mark, text, hint)
   }
 }

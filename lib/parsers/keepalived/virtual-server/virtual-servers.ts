@@ -12,7 +12,6 @@ import { finishVirtualServer } from './finish.ts'
 import { reportDoubts } from './lint.ts'
 import { findTargets, isByMark, type MarkPool, stretchOf } from './target.ts'
 
-/** The part of the configuration that keepalived's checker process uses. */
 export interface VirtualServers {
   /** The virtual servers that keepalived adds to the kernel, in the order of their blocks. Duplicates are merged. */
   readonly virtualServers: readonly VirtualServer[]

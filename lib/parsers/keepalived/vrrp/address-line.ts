@@ -9,7 +9,6 @@ import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { type ChangeName, noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
 
-/** Collects the parts of a line in virtual_ipaddress or static_ipaddress. */
 interface LineDraft {
   readonly report: Report
   /** The address as written, in quotes. */

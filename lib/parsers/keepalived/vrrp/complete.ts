@@ -111,12 +111,8 @@ function checkVips({ draft, version, family, strict }: Completing, hmac: Hmac | 
   const extra = vips[most]
   if (extra === undefined) return
   const text = `${name} has ${vips.length} VIPs, but an advert has room for ${most}: keepalived binds the others without announcing them`
-  report(
-    'too-many-vips',
-    extra.mark,
-    text,
-    'Put the others into virtual_ipaddress_excluded, on every director',
-  )
+  const hint = 'Put the others into virtual_ipaddress_excluded, on every director'
+  report('too-many-vips', extra.mark, text, hint)
 }
 
 function checkUnicast(draft: InstanceDraft, isUnicast: boolean): void {

@@ -102,12 +102,8 @@ function reportWeights(
   for (const { name, weight, mark } of tracks[kind]) {
     if (weight === 0) continue
     const text = `${kind} ${nameOf(name)} is tracked with weight ${weight}: ${effectOf(weight)} (${owner})`
-    report(
-      'track-weight-ignored',
-      mark,
-      text,
-      `Use weight 0 for ${nameOf(name)} on all directors, or ${otherWay}`,
-    )
+    const hint = `Use weight 0 for ${nameOf(name)} on all directors, or ${otherWay}`
+    report('track-weight-ignored', mark, text, hint)
   }
 }
 

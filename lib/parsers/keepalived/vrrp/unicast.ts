@@ -53,12 +53,8 @@ export const multicastGroup = oneWord<InstanceDraft>(
     }
     const what = family === 6 ? 'link-local multicast address' : 'multicast address'
     const text = `${keyword} ${quoted(word)} is not a ${what}: keepalived ignores it${inBlock(draft)}`
-    draft.report(
-      'vrrp-address',
-      word.mark,
-      text,
-      `Write: ${keyword} ${family === 6 ? 'ff02::12' : '224.0.0.18'}`,
-    )
+    const hint = `Write: ${keyword} ${family === 6 ? 'ff02::12' : '224.0.0.18'}`
+    draft.report('vrrp-address', word.mark, text, hint)
   },
 )
 
