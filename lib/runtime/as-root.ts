@@ -13,13 +13,9 @@ export async function runAsRoot(
   signal: Signal,
 ): Promise<Result | undefined> {
   if (process.getuid?.() === 0 || !process.getBuiltinModule('node:sea').isSea()) return undefined
-  const deadline = startDeadline(seconds, signal)
-  try {
-    const run = await runSudo(['-n', process.execPath, check, ...words], deadline, 'the agent')
-    if (!run.ok || run.value.stdout === '') return undefined
-    const exitCode = ([0, 1, 2, 3] as const).find(each => each === run.value.exitCode)
-    return exitCode === undefined ? undefined : { exitCode, stdout: run.value.stdout }
-  } finally {
-    deadline.stop()
-  }
+  using deadline = startDeadline(seconds, signal)
+  const run = await runSudo(['-n', process.execPath, check, ...words], deadline, 'the agent')
+  if (!run.ok || run.value.stdout === '') return undefined
+  const exitCode = ([0, 1, 2, 3] as const).find(each => each === run.value.exitCode)
+  return exitCode === undefined ? undefined : { exitCode, stdout: run.value.stdout }
 }

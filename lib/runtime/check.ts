@@ -54,7 +54,6 @@ export interface Mode<T extends Table, Facts> {
 /** A mode without its types. */
 export type AnyMode = Mode<Table, unknown>
 
-/** A check, as data and functions. */
 export interface Check {
   readonly name: string
   /** The word before the state on the first line. */

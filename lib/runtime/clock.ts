@@ -3,8 +3,8 @@ import { readLostTime, watchLostTime } from '../probe/lost-time.ts'
 import { starvedMs } from '../probe/overload.ts'
 import { type Signal, Switch } from '../probe/signal.ts'
 
-/** A running deadline. Its timer keeps the process alive until `stop` is called. */
-export interface RunningDeadline extends Deadline {
+/** A running deadline. Its timer keeps the process alive until `stop` is called, or `using` ends it. */
+export interface RunningDeadline extends Deadline, Disposable {
   /** Resolves `graceMs` after the deadline: the probes can report it themselves before. */
   readonly overdue: Promise<void>
   stop(): void
@@ -47,6 +47,13 @@ export function startDeadline(seconds: number, outer: Signal, isHurried = false)
     // Timers fire first, although answers may have been waiting for seconds.
     else setImmediate(() => signal.aborted || expire())
   }
+  const stop = (): void => {
+    // Ends all programs and connections that still run.
+    signal.abort()
+    for (const timer of timers) clearTimeout(timer)
+    outer.removeEventListener('abort', expire)
+    stopWatching()
+  }
   timers.push(setTimeout(decide, seconds * 1000))
   if (outer.aborted) expire()
   outer.addEventListener('abort', expire)
@@ -58,12 +65,7 @@ export function startDeadline(seconds: number, outer: Signal, isHurried = false)
     lost: () => readLostTime() - origin,
     today: () => Date.now(),
     overdue: promise,
-    stop: () => {
-      // Ends all programs and connections that still run.
-      signal.abort()
-      for (const timer of timers) clearTimeout(timer)
-      outer.removeEventListener('abort', expire)
-      stopWatching()
-    },
+    stop,
+    [Symbol.dispose]: stop,
   }
 }

@@ -5,7 +5,7 @@ import type { Probes } from '../probe/probes.ts'
 import { graceMs } from './clock.ts'
 
 /** Watches a check that has a process for itself. */
-export interface Watch {
+export interface Watchdog {
   readonly probes: Probes
   /** The code after `await resume()` is watched, until it waits for the world again. */
   resume(): Promise<void>
@@ -31,7 +31,7 @@ export function watchComputing(
   deadline: Deadline,
   isSlow: boolean,
   giveUp: () => never,
-): Watch {
+): Watchdog {
   let bytes = 0
   let connections = 0
   let isWatched = false

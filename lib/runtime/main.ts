@@ -1,15 +1,13 @@
 import { fstatSync } from 'node:fs'
-import { renderLine } from '../core/render.ts'
 import { splitWords } from '../core/shell-word.ts'
 import { newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
-import { exitCodes } from '../core/state.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
 import { Switch } from '../probe/signal.ts'
 import type { Check } from './check.ts'
 import { printResult, stopSignals } from './print.ts'
 import { world } from './real-probes.ts'
-import { type Result, run, type Surroundings } from './run.ts'
+import { type Result, reportUnknown, run, type Surroundings } from './run.ts'
 
 /** How long a reader of stdout may block a check before the rest of the output is dropped, in ms. */
 const checkPatience = 2_000
@@ -84,7 +82,7 @@ export function mayColour(): boolean {
 
 function crashed(error: unknown): Result {
   const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error)
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', `internal error: ${text}`) }
+  return reportUnknown(`internal error: ${text}`)
 }
 
 function finish(result: Result, patience = checkPatience): never {

@@ -4,7 +4,6 @@ import { exitCodes } from '../core/state.ts'
 import { codeOf, explainSystemError } from '../probe/system-error.ts'
 import type { Result } from './run.ts'
 
-/** A write that has failed. */
 interface Unwritten {
   readonly error: unknown
   /** The bytes that were written before. */

@@ -17,7 +17,7 @@ import { commonIdle, commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
 import { describeIdle, type Idle } from './cli/idle.ts'
 import type { Table, Values } from './cli/option.ts'
-import { asksFor, findName, type Given, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
+import { asksFor, findName, type GivenOption, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
 import { watchComputing } from './cpu-watchdog.ts'
 import { withGaps } from './gaps.ts'
@@ -316,7 +316,7 @@ export function applyStates({ check, values }: Call, finding: Finding): Finding 
 }
 
 /** The options of a call as they were written: those of its files, and those on its command line. */
-export function listGiven({ check, mode, argv, fileWords = [] }: Call): readonly Given[] {
+export function listGiven({ check, mode, argv, fileWords = [] }: Call): readonly GivenOption[] {
   const read = textsOf(tableOf(check, mode), [...fileWords, ...argv], mode.positional)
   return read.ok ? read.given : []
 }
@@ -393,9 +393,13 @@ export function present(call: Call, examined: Examined, surroundings?: Surroundi
   return { exitCode, stdout: renderText(finding, style, facts) }
 }
 
-/** The result for an unknown check. */
 export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {
-  const text = `unknown ${noun} ${quote(name)}, ${advise(name, names, 'lvs-checks --help lists them')}`
+  const advice: string = advise(name, names, 'lvs-checks --help lists them')
+  return reportUnknown(`unknown ${noun} ${quote(name)}, ${advice}`)
+}
+
+/** The result if the program itself cannot continue, outside of any check. */
+export function reportUnknown(text: string): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 

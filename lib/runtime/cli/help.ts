@@ -1,21 +1,14 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import type { AnyMode, Check } from '../check.ts'
 import { commonOptionsBeside } from './common.ts'
 import type { Option, Table } from './option.ts'
 
 const width = 79
 
-/** The parts of a mode that its help shows. */
-interface ManualMode {
-  readonly flag?: string
-  readonly options: Table
-  readonly examples: readonly { readonly argv: readonly string[]; readonly about: string }[]
-}
+type ManualMode = Pick<AnyMode, 'flag' | 'options' | 'examples'>
 
 /** The parts of a check that its help shows. */
-export interface Manual {
-  readonly name: string
-  readonly summary: string
-  readonly rules: Readonly<Record<string, { readonly state: string; readonly when: string }>>
+export interface Manual extends Pick<Check, 'name' | 'summary' | 'rules'> {
   readonly modes: readonly ManualMode[]
 }
 
@@ -88,7 +81,6 @@ function renderExamples({ name }: Manual, examples: ManualMode['examples']): str
   ])
 }
 
-/** Renders the selected options of all modes, and the common ones. */
 function renderOptions({ modes }: Manual, select: (table: Table) => Table): string[] {
   return [
     ...modes.flatMap(mode => renderSections(select(mode.options), labelMode(modes, mode))),
@@ -110,16 +102,12 @@ const exitHelp =
 
 /** Renders options under their headings. */
 export function renderSections(table: Table, suffix: string): string[] {
-  const sections = new Set(Object.values(table).map(option => option.section ?? 'Options'))
-  const lines: string[] = []
-  for (const section of sections) {
-    lines.push('', section + suffix)
-    for (const [name, option] of Object.entries(table)) {
-      if ((option.section ?? 'Options') === section)
-        lines.push(...columns(`  ${usageOf(name, option)}`, helpOf(option)))
-    }
-  }
-  return lines
+  const sections = Map.groupBy(Object.entries(table), ([, option]) => option.section ?? 'Options')
+  return [...sections].flatMap(([section, options]) => [
+    '',
+    section + suffix,
+    ...options.flatMap(([name, option]) => columns(`  ${usageOf(name, option)}`, helpOf(option))),
+  ])
 }
 
 /** `-w, --warning=RTA,PL%` */
@@ -148,7 +136,6 @@ export function columns(left: string, right: string, gutter = 30): string[] {
   return [first, ...lines.map(line => ' '.repeat(gutter) + line)]
 }
 
-/** Wraps a text at `limit` columns. */
 export function wrap(text: string, limit: number): string[] {
   const lines: string[] = []
   let line = ''

@@ -11,7 +11,6 @@ import { parseState, type State } from '../../core/state.ts'
 import { guessHost } from '../../core/typed-host.ts'
 import type { Kind } from './option.ts'
 
-/** A whole number from `min` to `max`. */
 export function integer(min: number, max: number, placeholder = 'N', what = 'a whole number'): Kind<number> {
   return {
     placeholder,
@@ -45,7 +44,6 @@ export function range(unit: string, example: string): Kind<Range> {
   }
 }
 
-/** One word of a list. */
 export function choice<T extends string>(...words: readonly T[]): Kind<T> {
   return {
     placeholder: words.join('|'),
@@ -117,12 +115,9 @@ export const endpoint: Kind<Endpoint> = {
   advise: text => adviseHost(text, parseEndpoint),
 }
 
-/** The path of a file. */
 export const file: Kind<string> = {
-  placeholder: 'FILE',
+  ...text('FILE', '/etc/ssl/certs/ca-certificates.crt'),
   expected: 'a file name',
-  example: '/etc/ssl/certs/ca-certificates.crt',
-  parse: value => (value === '' || value.includes('\0') ? undefined : value),
 }
 
 /** A section of an INI file. Both have defaults. */

@@ -4,13 +4,13 @@ import { hidePassword } from '../../core/typed-host.ts'
 import type { Many, Option, Table, Values } from './option.ts'
 import { findSynonym } from './synonyms.ts'
 
-/** The values of a command line, or its first mistake as a sentence. */
-export type Parsed<T extends Table> =
-  | { readonly ok: true; readonly values: Values<T> }
-  | { readonly ok: false; readonly problem: string }
+/** The first mistake of a command line, as a sentence. */
+export type Invalid = { readonly ok: false; readonly problem: string }
+
+export type Parsed<T extends Table> = { readonly ok: true; readonly values: Values<T> } | Invalid
 
 /** An option as the user typed it, with its value as text. */
-export interface Given {
+export interface GivenOption {
   readonly name: string
   /** `-w` or `--warning`, as typed. */
   readonly typed: string
@@ -23,7 +23,7 @@ type WithValue = Exclude<Option, { type: 'flag' | 'count' }>
 class Mistake extends Error {}
 
 /** An empty word that is not the value of an option. `'$ARG1$'` leaves one if the service sets no argument. */
-const emptyWord: Given = { name: '', typed: '', value: '' }
+const emptyWord: GivenOption = { name: '', typed: '', value: '' }
 
 /**
  * Parses the words after the program name. Accepted as getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
@@ -37,7 +37,7 @@ export function parseOptions<T extends Table>(
   positional?: string,
 ): Parsed<T> {
   try {
-    const given: Given[] = resolveEmptyWords(table, scan(table, argv, positional), positional)
+    const given: GivenOption[] = resolveEmptyWords(table, scan(table, argv, positional), positional)
     return { ok: true, values: assign(table, dropFillers(table, given)) }
   } catch (mistake) {
     if (mistake instanceof Mistake) return { ok: false, problem: mistake.message }
@@ -55,9 +55,7 @@ export function textsOf(
   table: Table,
   argv: readonly string[],
   positional?: string,
-):
-  | { readonly ok: true; readonly given: readonly Given[] }
-  | { readonly ok: false; readonly problem: string } {
+): { readonly ok: true; readonly given: readonly GivenOption[] } | Invalid {
   try {
     return { ok: true, given: scan(table, argv, positional).filter(each => each !== emptyWord) }
   } catch (mistake) {
@@ -75,8 +73,8 @@ export function asksFor(table: Table, argv: readonly string[], name: string): bo
   )
 }
 
-function scan(table: Table, argv: readonly string[], positional: string | undefined): Given[] {
-  const given: Given[] = []
+function scan(table: Table, argv: readonly string[], positional: string | undefined): GivenOption[] {
+  const given: GivenOption[] = []
   const words = [...argv]
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--') {
@@ -99,7 +97,7 @@ function hasOddDash(table: Table, word: string): boolean {
   return listFitting(table, name).length > 0 || Object.values(table).some(({ short }) => short === name)
 }
 
-function asPositional(word: string, positional: string | undefined): Given {
+function asPositional(word: string, positional: string | undefined): GivenOption {
   if (word.trim() === '') return emptyWord
   if (positional === undefined) {
     throw new Mistake(`unexpected argument ${quote(word)}, see --help`)
@@ -107,8 +105,12 @@ function asPositional(word: string, positional: string | undefined): Given {
   return { name: positional, typed: `--${positional}`, value: word }
 }
 
-function resolveEmptyWords(table: Table, all: readonly Given[], positional: string = ''): Given[] {
-  const given: Given[] = all.filter(each => each !== emptyWord)
+function resolveEmptyWords(
+  table: Table,
+  all: readonly GivenOption[],
+  positional: string = '',
+): GivenOption[] {
+  const given: GivenOption[] = all.filter(each => each !== emptyWord)
   const isClaimed: boolean =
     given.length < all.length &&
     table[positional]?.claimsEmptyWord === true &&
@@ -117,18 +119,18 @@ function resolveEmptyWords(table: Table, all: readonly Given[], positional: stri
 }
 
 /** Removes the values that only a command definition has put there. */
-function dropFillers(table: Table, all: readonly Given[]): Given[] {
+function dropFillers(table: Table, all: readonly GivenOption[]): GivenOption[] {
   const mayBeEmpty = ({ mayBeEmpty: beside }: Partial<Option> = {}): boolean =>
     beside === true || all.some(({ name }) => name === beside)
-  const given: Given[] = all.filter(({ name, value }) => value !== '' || !mayBeEmpty(table[name]))
-  const givesWay = ({ name, value }: Given): boolean =>
+  const given: GivenOption[] = all.filter(({ name, value }) => value !== '' || !mayBeEmpty(table[name]))
+  const givesWay = ({ name, value }: GivenOption): boolean =>
     table[name]?.mayRepeat !== undefined &&
     given.some(other => other.name === table[name]?.mayRepeat && other.value === value) &&
     given.some(other => other.name === name && other.value !== value)
   return given.filter(each => !givesWay(each))
 }
 
-function scanLong(table: Table, word: string, words: string[]): Given {
+function scanLong(table: Table, word: string, words: string[]): GivenOption {
   const equals = word.indexOf('=')
   const written = equals < 0 ? word.slice(2) : word.slice(2, equals)
   const inline = equals < 0 ? undefined : word.slice(equals + 1)
@@ -178,12 +180,12 @@ function findOldest(table: Table, names: readonly string[]): string[] {
   return names.filter(name => releaseOf(name) === first)
 }
 
-function scanShort(table: Table, word: string, words: string[]): Given[] {
+function scanShort(table: Table, word: string, words: string[]): GivenOption[] {
   // `-ssl` would search for the text `sl`. Only `-help` does what it seems to.
   if (word.length > 3 && word !== '-help' && Object.hasOwn(table, word.slice(1))) {
     throw new Mistake(`unknown option ${quote(word)}, did you mean -${word}?`)
   }
-  const given: Given[] = []
+  const given: GivenOption[] = []
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
     const name = indexTable(table).names.find(each => table[each]?.short === letter)
@@ -226,7 +228,13 @@ function unknownLetter(table: Table, word: string, letter: string): string {
  * Takes the value of an option: attached, or the next word, even if that begins with `-`. minimist would read the
  * value in `-w -5:5` as an option, so it gets option and value in one word.
  */
-function take(table: Table, name: string, typed: string, inline: string | undefined, words: string[]): Given {
+function take(
+  table: Table,
+  name: string,
+  typed: string,
+  inline: string | undefined,
+  words: string[],
+): GivenOption {
   const option = table[name]
   if (option === undefined || option.type === 'flag' || option.type === 'count') {
     if (inline !== undefined) throw new Mistake(`${typed} does not take a value (${quote(inline)})`)
@@ -241,7 +249,7 @@ function take(table: Table, name: string, typed: string, inline: string | undefi
 }
 
 /** Lets minimist collect repeated options, then reads each value according to its kind. */
-function assign<T extends Table>(table: T, given: readonly Given[]): Values<T> {
+function assign<T extends Table>(table: T, given: readonly GivenOption[]): Values<T> {
   const joined = given.flatMap(({ name, value }) => (value === undefined ? [] : `--${name}=${value}`))
   const gathered = minimist(joined, { string: given.map(({ name }) => name) })
   const usesOf = Map.groupBy(given, ({ name }) => name)
@@ -287,7 +295,6 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
   return option.type === 'single' ? option.fallback : uses > 0 || undefined
 }
 
-/** True if an option accepts this text as its value. */
 export function isValid(option: WithValue, text: string): boolean {
   const texts = option.type === 'many' ? splitList(option, text) : [text]
   return texts.every(each => option.kind.parse(each) !== undefined)

@@ -1,14 +1,16 @@
+import { undecodable } from '../../core/saved-text.ts'
 import { quote } from '../../core/text.ts'
+import type { IniEntry } from '../../parsers/monitoring/ini.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../cli/common.ts'
 import type { Option, Table, Values } from '../cli/option.ts'
-import { type Given, parseOptions, textsOf } from '../cli/parse.ts'
-import { findOption, isOff, readEntry } from './entry.ts'
-import { type Entry, readSection } from './section.ts'
+import { type GivenOption, type Invalid, isValid, listFitting, parseOptions, textsOf } from '../cli/parse.ts'
+import { findSynonym } from '../cli/synonyms.ts'
+import { type FileEntry, readSection } from './section.ts'
 
 /** How one mode of a check reads its words. */
-export interface Syntax {
+interface Syntax {
   readonly flag?: string
   readonly table: Table
   readonly positional?: string
@@ -37,7 +39,7 @@ export async function readFileWords(
   const defaults = [check, ...((named ?? syntaxes[0]).replaces ?? [])]
   const read = await readEntries(scan(guess, argv) ?? [], defaults, probes)
   if (!read.ok) return { ...read, text: `--extra-opts: ${read.text}` }
-  const modeOf = ({ key }: Entry) =>
+  const modeOf = ({ key }: FileEntry) =>
     syntaxes.find(({ flag, table }) => flag && findOption(table, key) === flag)
   const chosen = read.value.findLast(entry => modeOf(entry) !== undefined && !isOff(entry.value))
   const syntax = named ?? (chosen && modeOf(chosen)) ?? syntaxes[0]
@@ -59,20 +61,20 @@ export async function parseCall<T extends Table>(
   return parsed.ok ? success(parsed.values) : failure('malformed', `--call: ${parsed.problem}`)
 }
 
-function scan({ table, positional }: Syntax, argv: readonly string[]): readonly Given[] | undefined {
+function scan({ table, positional }: Syntax, argv: readonly string[]): readonly GivenOption[] | undefined {
   const read = textsOf(table, argv, positional)
   return read.ok ? read.given : undefined
 }
 
 async function readEntries(
-  given: readonly Given[],
+  given: readonly GivenOption[],
   defaults: readonly string[],
   probes: Probes,
-): Promise<Outcome<readonly Entry[]>> {
+): Promise<Outcome<readonly FileEntry[]>> {
   const { kind } = commonOptions['extra-opts']
   const locators = given.flatMap(({ name, value = '' }) => (name === 'extra-opts' && kind.parse(value)) || [])
   if (locators.length > mostSections) return failure('malformed', `use at most ${mostSections} sections`)
-  let entries: readonly Entry[] = []
+  let entries: readonly FileEntry[] = []
   for (const locator of locators) {
     const section = await readSection(locator, defaults, probes)
     if (!section.ok) return section
@@ -83,7 +85,11 @@ async function readEntries(
 }
 
 /** The command line replaces an option of the file with the same name, and -4 replaces -6. Lists only grow. */
-function writeWords(table: Table, entries: readonly Entry[], given: readonly Given[]): Outcome<string[]> {
+function writeWords(
+  table: Table,
+  entries: readonly FileEntry[],
+  given: readonly GivenOption[],
+): Outcome<string[]> {
   const words = new Map<string, readonly string[]>()
   for (const entry of entries) {
     const read = readEntry(table, entry)
@@ -105,6 +111,61 @@ function isList(option: Option | undefined): boolean {
   return option?.type === 'many' || option?.type === 'count'
 }
 
-function refuse({ file, line }: Entry, problem: string): Failure {
+function refuse({ file, line }: FileEntry, problem: string): Failure {
   return failure('malformed', `--extra-opts: ${quote(file)}, line ${line}: ${problem}`)
+}
+
+/** An entry as words of a command line, or its mistake. A mistake repeats neither the key nor the value: both may be secret. */
+type ReadEntry = { readonly ok: true; readonly name: string; readonly words: readonly string[] } | Invalid
+
+/** The option that a key names: by its letter, its long name or an abbreviation. */
+function findOption(table: Table, written: string): string | undefined {
+  const key = written.replace(/^--?/, '')
+  if (key.length === 1) return Object.keys(table).find(name => table[name]?.short === key)
+  const [only, second] = listFitting(table, key)
+  return second === undefined ? only : undefined
+}
+
+function readEntry(table: Table, { key, value }: IniEntry): ReadEntry {
+  const name = findOption(table, key)
+  const option = table[name ?? '']
+  if (name === undefined || option === undefined) return { ok: false, problem: explainUnknown(table, key) }
+  if (option.notInFile !== undefined)
+    return { ok: false, problem: `--${name} is not allowed in a file: ${option.notInFile}` }
+  const words = writeOption(name, option, value)
+  return words === undefined
+    ? { ok: false, problem: explainValue(name, option, value) }
+    : { ok: true, name, words }
+}
+
+function writeOption(name: string, option: Option, value: string): string[] | undefined {
+  if (value.includes(undecodable)) return undefined
+  if ('kind' in option && isValid(option, value)) return [`--${name}=${value}`]
+  if (option.type === 'single' || option.type === 'many') return undefined
+  if (option.type === 'count' && /^\d$/.test(value)) return Array<string>(Number(value)).fill(`--${name}`)
+  if (/^(?:|1|true|yes|on)$/i.test(value)) return [`--${name}`]
+  return isOff(value) ? [] : undefined
+}
+
+/** True if this value switches a flag off. */
+function isOff(value: string): boolean {
+  return /^(?:0|false|no|off)$/i.test(value)
+}
+
+function explainUnknown(table: Table, key: string): string {
+  if (key.startsWith('[')) return 'expected only the name of a section, in brackets'
+  if (/[\s:]/.test(key)) return 'expected OPTION=VALUE'
+  const near = findSynonym(key.slice(0, 100).toLowerCase(), Object.keys(table))
+  return `unknown option, ${near === undefined ? 'see --help' : `did you mean ${near}?`}`
+}
+
+function explainValue(name: string, option: Option, value: string): string {
+  if (value.includes(undecodable)) return `the value of ${name} is not UTF-8, save the file as UTF-8`
+  if (!('kind' in option)) return `${name} takes no value, write ${name}=`
+  const advice = /^["'\u2018-\u201e]/.test(value)
+    ? ', remove the quotes'
+    : /\s[#;]/.test(value)
+      ? ', move the comment to a line of its own'
+      : ''
+  return `the value of ${name} is not ${option.kind.expected}${advice}`
 }

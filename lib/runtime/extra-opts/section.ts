@@ -7,8 +7,7 @@ import { type Failure, failure, type Outcome, success } from '../../probe/outcom
 import type { Probes } from '../../probe/probes.ts'
 import type { Locator } from '../cli/option-types.ts'
 
-/** An entry with its file. */
-export interface Entry extends IniEntry {
+export interface FileEntry extends IniEntry {
   readonly file: string
 }
 
@@ -38,7 +37,7 @@ export async function readSection(
   locator: Locator,
   defaults: readonly string[],
   probes: Probes,
-): Promise<Outcome<readonly Entry[]>> {
+): Promise<Outcome<readonly FileEntry[]>> {
   const found = locator.file === undefined ? await findFile(probes) : success(locator.file)
   if (!found.ok) return found
   const file = found.value
