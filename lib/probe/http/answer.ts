@@ -3,7 +3,7 @@ import type { Flaw } from '../../parsers/http/flaws.ts'
 import type { Head, Header } from '../../parsers/http/head.ts'
 import type { HeadLimits } from '../../parsers/http/response.ts'
 import { countGarbage } from '../force-gc.ts'
-import type { FailureKind } from '../outcome.ts'
+import type { Failure, FailureKind } from '../outcome.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
 import type { HttpRequest } from './request.ts'
 import { Finder } from './stream-search.ts'
@@ -16,7 +16,7 @@ const pieceBytes = 400
 const compressions = /\b(?:aes128gcm|br|compress|dcb|dcz|deflate|exi|gzip|zstd)\b/i
 
 /** Collects one answer within the limits of its request, for each version of HTTP. */
-export class Answer {
+export class HttpAnswer {
   /** 0 until the headers are complete. */
   status = 0
   statusLine = ''
@@ -32,7 +32,7 @@ export class Answer {
   isHttp2 = false
   /** Enough was read. */
   isComplete = false
-  problem: { readonly kind: FailureKind; readonly text: string; readonly hint?: Hint } | undefined
+  problem: Pick<Failure, 'kind' | 'text' | 'hint'> | undefined
   readonly headLimits: HeadLimits
   readonly #asked: HttpRequest
   #limit = 0
@@ -89,11 +89,11 @@ export class Answer {
   }
 }
 
-/** One version of HTTP on an open connection. It sends the request, and fills an Answer. */
+/** One version of HTTP on an open connection. It sends the request, and fills an HttpAnswer. */
 export interface Speaker {
   /** Gets each part that the server sends. */
   add(part: Buffer): void
-  /** The connection has ended. Resolves when the Answer has all that has come. */
+  /** The connection has ended. Resolves when the answer has all that has come. */
   finish(isReset: boolean): Promise<void> | void
   close?(): void
 }

@@ -5,7 +5,7 @@ import { countGarbage } from '../force-gc.ts'
 import { BoundedBytes } from './bounded-bytes.ts'
 
 /** A decoded body, or the original one with the reason why it could not be decoded. */
-export interface Decoded {
+interface Decoded {
   readonly body: Buffer
   /** True if this is only the beginning of the body. */
   readonly bodyCut: boolean
@@ -25,39 +25,35 @@ export function decode(body: Buffer, encoding: string, limit: number, cut: boole
 /** One body after the other, because a few bytes of Brotli can demand a window of 16 MB. */
 let queue = Promise.resolve()
 
-async function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
+function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
   const name = encoding.trim().toLowerCase()
+  return new Promise(resolve => {
+    const giveUp = (decodeProblem: string) => resolve({ body, bodyCut: cut, decodeProblem })
+    const stream = createDecoder(name, body, cut)
+    if (stream === undefined) return giveUp(`content-encoding ${quote(name)} is not supported`)
+    const kept = new BoundedBytes(limit)
+    const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })
+    stream.on('data', (part: Buffer) => {
+      kept.add(part)
+      countGarbage(part.length)
+      if (!kept.isCut) return
+      settle(true)
+      stream.destroy()
+    })
+    stream.once('end', () => settle(cut))
+    stream.once('error', error => giveUp(`the body is not valid ${name} (${error.message})`))
+    stream.end(name === 'br' ? narrowWindow(body, limit) : body)
+  })
+}
+
+function createDecoder(name: string, body: Buffer, cut: boolean): Transform | undefined {
+  if (name === 'br')
+    return createBrotliDecompress(cut ? { finishFlush: constants.BROTLI_OPERATION_FLUSH } : {})
   const flush = cut ? { finishFlush: constants.Z_SYNC_FLUSH } : {}
-  switch (name) {
-    case 'identity':
-      return { body, bodyCut: cut }
-    case 'gzip':
-    case 'x-gzip':
-      return unpack(createGunzip(flush), body, name, limit, cut)
-    case 'deflate':
-      // Some servers send no zlib header, and browsers accept that.
-      return unpack(
-        hasZlibHeader(body) ? createInflate(flush) : createInflateRaw(flush),
-        body,
-        name,
-        limit,
-        cut,
-      )
-    case 'br':
-      return unpack(
-        createBrotliDecompress(cut ? { finishFlush: constants.BROTLI_OPERATION_FLUSH } : {}),
-        body,
-        name,
-        limit,
-        cut,
-      )
-    default:
-      return {
-        body,
-        bodyCut: cut,
-        decodeProblem: `content-encoding ${quote(name)} is not supported`,
-      }
-  }
+  if (name === 'gzip' || name === 'x-gzip') return createGunzip(flush)
+  if (name !== 'deflate') return undefined
+  // Some servers send no zlib header, and browsers accept that.
+  return hasZlibHeader(body) ? createInflate(flush) : createInflateRaw(flush)
 }
 
 /**
@@ -73,33 +69,4 @@ function narrowWindow(body: Buffer, limit: number): Buffer {
 
 function hasZlibHeader(body: Buffer): boolean {
   return ((body[0] ?? 0) & 0x0f) === 8
-}
-
-function unpack(
-  stream: Transform,
-  packed: Buffer,
-  name: string,
-  limit: number,
-  cut: boolean,
-): Promise<Decoded> {
-  const { promise, resolve } = Promise.withResolvers<Decoded>()
-  const kept = new BoundedBytes(limit)
-  const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })
-  stream.on('data', (part: Buffer) => {
-    kept.add(part)
-    countGarbage(part.length)
-    if (!kept.isCut) return
-    settle(true)
-    stream.destroy()
-  })
-  stream.once('end', () => settle(cut))
-  stream.once('error', error =>
-    resolve({
-      body: packed,
-      bodyCut: cut,
-      decodeProblem: `the body is not valid ${name} (${error.message})`,
-    }),
-  )
-  stream.end(name === 'br' ? narrowWindow(packed, limit) : packed)
-  return promise
 }

@@ -5,9 +5,9 @@ import { connect } from '../net/connection.ts'
 import type { Connection, ConnectionFacts, Timed } from '../net/connection-facts.ts'
 import { closeCleanly } from '../net/hang-up.ts'
 import { explainSocketError, noAnswer } from '../net/socket-error.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
-import { Answer, type Speaker } from './answer.ts'
+import { HttpAnswer, type Speaker } from './answer.ts'
 import { speakHttp1 } from './http1.ts'
 import { findRequestProblem, type HttpRequest } from './request.ts'
 
@@ -45,7 +45,7 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   const opened = await connect({ ...asked.target, isHttp: true }, deadline)
   if (!opened.ok) return opened
   const { socket, facts } = opened.value
-  const answer = new Answer(asked)
+  const answer = new HttpAnswer(asked)
   const isHttp2 = http2 !== undefined && (facts.tls === undefined || facts.tls.protocol === 'h2')
   const speak = isHttp2 ? http2.speakHttp2 : speakHttp1
   const reply = await exchange(update => speak(asked, answer, socket, update), answer, opened.value, deadline)
@@ -65,19 +65,15 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
 
 async function exchange(
   speak: (update: () => void) => Speaker,
-  answer: Answer,
+  answer: HttpAnswer,
   { socket, facts }: Connection,
   deadline: Deadline,
 ): Promise<Outcome<HttpReply>> {
-  const expire = () =>
-    answer.status === 0
-      ? noAnswer(deadline, facts)
-      : failure(
-          'timeout',
-          `the body was incomplete after ${deadline.seconds} s: ${answer.bodyBytes} bytes received`,
-          undefined,
-          facts,
-        )
+  const expire = (): Failure => {
+    if (answer.status === 0) return noAnswer(deadline, facts)
+    const text = `the body was incomplete after ${deadline.seconds} s: ${answer.bodyBytes} bytes received`
+    return failure('timeout', text, undefined, facts)
+  }
   let speaker: Speaker | undefined
   const reply = await raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
     const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
@@ -119,7 +115,7 @@ async function exchange(
 }
 
 function describeReply(
-  answer: Answer,
+  answer: HttpAnswer,
   connection: ConnectionFacts,
   firstByteMs: number,
   totalMs: number,

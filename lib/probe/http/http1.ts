@@ -2,14 +2,14 @@ import type { Socket } from 'node:net'
 import { fix } from '../../core/action.ts'
 import { type Listener, ResponseParser } from '../../parsers/http/response.ts'
 import { release } from '../force-gc.ts'
-import type { Answer, Speaker } from './answer.ts'
+import type { HttpAnswer, Speaker } from './answer.ts'
 import { formatRequest, type HttpRequest } from './request.ts'
 
 const tlsAlert = 0x15
 /** The type, the flags and the stream of the first frame of HTTP/2: SETTINGS. */
 const http2Settings = '\x04\0\0\0\0\0'
 
-export function speakHttp1(asked: HttpRequest, answer: Answer, socket: Socket): Speaker {
+export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socket): Speaker {
   let beginning: string | undefined
   const listener: Listener = {
     onHead: head => answer.takeHead(head),

@@ -5,14 +5,19 @@ import { Client, type Dispatcher } from 'undici'
 import { FrameWatcher } from '../../parsers/http/frames.ts'
 import type { Header } from '../../parsers/http/head.ts'
 import { codeOf } from '../system-error.ts'
-import type { Answer, Speaker } from './answer.ts'
+import type { HttpAnswer, Speaker } from './answer.ts'
 import type { HttpRequest } from './request.ts'
 
 /**
  * The client of undici on our own connection, which has the address, the PROXY header and the TLS of the check.
  * @param update is called after each change of the answer
  */
-export function speakHttp2(asked: HttpRequest, answer: Answer, socket: Socket, update: () => void): Speaker {
+export function speakHttp2(
+  asked: HttpRequest,
+  answer: HttpAnswer,
+  socket: Socket,
+  update: () => void,
+): Speaker {
   const frames = new FrameWatcher()
   const channel = openChannel(socket)
   const client = makeClient(channel, asked.target.tls === undefined ? 'http' : 'https')
@@ -70,7 +75,11 @@ function makeClient(channel: Duplex, scheme: string): Client {
   })
 }
 
-function makeHandler(answer: Answer, frames: FrameWatcher, update: () => void): Dispatcher.DispatchHandler {
+function makeHandler(
+  answer: HttpAnswer,
+  frames: FrameWatcher,
+  update: () => void,
+): Dispatcher.DispatchHandler {
   const change = (act: () => void) => {
     if (!answer.isComplete && answer.problem === undefined) act()
     update()
@@ -88,7 +97,7 @@ function makeHandler(answer: Answer, frames: FrameWatcher, update: () => void): 
   }
 }
 
-function takeHead(answer: Answer, status: number, byName: NodeJS.Dict<string | string[]>): void {
+function takeHead(answer: HttpAnswer, status: number, byName: NodeJS.Dict<string | string[]>): void {
   if (status < 200) return
   const headers = Object.entries(byName).flatMap(([name, values = []]) =>
     [values].flat().map((value): Header => [name, value]),
@@ -100,7 +109,7 @@ function takeHead(answer: Answer, status: number, byName: NodeJS.Dict<string | s
   else answer.takeHead({ status, statusLine: `HTTP/2 ${status}`, headers })
 }
 
-function explainError(answer: Answer, error: Error): void {
+function explainError(answer: HttpAnswer, error: Error): void {
   const code = codeOf(error)
   const reason = /NGHTTP2_(\w+)|GOAWAY/.exec(error.message)
   if (code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH')

@@ -61,9 +61,14 @@ export async function ping(
   deadline: Deadline,
   start: typeof runCommand = runCommand,
 ): Promise<Outcome<PingReply>> {
-  let run = await runPing(request, buildArguments(request), deadline, start)
+  const runPing = async (argv: readonly string[]) => {
+    const outcome = await start('ping', argv, deadline)
+    const said = outcome.ok ? outcome.value : (outcome.said ?? { stdout: '', stderr: '' })
+    return { outcome, said, output: parsePingOutput(said.stdout, request.packets) }
+  }
+  let run = await runPing(buildArguments(request))
   if (isCutShort(request, run.output) && remaining(deadline) > 1000 * secondsBeside(request)) {
-    run = await runPing(request, buildArguments(request, 'beside redirects'), deadline, start)
+    run = await runPing(buildArguments(request, 'beside redirects'))
   }
   const { outcome, said, output } = run
   const trouble = output.received === 0 ? explainPingError(said.stderr, request.target) : undefined
@@ -77,17 +82,6 @@ export async function ping(
 /** Each whole answer has a time if the packet has room for it. Without one, a slow host would look well. */
 export function lacksTimes({ size }: PingRequest, { received, damaged, times }: PingReply): boolean {
   return size >= 16 && received > 0 && damaged === 0 && times.length === 0
-}
-
-async function runPing(
-  request: PingRequest,
-  argv: readonly string[],
-  deadline: Deadline,
-  start: typeof runCommand,
-) {
-  const outcome = await start('ping', argv, deadline)
-  const said = outcome.ok ? outcome.value : (outcome.said ?? { stdout: '', stderr: '' })
-  return { outcome, said, output: parsePingOutput(said.stdout, request.packets) }
 }
 
 /** iputils counts a redirect as an error, and with -w it ends at the first error: most packets are never sent. */
@@ -146,7 +140,6 @@ function buildArguments(request: PingRequest, way?: 'beside redirects'): string[
   })
 }
 
-/** The reply from the output of ping. */
 export function describeReply(request: PingRequest, output: PingOutput): PingReply {
   const { overrun: _, lines: __, ...reply } = output
   return { ...reply, ...readTimes(request, output) }
@@ -164,9 +157,7 @@ function readTimes(
     // Only lines with a known format get here. If one throws nevertheless, the lines before it count.
   }
   const found = parser.getResult()
-  const times = (found.times ?? []).filter(
-    time => typeof time === 'number' && Number.isFinite(time),
-  ) as number[]
+  const times = (found.times ?? []).filter((time): time is number => Number.isFinite(time))
   if (times.length === 0) return { times }
   const sum = times.reduce((total, time) => total + time, 0)
   const own = (figure: unknown, fallback: number) =>

@@ -18,7 +18,8 @@ export async function resolve(
     if (family === undefined || literal.family === family) return success([literal.text])
     return failure('unresolved', `not an IPv${family} address`)
   }
-  return lookUpOnce(host, family, deadline)
+  const answers = asked.getOrInsertComputed(deadline, () => new Map())
+  return answers.getOrInsertComputed(`${host} ${family ?? 'any'}`, () => lookUp(host, family, deadline))
 }
 
 /** As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried. */
@@ -42,15 +43,6 @@ type Addresses = Promise<Outcome<string[]>>
 
 /** A check resolves a name once, however many connections it opens. */
 const asked = new WeakMap<Deadline, Map<string, Addresses>>()
-
-function lookUpOnce(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
-  const answers = asked.get(deadline) ?? new Map<string, Addresses>()
-  asked.set(deadline, answers)
-  const question = `${host} ${family ?? 'any'}`
-  const answer = answers.get(question) ?? lookUp(host, family, deadline)
-  answers.set(question, answer)
-  return answer
-}
 
 async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
   const { lookup } = await import('node:dns')

@@ -3,7 +3,7 @@ import { type Deadline, remaining } from '../deadline.ts'
 import { codeOf } from '../system-error.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
 
-interface Target {
+interface WatchedPort {
   /** An address. */
   readonly host: string
   readonly port: number
@@ -24,14 +24,14 @@ export interface SilenceWatch {
 }
 
 /** The connections of one check to one port. */
-class Port {
-  readonly #target: Target
+class PortWatch {
+  readonly #target: WatchedPort
   readonly #waiting = new Set<() => void>()
   #isAlive = false
   #timer: Timer | undefined
   #lastTry: Socket | undefined
 
-  constructor(target: Target) {
+  constructor(target: WatchedPort) {
     this.#target = target
   }
 
@@ -70,18 +70,18 @@ class Port {
   }
 }
 
-const portsOfChecks = new WeakMap<Deadline, Map<string, Port>>()
+const portsOfChecks = new WeakMap<Deadline, Map<string, PortWatch>>()
 
 /**
  * In a hurry, calls `giveUp` if a port has answered none of the connections of this check, nor a last try. Any answer shows a
  * lossy or slow service, which is worth the whole time limit.
  */
 export function watchSilence(
-  target: Target,
+  target: WatchedPort,
   deadline: Deadline,
   giveUp: () => void,
 ): SilenceWatch | undefined {
   if (!deadline.isHurried || remaining(deadline) <= silentSeconds * 1000) return undefined
   const ports = portsOfChecks.getOrInsertComputed(deadline, () => new Map())
-  return ports.getOrInsertComputed(`${target.host} ${target.port}`, () => new Port(target)).watch(giveUp)
+  return ports.getOrInsertComputed(`${target.host} ${target.port}`, () => new PortWatch(target)).watch(giveUp)
 }

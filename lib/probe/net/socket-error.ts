@@ -32,7 +32,6 @@ const explanations: Readonly<Record<string, readonly [Failure['kind'], string]>>
   ],
 }
 
-/** A failure from the error of a socket. */
 export function explainSocketError(error: Error, deadline: Deadline, connection?: ConnectionFacts): Failure {
   if (deadline.signal.aborted) return noAnswer(deadline, connection)
   const code = codeOf(error)

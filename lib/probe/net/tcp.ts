@@ -60,13 +60,14 @@ export interface TcpReply extends Timed {
 /** After a pause of this length the answer counts as complete, as in check_tcp. */
 const pauseMs = 2_000
 const keptCharacters = 4_000
+const unheard = { received: '', bytes: 0, found: [] } as const
 
 /** Connects, sends, reads until the expected text has come, and closes. A request that sends nothing gets a goodbye that fits the server. */
 export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
   if (request.exchange !== undefined) {
     const { runExchange } = await import('./exchange/exchange.ts')
     const reply = await runExchange(request.target, request.exchange, deadline)
-    return reply.ok ? success({ received: '', bytes: 0, found: [], ended: 'found', ...reply.value }) : reply
+    return reply.ok ? success({ ...unheard, ended: 'found', ...reply.value }) : reply
   }
   const opened = await connect(request.target, deadline)
   if (!opened.ok) return wasConnected(request, opened) ?? opened
@@ -94,14 +95,7 @@ function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> 
   const { connection } = problem
   if (problem.kind !== 'closed' || connection === undefined || connection.tls !== undefined) return undefined
   if (request.target.tls !== undefined || isReading(request)) return undefined
-  return success({
-    connection,
-    received: '',
-    bytes: 0,
-    found: [],
-    ended: 'not read',
-    totalMs: connection.connectMs,
-  })
+  return success({ connection, ...unheard, ended: 'not read', totalMs: connection.connectMs })
 }
 
 function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {
@@ -124,11 +118,11 @@ async function talk(
     const { takeTurns } = await import('./tcp-dialogue.ts')
     const answers = await takeTurns(connection, request.turns, deadline)
     if (!answers.ok) return answers
-    return success({ received: '', bytes: 0, found: [], ended: 'closed', answers: answers.value })
+    return success({ ...unheard, ended: 'closed', answers: answers.value })
   }
   if (isReading(request)) return listen(connection, request, greeting, deadline)
   if (deadline.signal.aborted) return noAnswer(deadline, connection.facts)
-  return success({ received: '', bytes: 0, found: [], ended: 'not read' })
+  return success({ ...unheard, ended: 'not read' })
 }
 
 /** Reads until there is a reason to stop. @param greeting gets the first bytes, whatever `maxBytes` is */

@@ -54,7 +54,7 @@ export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<
     } catch (error) {
       return explainOwnError(error as Error, address, deadline)
     }
-    const conversation = new Exchange(request, { address, port, connectMs: 0 }, sockets, deadline)
+    const conversation = new Conversation(request, { address, port, connectMs: 0 }, sockets, deadline)
     try {
       return await conversation.run()
     } finally {
@@ -74,7 +74,7 @@ interface Arrival {
   readonly answeredFrom?: string
 }
 
-class Exchange {
+class Conversation {
   readonly #request: ExchangeRequest
   readonly #server: ConnectionFacts
   readonly #sockets: SocketPair

@@ -1,5 +1,5 @@
 /** What the server at a port usually expects, before it has sent anything. */
-export interface Habit {
+interface Habit {
   /** The client must begin with a TLS handshake. */
   readonly startsWithTls: boolean
   /** How long a probe waits for a greeting before it leaves. */

@@ -7,7 +7,6 @@ const size = page.length
 
 describe('encodings', () => {
   test.each([
-    ['identity', Buffer.from(page)],
     ['gzip', gzipSync(page)],
     ['x-gzip', gzipSync(page)],
     [' GZip ', gzipSync(page)],

@@ -4,7 +4,7 @@ import { listLines } from '../../../parsers/host/boot/lines.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Deadline } from '../../deadline.ts'
 import type { Probes } from '../../probes.ts'
-import type { Call, Programs } from './call.ts'
+import type { BootCall, Programs } from './call.ts'
 import type { Effect, Obstacle, Origin } from './effect.ts'
 import { BootFiles } from './files.ts'
 import { plainName, startIfupdown } from './ifupdown.ts'
@@ -13,7 +13,7 @@ import { KnownPrograms } from './programs.ts'
 import { loadFirewalld } from './rules.ts'
 import { startUnit, usualPath } from './start-unit.ts'
 import { type KernelFiles, readKernelFiles } from './sysctl.ts'
-import { Services, type Unit } from './units.ts'
+import { nameUnitOf, Services, type Unit } from './units.ts'
 
 /** What a host does at boot, as far as this user can read it. */
 export interface Boot extends KernelFiles {
@@ -59,7 +59,7 @@ export async function readBoot(known: Known, probes: Probes, deadline: Deadline)
     ...ownTunnels,
     ...given.map(({ name }) => name),
   ])
-  const begin = (task: string, obstacle?: Obstacle): Call => {
+  const begin = (task: string, obstacle?: Obstacle): BootCall => {
     const environment = new Map([['PATH', usualPath]])
     return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
   }
@@ -91,10 +91,10 @@ export async function readBoot(known: Known, probes: Probes, deadline: Deadline)
   }
 }
 
-type Begin = (task: string, obstacle?: Obstacle) => Call
+type Begin = (task: string, obstacle?: Obstacle) => BootCall
 
 /** The origin of all that a service does. undefined if the host does not have it. */
-async function findOrigin(name: string, begin: Begin, { services }: Programs): Promise<Call | undefined> {
+async function findOrigin(name: string, begin: Begin, { services }: Programs): Promise<BootCall | undefined> {
   const service = await services.explain(name)
   const failed: Obstacle | undefined = services.hasFailed(name) ? { reason: 'failed', name } : undefined
   return service && { ...begin(name, service.obstacle ?? failed), place: service.path }
@@ -122,12 +122,7 @@ async function startManagers({ interfaces }: Known, begin: Begin, programs: Prog
 async function startScripts(begin: Begin, programs: Programs): Promise<void> {
   const { services, files } = programs
   for (const [path, isEnabled] of services.initScripts)
-    if (isEnabled)
-      await startUnit(
-        `${path.slice('/etc/init.d/'.length).replace(/\.sh$/, '')}.service`,
-        begin(path),
-        programs,
-      )
+    if (isEnabled) await startUnit(nameUnitOf(path.slice('/etc/init.d/'.length)), begin(path), programs)
   // A generator enables it at each boot, if the file is executable.
   if ((await services.load('rc-local.service')) === undefined)
     await programs.run(['/etc/rc.local'], { ...begin('rc.local'), isSure: false }, 'kernel')
@@ -165,7 +160,7 @@ async function runCronJobs(path: string, isShared: boolean, cron: Origin, progra
       isAccepted &&
       /^(?:root|)$/.test(user ?? '') &&
       !/[%\r]/.test(text.includes('\r') ? text : line)
-    const call: Call = { ...cron, task: place, place, isSure, environment, depth: 0 }
+    const call: BootCall = { ...cron, task: place, place, isSure, environment, depth: 0 }
     if (command !== undefined) await programs.runLine(command, call)
   }
 }

@@ -8,7 +8,7 @@ import type { Services } from './units.ts'
 /** Whether a command succeeds. undefined if only a boot can show that. */
 export type Status = boolean | undefined
 
-export interface Call extends Origin {
+export interface BootCall extends Origin {
   readonly environment: ReadonlyMap<string, string>
   /** The number of scripts and functions that have led here. */
   readonly depth: number
@@ -24,8 +24,8 @@ export interface Programs {
   readonly files: BootFiles
   readonly services: Services
   takeStep(): boolean
-  run(words: readonly string[], call: Call, runner: Runner): Promise<Status>
-  runLine(text: string, call: Call): Promise<Status>
+  run(words: readonly string[], call: BootCall, runner: Runner): Promise<Status>
+  runLine(text: string, call: BootCall): Promise<Status>
   apply(changes: readonly Change[], origin: Origin): Status
   assign(assignments: readonly Assignment[], origin: Origin): Status
   readLasting(path: string, origin: Origin): Promise<string | undefined>

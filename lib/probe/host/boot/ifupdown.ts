@@ -9,7 +9,7 @@ import {
 } from '../../../parsers/host/boot/commands.ts'
 import { type Line, listLines } from '../../../parsers/host/boot/lines.ts'
 import { listStanzas, type Stanza } from '../../../parsers/host/boot/network-files.ts'
-import type { Call, Programs } from './call.ts'
+import type { BootCall, Programs } from './call.ts'
 import type { Obstacle, Origin } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { usualPath } from './start-unit.ts'
@@ -59,10 +59,8 @@ async function readLines(path: string, files: BootFiles, seen: Set<string>): Pro
     lines.push([line])
     const [, isFolder, name] = /^source(-directory)? (\S+)/.exec(line.text) ?? []
     if (name === undefined) continue
-    for (const each of await files.expand(
-      posix.resolve(posix.dirname(path), name, isFolder ? '*' : ''),
-      'network',
-    ))
+    const pattern: string = posix.resolve(posix.dirname(path), name, isFolder ? '*' : '')
+    for (const each of await files.expand(pattern, 'network'))
       if (!seen.has(each) && (!isFolder || plainName.test(each)))
         lines.push(await readLines(each, files, seen))
   }
@@ -88,7 +86,7 @@ async function raise(
     MODE: 'start',
     ADDRFAM: 'inet',
   }
-  const call: Call = { ...origin, environment: new Map(Object.entries(variables)), depth: 0 }
+  const call: BootCall = { ...origin, environment: new Map(Object.entries(variables)), depth: 0 }
   let isSure: boolean = origin.isSure
   const runAll = async (keyword: RegExp, hooks: string): Promise<void> => {
     for (const { text, place } of select(keyword))
@@ -99,11 +97,8 @@ async function raise(
         ? undefined
         : { reason: 'dotted name', name: path }
       if (ofPackages.test(path)) continue
-      const status = await programs.run(
-        [path],
-        { ...call, isSure, obstacle: call.obstacle ?? dotted },
-        'kernel',
-      )
+      const own: BootCall = { ...call, isSure, obstacle: call.obstacle ?? dotted }
+      const status = await programs.run([path], own, 'kernel')
       // ifup ends at the first script that fails.
       if (dotted === undefined && (await programs.testFile('-x', path))) isSure &&= status === true
     }

@@ -58,26 +58,21 @@ export async function startNetworkd(
   }
   for (const link of interfaces.filter(({ name }) => programs.devices.has(name))) {
     const [path, entries = []] = networks.find(([, each]) => fits(each, link) !== false) ?? []
+    if (path === undefined) continue
     const isManaged: boolean = !entries.some(({ key }) => /^Link\.(?:Unmanaged|ActivationPolicy)$/.test(key))
     const hasCarrier: boolean =
       !/^(?:bridge|bond)$/.test(link.kind ?? '') ||
       attached.includes(link.name) ||
       isYes(findValue(entries, 'Network.ConfigureWithoutCarrier'))
     // networkd reads its files as a user of its own.
-    const about = await files.describe(path ?? '')
+    const about = await files.describe(path)
     const isOpen: boolean =
       about.ok && ((about.value.mode & 4) > 0 || about.value.group + about.value.owner > 0)
     const isUp: boolean = service.isSure && fits(entries, link) === true && isManaged && isOpen
     const isSure: boolean = isUp && hasCarrier
-    if (path !== undefined)
-      programs.apply([raiseInterface(link.name)], { ...service, place: path, isSure: isUp })
+    programs.apply([raiseInterface(link.name)], { ...service, place: path, isSure: isUp })
     // Except on lo, it removes the addresses of others.
-    if (
-      path !== undefined &&
-      link.name !== 'lo' &&
-      isManaged &&
-      findValue(entries, 'Network.KeepConfiguration') === undefined
-    )
+    if (link.name !== 'lo' && isManaged && findValue(entries, 'Network.KeepConfiguration') === undefined)
       effects.add([{ kind: 'address', name: '*', value: link.name, isUndone: true }], {
         ...service,
         place: path,

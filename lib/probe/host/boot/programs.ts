@@ -4,7 +4,7 @@ import { type Runner, readInterpreter } from '../../../parsers/host/boot/script-
 import { unknown } from '../../../parsers/host/boot/shell.ts'
 import { type Assignment, parseSysctlFile, toPath } from '../../../parsers/host/boot/sysctl-files.ts'
 import { findFlaw } from '../script-flaw.ts'
-import type { Call, Programs, Status } from './call.ts'
+import type { BootCall, Programs, Status } from './call.ts'
 import { Effects, type Obstacle, type Origin } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { loadRules } from './rules.ts'
@@ -46,11 +46,11 @@ export class KnownPrograms implements Programs {
     return this.#steps < mostSteps && !this.files.deadline.signal.aborted
   }
 
-  runLine(text: string, call: Call): Promise<Status> {
+  runLine(text: string, call: BootCall): Promise<Status> {
     return new Script(this, call, 'sh', []).follow(text)
   }
 
-  async run([program = '', ...words]: readonly string[], call: Call, runner: Runner): Promise<Status> {
+  async run([program = '', ...words]: readonly string[], call: BootCall, runner: Runner): Promise<Status> {
     const name: string = posix.basename(program)
     if (name === 'echo' && call.output?.startsWith('/proc/sys/'))
       return this.#write(
@@ -118,7 +118,7 @@ export class KnownPrograms implements Programs {
   }
 
   /** false if the program does not exist. */
-  async #find(program: string, { environment }: Call): Promise<string | false | undefined> {
+  async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
     const folders: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
     for (const path of program.includes('/') ? [program] : folders.map(each => `${each}/${program}`)) {
       const exists: Status = await this.testFile('-f', path)
@@ -131,7 +131,7 @@ export class KnownPrograms implements Programs {
   async #runKnown(
     name: string,
     words: readonly string[],
-    call: Call,
+    call: BootCall,
   ): Promise<{ status: Status } | undefined> {
     const line: string = [name, ...words].join(' ')
     const changes: Change[] = listChanges(line)
@@ -161,7 +161,7 @@ export class KnownPrograms implements Programs {
   async #runScript(
     path: string,
     words: readonly string[],
-    call: Call,
+    call: BootCall,
     runner: Runner,
     given?: string,
   ): Promise<{ status: Status } | undefined> {
@@ -177,7 +177,7 @@ export class KnownPrograms implements Programs {
     // Only the kernel refuses a first line with CR. A shell reads on, and some commands accept that character.
     const mayWork: boolean = flaw?.reason === 'line ends' && (runner === 'shell' || !text.startsWith('#!'))
     const isSure: boolean = call.isSure && !mayWork
-    const own: Call = { ...call, isSure, obstacle, input: undefined, output: undefined }
+    const own: BootCall = { ...call, isSure, obstacle, input: undefined, output: undefined }
     if (
       given === undefined &&
       flaw === undefined &&
@@ -190,7 +190,7 @@ export class KnownPrograms implements Programs {
     return { status: flaw === undefined ? status : mayWork ? undefined : false }
   }
 
-  async #runSysctl(words: readonly string[], call: Call): Promise<Status> {
+  async #runSysctl(words: readonly string[], call: BootCall): Promise<Status> {
     const names: string[] = words.filter(each => !each.startsWith('-'))
     if (words.includes('--system'))
       return this.assign([...this.#kernel.assignments, ...this.#kernel.ofSysctlConf], call)

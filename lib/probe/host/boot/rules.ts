@@ -3,7 +3,7 @@ import { keepRules } from '../../../parsers/host/boot/saved-rules.ts'
 import { unknown } from '../../../parsers/host/boot/shell.ts'
 import { parseSysctlFile } from '../../../parsers/host/boot/sysctl-files.ts'
 import { parseEnvironmentFile } from '../../../parsers/host/service-unit.ts'
-import type { Call, Programs, Status } from './call.ts'
+import type { BootCall, Programs, Status } from './call.ts'
 import type { Origin } from './effect.ts'
 
 const families = [
@@ -15,7 +15,7 @@ const families = [
 export async function loadRules(
   name: string,
   words: readonly string[],
-  call: Call,
+  call: BootCall,
   programs: Programs,
 ): Promise<{ status: Status } | undefined> {
   const line: string = words.join(' ')
@@ -92,7 +92,7 @@ async function readWithIncludes(
 }
 
 /** As ufw-init-functions joins the files. */
-async function loadUfw(call: Call, programs: Programs): Promise<void> {
+async function loadUfw(call: BootCall, programs: Programs): Promise<void> {
   const texts = [
     await read('/etc/default/ufw', call, programs),
     await read('/etc/ufw/ufw.conf', call, programs),
@@ -124,12 +124,7 @@ export async function loadFirewalld(origin: Origin, programs: Programs): Promise
     const [ipv, table, chain] = ['ipv', 'table', 'chain'].map(
       key => new RegExp(`${key}="(\\w+)"`).exec(names)?.[1],
     )
-    if (table === 'mangle')
-      addRules(
-        ipv === 'ipv6' ? 'ip6tables' : 'iptables',
-        `-t mangle -A ${chain} ${rule}`,
-        { ...origin, place },
-        programs,
-      )
+    const program: string = ipv === 'ipv6' ? 'ip6tables' : 'iptables'
+    if (table === 'mangle') addRules(program, `-t mangle -A ${chain} ${rule}`, { ...origin, place }, programs)
   }
 }

@@ -7,7 +7,7 @@ import {
   unknown,
 } from '../../../parsers/host/boot/shell.ts'
 import { matches } from '../../files/glob.ts'
-import type { Call, Programs, Status } from './call.ts'
+import type { BootCall, Programs, Status } from './call.ts'
 import type { Origin } from './effect.ts'
 
 /** They change the course of a script in ways that the agent does not follow. */
@@ -18,7 +18,7 @@ const libraries = /^(?:\/usr)?\/lib\/lsb\/init-functions$|^\/etc\/(?:rc\.d\/)?in
 /** Follows a shell script with its arguments, but runs nothing. After a condition that it cannot decide, its commands are not sure. */
 export class Script {
   readonly #programs: Programs
-  readonly #call: Call
+  readonly #call: BootCall
   readonly #isBash: boolean
   readonly #variables: Map<string, string>
   readonly #exported: Set<string>
@@ -34,7 +34,7 @@ export class Script {
   #mayHaveExited = false
 
   /** @param shell the program with its options */
-  constructor(programs: Programs, call: Call, shell: string, words: readonly string[]) {
+  constructor(programs: Programs, call: BootCall, shell: string, words: readonly string[]) {
     this.#programs = programs
     this.#call = call
     this.#isBash = /\bbash\b/.test(shell)
@@ -210,7 +210,7 @@ export class Script {
       !from?.startsWith('/') || from === '/dev/null' || (await this.#programs.testFile('-e', from)) === true
     const canOpen: boolean = canWrite && canRead && !output?.includes('*')
     const isSure: boolean = this.#isSure && canOpen
-    const call: Call = { ...origin, isSure, environment, depth: this.#depth + 1, input: from, output: to }
+    const call: BootCall = { ...origin, isSure, environment, depth: this.#depth + 1, input: from, output: to }
     if (name !== 'exec') {
       const status: Status = await this.#programs.run([name, ...words], call, 'caller')
       return canOpen ? status : undefined

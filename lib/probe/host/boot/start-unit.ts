@@ -1,6 +1,6 @@
 import { type Entry, findValue, isYes, selectEntries } from '../../../parsers/host/boot/lines.ts'
 import { expandCommand, listAssignments, parseEnvironmentFile } from '../../../parsers/host/service-unit.ts'
-import type { Call, Programs, Status } from './call.ts'
+import type { BootCall, Programs, Status } from './call.ts'
 import type { Obstacle, Origin } from './effect.ts'
 import type { Unit } from './units.ts'
 
@@ -48,7 +48,12 @@ export async function startUnit(
     isSure: from.isSure && (holds === true || isSkipped),
     obstacle: from.obstacle ?? skipped,
   }
-  const call: Call = { ...origin, isSure: origin.isSure && unit.isPlain, environment, depth: from.depth + 1 }
+  const call: BootCall = {
+    ...origin,
+    isSure: origin.isSure && unit.isPlain,
+    environment,
+    depth: from.depth + 1,
+  }
   const first: number = effects.all.length
   const status: Status = await runCommands(
     unit,
@@ -76,7 +81,7 @@ export async function startUnit(
 async function runCommands(
   unit: Unit,
   keys: readonly string[],
-  call: Call,
+  call: BootCall,
   programs: Programs,
 ): Promise<Status> {
   const isOneshot: boolean = findValue(unit.entries, 'Service.Type') === 'oneshot'

@@ -145,9 +145,12 @@ export class Services {
     const links = (await Promise.all(runlevels.map(folder => this.#files.list(folder, 'units')))).flat()
     const enabled = new Set(links.map(name => name.replace(/^S\d\d/, '')))
     for (const name of await this.#files.list('/etc/init.d', 'units')) {
-      const unit = `${name.replace(/\.sh$/, '')}.service`
-      if (this.hasSystemd && (await this.#locate([unit])).length > 0) continue
+      if (this.hasSystemd && (await this.#locate([nameUnitOf(name)])).length > 0) continue
       this.initScripts.set(`/etc/init.d/${name}`, enabled.has(name))
     }
   }
+}
+
+export function nameUnitOf(initScript: string): string {
+  return `${initScript.replace(/\.sh$/, '')}.service`
 }
