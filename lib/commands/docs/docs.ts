@@ -1,12 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
-import type { Result } from '../../runtime/run.ts'
+import { type Result, reportUnknown } from '../../runtime/run.ts'
 
 /** The places of the manual, by the way of installing. The nearest one belongs to this version of the program. */
-export function listManualFolders(program: string): string[] {
+function listManualFolders(program: string): string[] {
   return [
     // The unpacked archive.
     join(dirname(program), 'docs'),
@@ -38,9 +37,10 @@ const topics: ReadonlyMap<string, string> = new Map([
 /** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
 export function showDocs(words: readonly string[], folders = listManualFolders(process.execPath)): Result {
   const [word, ...rest] = words
-  if (rest.length > 0) return refuse('docs accepts one page: lvs-checks docs PAGE')
+  if (rest.length > 0) return reportUnknown('docs accepts one page: lvs-checks docs PAGE')
   const folder = folders.find(each => existsSync(join(each, 'site.schema.json')))
-  if (folder === undefined) return refuse(`the manual is not installed, expected in ${folders.join(' or ')}`)
+  if (folder === undefined)
+    return reportUnknown(`the manual is not installed, expected in ${folders.join(' or ')}`)
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(?:md|json|txt)$/.test(file))
     .sort()
@@ -51,7 +51,8 @@ export function showDocs(words: readonly string[], folders = listManualFolders(p
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
   const file = files.find(each => [nameOf(each), shortNameOf(each)].includes(page ?? ''))
-  if (file === undefined) return refuse(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
+  if (file === undefined)
+    return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
   const text: string = readFileSync(join(folder, file), 'utf8')
   const section = text.split(/^(?=## )/m).find(each => each.startsWith(`## ${title}\n`))
   return { exitCode: 0, stdout: section ?? text }
@@ -73,8 +74,4 @@ function shortNameOf(file: string): string {
 
 function nameOf(file: string): string {
   return file.replace(/\.(?:md|json|txt)$/, '')
-}
-
-function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }

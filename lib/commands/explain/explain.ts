@@ -1,11 +1,10 @@
 import { advise } from '../../core/nearest.ts'
-import { renderLine } from '../../core/render.ts'
 import { findRuleId } from '../../core/rule.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Check } from '../../runtime/check.ts'
 import { wrap } from '../../runtime/cli/help.ts'
-import type { Result } from '../../runtime/run.ts'
+import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { ordersOfWork } from './order-of-work.ts'
 import { renderOrder, renderRemedy, stateOf } from './render.ts'
 
@@ -16,7 +15,7 @@ import { renderOrder, renderRemedy, stateOf } from './render.ts'
 export async function explain(words: readonly string[], checks: readonly Check[]): Promise<Result> {
   const [first, second, ...rest] = words
   if (first === undefined || first === '-h' || first === '--help') return succeed(listChecks(checks))
-  if (rest.length > 0) return refuse('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
+  if (rest.length > 0) return reportUnknown('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
   const check = checks.find(({ name }) => name === first)
   if (second !== undefined) return check === undefined ? refuseCheck(first, checks) : explainIn(check, second)
   const order = Object.hasOwn(ordersOfWork, first) ? ordersOfWork[first] : undefined
@@ -31,7 +30,7 @@ export async function explain(words: readonly string[], checks: readonly Check[]
 async function explainIn(check: Check, id: string): Promise<Result> {
   if (findRuleId(check.rules, id) !== undefined) return succeed(await describe(check, id))
   const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
-  return refuse(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
+  return reportUnknown(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
 }
 
 async function describe(check: Check, written: string): Promise<string> {
@@ -71,7 +70,8 @@ function listRules({ name, summary, rules }: Check): string {
 
 function refuseCheck(word: string, checks: readonly Check[]): Result {
   const names = checks.map(({ name }) => name)
-  return refuse(`unknown check ${quote(word)}, ${advise(word, names, 'lvs-checks explain lists them')}`)
+  const advice = advise(word, names, 'lvs-checks explain lists them')
+  return reportUnknown(`unknown check ${quote(word)}, ${advice}`)
 }
 
 function refuseRule(word: string, checks: readonly Check[]): Result {
@@ -80,13 +80,9 @@ function refuseRule(word: string, checks: readonly Check[]): Result {
     ...Object.keys(ordersOfWork),
   ]
   const where = 'lvs-checks explain CHECK lists the rules of a check'
-  return refuse(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)
+  return reportUnknown(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)
 }
 
 function succeed(stdout: string): Result {
   return { exitCode: exitCodes.OK, stdout }
-}
-
-function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }

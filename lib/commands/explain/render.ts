@@ -10,7 +10,6 @@ const legend = 'Run the commands as root. Replace the words in capitals.'
 /** What `advice` means in place of a state. */
 export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
 
-/** Renders the explanation of a rule for a terminal. */
 export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy | undefined): string {
   const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When', ...indent(rule.when, 2)]
   for (const each of describeCases(rule)) lines.push(...indent(each, 2))
@@ -25,7 +24,6 @@ export function renderRemedy(check: string, id: string, rule: Rule, remedy: Reme
   return `${lines.join('\n')}\n`
 }
 
-/** Renders an order of work for a terminal. */
 export function renderOrder({ title, about, stages }: OrderOfWork): string {
   const lines = [`${title}: where to look, in this order`, '', ...wrap(about, width)]
   for (const [at, { name, steps }] of stages.entries()) {

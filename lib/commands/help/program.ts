@@ -1,9 +1,8 @@
-import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Check } from '../../runtime/check.ts'
 import { columns } from '../../runtime/cli/help.ts'
-import type { Result } from '../../runtime/run.ts'
+import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { version } from '../../runtime/version.ts'
 
 /** Describes `lvs-checks` itself: its checks and how to call them. Exits with 3, because nothing was checked. */
@@ -13,7 +12,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     return { exitCode, stdout: `lvs-checks ${version}\n` }
   if (word !== undefined && !['-h', '--help', 'help'].includes(word)) {
     const text = `unknown option ${quote(word)}, name the command or the check first: lvs-checks --help lists them`
-    return { exitCode, stdout: renderLine('LVS', 'UNKNOWN', text) }
+    return reportUnknown(text)
   }
   const lines = [
     `lvs-checks ${version} - Nagios and Icinga checks for Linux Virtual Server clusters`,

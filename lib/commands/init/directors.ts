@@ -1,3 +1,6 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
+import type { Context } from '../../cluster/agent/run-check.ts'
 import type { FoundCluster } from '../../cluster/look/survey.ts'
 import { nameTransport } from '../../cluster/look/transport.ts'
 import { type Director, nameDirectors, objectName } from '../../cluster/site/directors.ts'
@@ -5,7 +8,7 @@ import { quotePath, Refusal } from '../../cluster/site/refusal.ts'
 import type { Site } from '../../cluster/site/site.ts'
 import { findOwnPort, findSshPort } from '../../cluster/site/ssh-login.ts'
 import { fix, type Hint, orElse } from '../../core/action.ts'
-import { parseAddress } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import { parseHost } from '../../core/endpoint.ts'
 import { withVerb } from '../../core/text.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -42,17 +45,13 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster): void
 }
 
 /** The directors with the names and the addresses that the monitoring will use. */
-export function identifyDirectors(
-  { sources }: FoundCluster,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Director[]> {
+export function identifyDirectors({ sources }: FoundCluster, context: Context): Promise<Director[]> {
   const directors: Director[] = nameDirectors(sources, new Set())
-  const soon: Deadline = withinSeconds(5, deadline)
+  const soon: Deadline = withinSeconds(5, context.deadline)
   return Promise.all(
     directors.map(async each => {
       const found = await resolve(each.address, undefined, soon)
-      const address: string = found.ok ? each.address : await resolveAlias(each, probes, deadline)
+      const address: string = found.ok ? each.address : await resolveAlias(each, context)
       return { ...each, name: chooseName(each, directors), address }
     }),
   )
@@ -75,12 +74,8 @@ async function readSshConfig(host: string, probes: Probes, deadline: Deadline): 
 }
 
 /** Only ~/.ssh/config knows this name, but ping, NRPE and the user of the monitoring system need an address. */
-async function resolveAlias(
-  { address, description }: Director,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<string> {
-  const config = await readSshConfig(address, probes, deadline)
+async function resolveAlias({ address, description }: Director, context: Context): Promise<string> {
+  const config = await readSshConfig(address, context.probes, context.deadline)
   const target: string = parseHost(config.get('hostname') ?? '') ?? address
   return target === address ? (description?.addresses[0] ?? address) : target
 }
@@ -118,4 +113,30 @@ export function keepPorts(site: Site, directors: readonly Director[]): Site {
   })
   const ports = own.length === 0 ? undefined : Object.fromEntries(own)
   return { ...site, [site.transport]: { ...site[site.transport], ports } }
+}
+
+/** The addresses from which this host reaches these hosts. */
+export async function findOwnAddresses(hosts: readonly string[], deadline: Deadline): Promise<string[]> {
+  const soon: Deadline = withinSeconds(5, deadline)
+  const resolved = await Promise.all(hosts.map(each => resolve(each, undefined, soon)))
+  const own = new Set<string>()
+  for (const address of resolved.flatMap(each => (each.ok ? each.value : []))) {
+    const source: string | undefined = await findSource(address)
+    if (source !== undefined) own.add(source)
+  }
+  return [...own]
+}
+
+/** Connecting a UDP socket only chooses the route: it sends nothing, and needs no iproute2. */
+async function findSource(address: string): Promise<string | undefined> {
+  const socket = createSocket(familyOf(address) === 4 ? 'udp4' : 'udp6')
+  try {
+    socket.connect(9, address)
+    await once(socket, 'connect')
+    return socket.address().address.replace(/%.*/, '')
+  } catch {
+    return undefined
+  } finally {
+    socket.close()
+  }
 }

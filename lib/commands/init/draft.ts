@@ -4,20 +4,22 @@ import { listRealServers, listVips } from '../../cluster/site/hosts.ts'
 import { listLocalPorts } from '../../cluster/site/listeners.ts'
 import { parseSiteKey } from '../../cluster/site/service-key.ts'
 import { emptySite, type Site } from '../../cluster/site/site.ts'
-import type { Entry, FoundService } from './entry.ts'
-import { findHostNames } from './host-names.ts'
-import { findOwnAddresses } from './own-address.ts'
-import { nameRealServers } from './real-servers.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
+import { findOwnAddresses } from './directors.ts'
+import type { FoundService, SiteEntry } from './entry.ts'
+import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
 import { findUnreachable } from './unreachable.ts'
-import { examineVips, type FoundVip } from './vips.ts'
+
+type FoundVip = SiteEntry<Site['vips'][string]>
 
 /** The content of a new site file. */
 export interface Draft {
   readonly settings: Readonly<Record<string, unknown>>
   readonly directors: readonly { readonly name: string; readonly address?: string }[]
   readonly vips: readonly FoundVip[]
-  readonly realServers: readonly Entry<readonly string[]>[]
+  readonly realServers: readonly SiteEntry<readonly string[]>[]
   /** The names of the real servers that only the directors reach. */
   readonly unreachable: readonly string[]
   readonly services: readonly FoundService[]
@@ -46,20 +48,17 @@ export async function draftSite(
   )
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
   const agents: string[] = directors.map(({ address }) => address)
+  const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
   const [services, hostNames, monitoring] = await Promise.all([
     findServices(first(balanced), local.slice(0, Math.max(0, mostEntries - balanced.length)), context),
-    findHostNames(
-      first(servers).flatMap(({ addresses }) => addresses),
-      probes,
-      deadline,
-    ),
+    findHostNames(serverAddresses, context),
     site.transport === 'nrpe' ? findOwnAddresses(agents, deadline) : [],
   ])
   const ownAddresses = new Map(directors.map(({ name, addresses }) => [name, addresses]))
   const realServers = nameRealServers(first(servers), hostNames, ownAddresses)
   const answering = new Set(services.flatMap(({ key, answersAt }) => (answersAt === undefined ? [] : key)))
   const [examined, unreachable] = await Promise.all([
-    examineVips(first(vips), listWorking(vips, services), probes, deadline),
+    examineVips(first(vips), listWorking(vips, services), context),
     findUnreachable(
       realServers.filter(({ key }) => !ownAddresses.has(key)),
       balanced.filter(({ key }) => answering.has(key)),
@@ -100,4 +99,27 @@ function listWorking(vips: readonly string[], services: readonly FoundService[])
   if (answering.size === 0) return answering
   const busy = new Set(services.flatMap(({ key, value }) => (value && parseSiteKey(key)?.host) ?? []))
   return new Set(vips.filter(vip => answering.has(vip) || !busy.has(vip)))
+}
+
+/**
+ * Finds the VIPs that ignore ping.
+ * @param working the VIPs that a director holds, or that serve. If another one is silent, that is a fault
+ */
+function examineVips(
+  vips: readonly string[],
+  working: ReadonlySet<string>,
+  context: Context,
+): Promise<FoundVip[]> {
+  return runInTurns(vips, async (key): Promise<FoundVip> => {
+    if (!working.has(key) || !(await ignoresPing(key, context))) return { key, value: {} }
+    return { key, value: { ping: false }, note: 'It did not answer ping. Remove ping if it should.' }
+  })
+}
+
+/** Also true if this host has no route there. */
+async function ignoresPing(target: string, { probes, deadline }: Context): Promise<boolean> {
+  const request = { target, packets: 3, interval: 0.2, seconds: 2, size: 56 }
+  const reply = await probes.ping(request, withinSeconds(5, deadline))
+  if (!reply.ok) return reply.kind === 'unreachable'
+  return reply.value.sent !== undefined && reply.value.received === 0
 }

@@ -1,7 +1,7 @@
 import type { SiteService } from '../../cluster/site/site.ts'
 
 /** One line in a section of the site file. */
-export interface Entry<Value> {
+export interface SiteEntry<Value> {
   readonly key: string
   /** undefined: the line is only a comment. */
   readonly value: Value | undefined
@@ -10,7 +10,7 @@ export interface Entry<Value> {
 }
 
 /** A service for the site file. */
-export interface FoundService extends Entry<SiteService> {
+export interface FoundService extends SiteEntry<SiteService> {
   /** The VIP, if it has accepted a connection or answered a question. */
   readonly answersAt?: string
 }

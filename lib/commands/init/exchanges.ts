@@ -1,11 +1,11 @@
 /** The entries for databases and mail servers. */
 
+import type { Context } from '../../cluster/agent/run-check.ts'
 import { quote } from '../../core/text.ts'
 import { type Protocol, productNames, type Standing } from '../../parsers/exchange/standing.ts'
-import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
 import type { Target } from '../../probe/net/target.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
-import type { Probes } from '../../probe/probes.ts'
 import type { FoundService } from './entry.ts'
 
 /** 5000 and 5001 are the ports in Patroni's example for HAProxy. */
@@ -37,8 +37,7 @@ export function guessByGreeting(greeting: string): Protocol | undefined {
 export async function tryExchange(
   protocol: Protocol,
   target: Target,
-  probes: Probes,
-  deadline: Deadline,
+  { probes, deadline }: Context,
 ): Promise<Exchanged> {
   const seconds: number = protocol === 'mysql' || protocol === 'smtp' ? 8 : 5
   for (let count = 1; ; count++) {

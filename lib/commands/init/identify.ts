@@ -1,3 +1,4 @@
+import type { Context } from '../../cluster/agent/run-check.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import type { Protocol } from '../../parsers/exchange/standing.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -5,7 +6,6 @@ import type { HttpRequest } from '../../probe/http/request.ts'
 import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
 import type { Target } from '../../probe/net/target.ts'
 import { findHabit } from '../../probe/net/usual-ports.ts'
-import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 import { type Exchanged, guessByGreeting, guessByPort, tryExchange } from './exchanges.ts'
 
@@ -17,7 +17,7 @@ export interface Door {
   readonly url?: string | undefined
 }
 
-export type Identity =
+export type Responder =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
   | ({ readonly kind: 'exchange' } & Exchanged)
@@ -39,12 +39,13 @@ const notForHttp: ReadonlySet<number> = new Set([
 ])
 
 /** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
-export async function identify(door: Door, probes: Probes, deadline: Deadline): Promise<Identity> {
+export async function identify(door: Door, context: Context): Promise<Responder> {
+  const { probes, deadline } = context
   const target: Target = { host: door.vip, port: door.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
   const usual: Protocol | undefined = guessByPort(door.port)
-  const tried: Exchanged | undefined = usual && (await tryExchange(usual, target, probes, deadline))
+  const tried: Exchanged | undefined = usual && (await tryExchange(usual, target, context))
   if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
     return { kind: 'exchange', ...tried }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
@@ -54,35 +55,32 @@ export async function identify(door: Door, probes: Probes, deadline: Deadline): 
     if (heard.ok && heard.value.bytes > 0) {
       const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
       if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
-      return { kind: 'exchange', ...(await tryExchange(protocol, target, probes, deadline)) }
+      return { kind: 'exchange', ...(await tryExchange(protocol, target, context)) }
     }
   }
-  const plain: Identity = await requestPage(door, undefined, probes, deadline)
+  const plain: Responder = await requestPage(door, undefined, context)
   if (!isRejection(plain)) return plain
   for (const proxyProtocol of [1, 2] as const) {
-    const found: Identity = await requestPage(door, proxyProtocol, probes, deadline)
+    const found: Responder = await requestPage(door, proxyProtocol, context)
     if ('status' in found && !isRejection(found)) return { ...found, proxyProtocol }
   }
   return plain
 }
 
 /** A server that demands the PROXY protocol closes the connection, or answers 400. */
-function isRejection(identity: Identity): boolean {
-  return 'status' in identity ? identity.status === 400 : 'hasClosed' in identity
+function isRejection(responder: Responder): boolean {
+  return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
 }
 
 async function requestPage(
   door: Door,
   proxyProtocol: ProxyVersion | undefined,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Identity> {
+  context: Context,
+): Promise<Responder> {
   const ask = (verify?: boolean, url = door.url) => {
     const { target, ...request } = makeRequest({ ...door, url }, verify)
-    return probes.http(
-      { ...request, target: { ...target, proxyProtocol } },
-      withinSeconds(seconds.page, deadline),
-    )
+    const soon: Deadline = withinSeconds(seconds.page, context.deadline)
+    return context.probes.http({ ...request, target: { ...target, proxyProtocol } }, soon)
   }
   // TLS comes first, because a port for HTTPS also answers a plain request: with 400.
   const secure = door.port === 80 ? undefined : await ask(false)
@@ -100,8 +98,8 @@ async function requestPage(
     return { kind: 'https', status, isUntrusted }
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
-  if (proxyProtocol === undefined && (await isRedis(door, probes, deadline))) {
-    const tried: Exchanged = await tryExchange('redis', { host: door.vip, port: door.port }, probes, deadline)
+  if (proxyProtocol === undefined && (await isRedis(door, context))) {
+    const tried: Exchanged = await tryExchange('redis', { host: door.vip, port: door.port }, context)
     return { kind: 'exchange', ...tried }
   }
   const plain = await ask()
@@ -112,7 +110,7 @@ async function requestPage(
 }
 
 /** Redis logs a request with a Host header as an attack. Without this header, it only answers with an error. */
-async function isRedis({ vip: host, port }: Door, probes: Probes, deadline: Deadline): Promise<boolean> {
+async function isRedis({ vip: host, port }: Door, { probes, deadline }: Context): Promise<boolean> {
   if (port % 1000 === 80 || port % 1000 === 443) return false
   const request = { target: { host, port }, send: 'GET / HTTP/1.0\r\n\r\n', expect: ['\n'] }
   const reply = await probes.tcp(request, withinSeconds(seconds.redis, deadline))
@@ -120,11 +118,7 @@ async function isRedis({ vip: host, port }: Door, probes: Probes, deadline: Dead
 }
 
 /** True if a real server accepts a connection from this host. */
-export async function acceptsConnection(
-  server: string,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<boolean> {
+export async function acceptsConnection(server: string, { probes, deadline }: Context): Promise<boolean> {
   const { host = '', port = 0 } = parseEndpoint(server) ?? {}
   return (await probes.tcp({ target: { host, port } }, withinSeconds(seconds.connection, deadline))).ok
 }

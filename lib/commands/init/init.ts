@@ -1,5 +1,5 @@
 import { basename, dirname, join } from 'node:path'
-import type { Loaders } from '../../cluster/agent/run-check.ts'
+import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
 import { findCluster } from '../../cluster/look/find-cluster.ts'
 import { makePlan } from '../../cluster/site/make-plan.ts'
 import { clusterOptions } from '../../cluster/site/options.ts'
@@ -23,37 +23,38 @@ import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directo
 import { draftSite } from './draft.ts'
 import { initHelp } from './help.ts'
 import { type InitOptions, initOptions } from './options.ts'
-import { renderSite } from './render.ts'
-import { renderReport } from './report.ts'
+import { renderReport, renderSite } from './render.ts'
 import { isClosed, refuseExisting, writeSite } from './write.ts'
 
 /** What the command needs from the program around it. */
-export interface Program {
+interface InitSurroundings {
   readonly checks: Loaders
   readonly probes: Probes
   readonly siteFolder: string
 }
 
 /** `lvs-checks init HOST …`: from the names of the directors to a site file. */
-export async function runInit(words: readonly string[], signal: Signal, program: Program): Promise<Result> {
+export async function runInit(
+  words: readonly string[],
+  signal: Signal,
+  program: InitSurroundings,
+): Promise<Result> {
   if (words.length === 0 || asksFor(initOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: initHelp() }
   const parsed = parseOptions(initOptions, words, 'director')
   if (!parsed.ok) return refuse(new Refusal(parsed.problem))
-  const deadline = startDeadline(parsed.values.timeout, signal)
+  using deadline = startDeadline(parsed.values.timeout, signal)
   try {
     return { exitCode: exitCodes.OK, stdout: await init(parsed.values, program, deadline) }
   } catch (error) {
     if (error instanceof Refusal) return refuse(error)
     throw error
-  } finally {
-    deadline.stop()
   }
 }
 
 async function init(
   options: InitOptions,
-  { checks, probes, siteFolder }: Program,
+  { checks, probes, siteFolder }: InitSurroundings,
   deadline: Deadline,
 ): Promise<string> {
   const { director, nrpe, replace } = options
@@ -73,13 +74,14 @@ async function init(
   refuseExisting(path, replace)
   const found = await findCluster(given, { probes, deadline })
   refuseSilent(found)
-  const directors = await identifyDirectors(found, probes, deadline)
+  const context: Context = { checks, probes, deadline }
+  const directors = await identifyDirectors(found, context)
   const reached: Site = keepPorts(
     { ...found.site, ssh: await keepLogin(found, directors, probes, deadline) },
     directors,
   )
   const site: Site = nrpe ? { ...reached, transport: 'nrpe' } : reached
-  const draft = await draftSite(directors, site, { checks, probes, deadline })
+  const draft = await draftSite(directors, site, context)
   if (deadline.signal.aborted)
     throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
   const text: string = renderSite(draft)

@@ -3,7 +3,6 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import { flag, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { file, seconds, text } from '../../runtime/cli/option-types.ts'
 
-/** The options of `lvs-checks init`. */
 export const initOptions = {
   director: many(text('HOST', 'lvs1'), {
     help: 'A director as [USER@]HOST[:PORT]. The port is that of NRPE, or of ssh with --ssh. --director itself can be omitted.',

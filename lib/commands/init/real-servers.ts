@@ -1,6 +1,11 @@
+import { Resolver } from 'node:dns/promises'
+import type { Context } from '../../cluster/agent/run-check.ts'
 import type { RealServerHost } from '../../cluster/site/hosts.ts'
-import { familyOf } from '../../core/address.ts'
-import type { Entry } from './entry.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
+import { type Deadline, raceDeadline, withinSeconds } from '../../probe/deadline.ts'
+import { readTextFile } from '../../probe/host/text-file.ts'
+import type { SiteEntry } from './entry.ts'
 
 const validName: RegExp = /^[A-Za-z0-9][\w.:-]{0,63}$/
 
@@ -12,7 +17,7 @@ export function nameRealServers(
   servers: readonly RealServerHost[],
   hostNames: ReadonlyMap<string, string>,
   directors: ReadonlyMap<string, readonly string[]>,
-): Entry<readonly string[]>[] {
+): SiteEntry<readonly string[]>[] {
   const directorOf = new Map([...directors].flatMap(([name, own]) => own.map(each => [each, name] as const)))
   const fullOf = ({ addresses }: RealServerHost): string => findFirst(addresses, hostNames) ?? ''
   const byFull = Map.groupBy(servers, fullOf)
@@ -44,4 +49,41 @@ function findFirst(addresses: readonly string[], names: ReadonlyMap<string, stri
 /** `web1` for web1.example.com. A name such as 21.2.0.192.example.net stays whole. */
 function shortOf(name: string): string {
   return /^[A-Za-z][^.]*/.exec(name)?.[0] ?? name
+}
+
+const lookUpSeconds: number = 3
+const hostsFileLimit: number = 16_000_000
+
+/** The names of some addresses, from /etc/hosts or reverse DNS. Slow name servers only cost names. */
+export async function findHostNames(
+  addresses: readonly string[],
+  { probes, deadline }: Context,
+): Promise<ReadonlyMap<string, string>> {
+  const hosts = await readTextFile('/etc/hosts', hostsFileLimit, probes)
+  const names: Map<string, string> = parseHosts(hosts.ok ? hosts.value : '')
+  const unnamed: string[] = addresses.filter(address => !names.has(address))
+  if (unnamed.length === 0) return names
+  // Nothing could stop the resolver of the system.
+  const resolver = new Resolver({ timeout: 1000, tries: 2 })
+  const soon: Deadline = withinSeconds(lookUpSeconds, deadline)
+  const lookUp = async (address: string): Promise<void> => {
+    const [name] = soon.signal.aborted ? [] : await resolver.reverse(address).catch(() => [])
+    if (name !== undefined) names.set(address, name)
+  }
+  await raceDeadline<unknown>(
+    soon,
+    () => resolver.cancel(),
+    settle => void runInTurns(unnamed, lookUp).then(settle),
+  )
+  return names
+}
+
+/** The first line of an address counts. */
+function parseHosts(text: string): Map<string, string> {
+  const pairs = text.split('\n').flatMap(line => {
+    const [first = '', name] = line.replace(/#.*/, '').trim().split(/\s+/, 2)
+    const address: string | undefined = parseAddress(first)?.text
+    return address === undefined || name === undefined ? [] : [[address, name] as const]
+  })
+  return new Map(pairs.toReversed())
 }

@@ -1,12 +1,14 @@
+import { dirname, resolve } from 'node:path'
 import { stringify } from 'yaml'
-import { clean } from '../../core/text.ts'
-import type { Draft } from './draft.ts'
-import type { Entry } from './entry.ts'
+import { renderLine } from '../../core/render.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { clean, count, joinWords } from '../../core/text.ts'
+import { type Draft, mostEntries } from './draft.ts'
+import type { SiteEntry } from './entry.ts'
 
-export const aboutUnreachable: string =
+const aboutUnreachable: string =
   'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
 
-/** The text of the site file. */
 export function renderSite({ settings, directors, vips, realServers, unreachable, services }: Draft): string {
   const hasCertificate: boolean = services.some(({ value }) => value?.check === 'https')
   return `${[
@@ -25,7 +27,7 @@ export function renderSite({ settings, directors, vips, realServers, unreachable
   ].join('\n')}\n`
 }
 
-function renderSection(name: string, entries: readonly Entry<unknown>[]): string[] {
+function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): string[] {
   if (entries.length === 0) return []
   const lines: string[] = entries.flatMap(({ key, value, note }) => {
     // With a colon, an address would be a number for older readers of YAML.
@@ -38,4 +40,58 @@ function renderSection(name: string, entries: readonly Entry<unknown>[]): string
 
 function flow(value: unknown): string {
   return stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()
+}
+
+/** Where the file is, and how the user goes on. */
+interface Written {
+  readonly path: string
+  /** The folder in which `lvs-checks status` finds site files. */
+  readonly siteFolder: string
+  /** Only root may enter the folder of the file. */
+  readonly isClosed: boolean
+  /** The file is for NRPE, but only ssh is known to work. */
+  readonly needsSsh: boolean
+}
+
+const mostListed: number = 10
+
+/** What init has found, what the user should decide, and the next command. */
+export function renderReport(draft: Draft, written: Written): string {
+  const { directors, vips, realServers, unreachable, services, isCut } = draft
+  const { path, siteFolder, isClosed, needsSsh } = written
+  const found: [noun: string, names: string[]][] = [
+    ['director', directors.map(({ name }) => name)],
+    ['VIP', vips.map(({ key }) => key)],
+    ['real server', realServers.map(({ key }) => key)],
+    [
+      'service',
+      services.flatMap(({ key, value }) => (value ? key + (value.check ? ` (${value.check})` : '') : [])),
+    ],
+  ]
+  const sums = found.flatMap(([noun, { length }]) =>
+    length === 0 && noun === 'real server' ? [] : count(length, noun),
+  )
+  const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
+  const notes = [...vips, ...cutOff, ...services].flatMap(({ key, note }) =>
+    note === undefined ? [] : `  ${key}: ${note}`,
+  )
+  const isFound: boolean = dirname(resolve(path)) === siteFolder && /\.ya?ml$/.test(path)
+  const status = ['lvs-checks status', isFound ? [] : `--site ${quoteWord(path)}`, needsSsh ? '--ssh' : []]
+  const lines: string[] = [
+    ...found.flatMap(([noun, names]) =>
+      names.length === 0 ? [] : `${noun}s: ${joinWords(names, mostListed)}`,
+    ),
+    ...(isCut ? [`The file lists only the first ${mostEntries} entries of each section.`] : []),
+    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, mostListed)]),
+    ...(notes.length > mostListed ? [`  and ${notes.length - mostListed} more`] : []),
+    '',
+    ...(realServers.length === unreachable.length ? [] : ['install this package on the real servers too']),
+    ...(isClosed
+      ? [`let the monitoring system enter the folder: chmod o+x ${quoteWord(dirname(path))}`]
+      : []),
+    `check the cluster: ${status.flat().join(' ')}`,
+    'monitor it: lvs-checks docs guide',
+  ]
+  const head: string = renderLine('LVS INIT', 'OK', `wrote ${path}: ${joinWords(sums)}`)
+  return head + lines.map(line => `${line.startsWith(' ') ? '  ' : ''}${clean(line.trim())}\n`).join('')
 }

@@ -4,14 +4,11 @@ import type { LocalPort } from '../../cluster/site/listeners.ts'
 import { toLocalService } from '../../cluster/site/local-services.ts'
 import type { SiteService } from '../../cluster/site/site.ts'
 import { asksForPage, callOverTcp, endpointOf, findPath } from '../../cluster/site/virtual-services.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import type { Probes } from '../../probe/probes.ts'
 import type { FoundService } from './entry.ts'
 import { chooseExchange } from './exchanges.ts'
-import { acceptsConnection, type Door, type Identity, identify } from './identify.ts'
-import { assignToMarks } from './marks.ts'
+import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
 import { examineQuestion } from './questions.ts'
 
 /** Connects to each service, and chooses the check that fits its answer. */
@@ -20,12 +17,11 @@ export async function findServices(
   local: readonly LocalPort[],
   context: Context,
 ): Promise<FoundService[]> {
-  const { probes, deadline } = context
   const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
   const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
   const [virtual, programs, nameServers] = await Promise.all([
     runInTurns(balanced, each => examineVirtualServer(each, context)),
-    runInTurns(others, each => examineLocalPort(each, probes, deadline)),
+    runInTurns(others, each => examineLocalPort(each, context)),
     runInTurns(
       others.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
       each => examineNameServer(each, context),
@@ -37,7 +33,6 @@ export async function findServices(
 
 async function examineVirtualServer(virtual: VirtualService, context: Context): Promise<FoundService> {
   const { key, service, block } = virtual
-  const { probes, deadline } = context
   if (service.kind === 'fwmark')
     return { key, value: {}, note: 'Add the address and the port that clients use.' }
   const asked: FoundService | undefined = await examineQuestion(virtual, context)
@@ -47,29 +42,25 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
   if (endpoint === undefined) return { key, value: {}, note: 'Add a port that clients use.' }
   const { hostname, url, realserver = [] } = callOverTcp(virtual, endpoint, { check: 'http' }).options
   const door: Door = { ...endpoint, hostname: hostname?.toString(), url: url?.toString() }
-  const identity: Identity = await identify(door, probes, deadline)
-  if (identity.kind === 'silent') return { key, value: {}, note: `It did not answer: ${identity.reason}.` }
+  const responder: Responder = await identify(door, context)
+  if (responder.kind === 'silent') return { key, value: {}, note: `It did not answer: ${responder.reason}.` }
   // The health checks ask for a page, so this is a web server with a fault.
-  if (!('status' in identity) && findPath(block) !== undefined && asksForPage(virtual, endpoint.port))
+  if (!('status' in responder) && findPath(block) !== undefined && asksForPage(virtual, endpoint.port))
     return { key, value: {}, note: 'It did not answer a request for its page.', answersAt: door.vip }
-  const { value, note } = chooseCheck(identity, door)
+  const { value, note } = chooseCheck(responder, door)
   const servers: string[] = [realserver].flat().map(String).slice(0, 4)
-  const accepted = await Promise.all(servers.map(each => acceptsConnection(each, probes, deadline)))
+  const accepted = await Promise.all(servers.map(each => acceptsConnection(each, context)))
   if (servers.length === 0 || accepted.includes(true)) return { key, value, note, answersAt: door.vip }
   const notes = [note ?? [], 'This host cannot connect to the real servers directly.'].flat()
   return { key, value: { ...value, 'ask-real-servers': false }, note: notes.join(' '), answersAt: door.vip }
 }
 
-async function examineLocalPort(
-  local: LocalPort,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<FoundService | undefined> {
+async function examineLocalPort(local: LocalPort, context: Context): Promise<FoundService | undefined> {
   const key: string = formatEndpoint(local.vip, local.port)
-  const identity: Identity = await identify(local, probes, deadline)
-  if (identity.kind === 'ssh' && !local.isBound) return undefined
-  if (identity.kind !== 'silent') return { key, ...chooseCheck(identity, local), answersAt: local.vip }
-  const note = `A director listens there, but it did not answer: ${identity.reason}. Add it if clients use it.`
+  const responder: Responder = await identify(local, context)
+  if (responder.kind === 'ssh' && !local.isBound) return undefined
+  if (responder.kind !== 'silent') return { key, ...chooseCheck(responder, local), answersAt: local.vip }
+  const note = `A director listens there, but it did not answer: ${responder.reason}. Add it if clients use it.`
   return { key, value: undefined, note }
 }
 
@@ -83,10 +74,10 @@ async function examineNameServer(
   return found?.answersAt === undefined ? undefined : found
 }
 
-function chooseCheck(identity: Identity, { url = '/' }: Door): { value: SiteService; note?: string } {
-  if (identity.kind === 'exchange') return chooseExchange(identity)
-  if (!('status' in identity)) return { value: { check: 'tcp' } }
-  const { kind: check, status, isUntrusted, proxyProtocol } = identity
+function chooseCheck(responder: Responder, { url = '/' }: Door): { value: SiteService; note?: string } {
+  if (responder.kind === 'exchange') return chooseExchange(responder)
+  if (!('status' in responder)) return { value: { check: 'tcp' } }
+  const { kind: check, status, isUntrusted, proxyProtocol } = responder
   // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
   const isRefusal: boolean = check !== 'kubernetes' && status >= 400 && status < 500
   const options: NonNullable<SiteService['options']> = {
@@ -108,4 +99,39 @@ function chooseCheck(identity: Identity, { url = '/' }: Door): { value: SiteServ
     value: { check, ...(Object.keys(options).length > 0 && { options }) },
     ...(notes.length > 0 && { note: notes.join(' ') }),
   }
+}
+
+/**
+ * A director that is a real server too listens on the port of its firewall mark. Then the service that answers at the VIP belongs
+ * to this mark, and is not a program beside IPVS.
+ * @param local the services that were found at the ports of the directors
+ */
+export function assignToMarks(
+  balanced: readonly VirtualService[],
+  found: readonly FoundService[],
+  local: readonly FoundService[],
+): FoundService[] {
+  const assigned = new Map<string, FoundService>()
+  const owners = new Map<FoundService, VirtualService>()
+  for (const virtual of balanced.filter(({ service }) => service.kind === 'fwmark')) {
+    const { key, block } = virtual
+    const ports = new Set(
+      block.realServers.flatMap(({ port, checkers }) => [port, ...checkers.map(each => each.port)]),
+    )
+    const [only, other] = local.filter(each => each.answersAt && ports.has(parseEndpoint(each.key)?.port))
+    if (only === undefined || other !== undefined) continue
+    const owner = owners.getOrInsert(only, virtual)
+    const place = { address: only.answersAt, port: parseEndpoint(only.key)?.port }
+    if (owner === virtual) assigned.set(key, { ...only, key, value: { ...place, ...only.value } })
+    else if (listAddresses(owner) === listAddresses(virtual))
+      assigned.set(key, { key, value: { check: 'none' }, note: `Another director calls it ${owner.key}.` })
+  }
+  return [...found.map(each => assigned.get(each.key) ?? each), ...local.filter(each => !owners.has(each))]
+}
+
+function listAddresses({ block }: VirtualService): string {
+  return block.realServers
+    .map(({ address }) => address)
+    .toSorted()
+    .join()
 }

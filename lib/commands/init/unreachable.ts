@@ -8,7 +8,7 @@ import { runInTurns } from '../../probe/concurrency.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { usualPrefix } from '../../simulation/ipvs/gateways.ts'
-import type { Entry } from './entry.ts'
+import type { SiteEntry } from './entry.ts'
 
 /** So many real servers stand for their network. */
 const samples: number = 4
@@ -19,7 +19,7 @@ const connectSeconds: number = 3
  * @param serving the virtual servers that have answered through their VIP
  */
 export async function findUnreachable(
-  servers: readonly Entry<readonly string[]>[],
+  servers: readonly SiteEntry<readonly string[]>[],
   serving: readonly VirtualService[],
   site: Site,
   probes: Probes,
@@ -30,7 +30,7 @@ export async function findUnreachable(
   if (isSsh && listJumps(site).length > 0) return []
   const port: number = isSsh ? (findSshPort(site) ?? 22) : site.nrpe.port
   const used = new Set(serving.flatMap(({ block }) => block.realServers.map(({ address }) => address)))
-  const isSilent = async ({ value: [host = ''] = [] }: Entry<readonly string[]>): Promise<boolean> => {
+  const isSilent = async ({ value: [host = ''] = [] }: SiteEntry<readonly string[]>): Promise<boolean> => {
     const request = { target: host, packets: 1, interval: 1, seconds: 1, size: 56 }
     const reply = await probes.ping(request, withinSeconds(connectSeconds, deadline))
     // sshd and NRPE log a connection without a request, so it is the last resort.

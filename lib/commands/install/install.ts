@@ -5,7 +5,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import { explainSystemError } from '../../probe/system-error.ts'
-import type { Result } from '../../runtime/run.ts'
+import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { listBarriers } from '../permissions/barrier.ts'
 
 const help: string = `lvs-checks install DIR - Make a link to this program for each check
@@ -24,15 +24,15 @@ export function installLinks(
   const [folder, ...rest] = words
   if (folder === '-h' || folder === '--help') return { exitCode: exitCodes.UNKNOWN, stdout: help }
   if (folder === undefined || folder.startsWith('-') || rest.length > 0)
-    return refuse('install requires one folder: lvs-checks install DIR')
+    return reportUnknown('install requires one folder: lvs-checks install DIR')
   if (basename(target) === 'node') {
-    return refuse('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
+    return reportUnknown('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
   }
   if (!isFolder(folder))
-    return refuse(`${quote(folder)} is not a folder, create it first: mkdir -p ${quoteWord(folder)}`)
+    return reportUnknown(`${quote(folder)} is not a folder, create it first: mkdir -p ${quoteWord(folder)}`)
   const taken = names.find(name => !isOurs(join(folder, name), target))
   if (taken !== undefined) {
-    return refuse(
+    return reportUnknown(
       `${quote(join(folder, taken))} already exists and is not a link to lvs-checks: nothing was changed`,
     )
   }
@@ -42,7 +42,7 @@ export function installLinks(
       target,
     )
   } catch (error) {
-    return refuse(explainSystemError(`cannot create the links in ${quote(folder)}`, error).text)
+    return reportUnknown(explainSystemError(`cannot create the links in ${quote(folder)}`, error).text)
   }
   const line = renderLine('LVS', 'OK', `created ${names.length} links in ${folder}: ${names.join(', ')}`)
   return { exitCode: 0, stdout: line + describeBarrier(target) }
@@ -53,10 +53,6 @@ function describeBarrier(target: string): string {
   const barrier = listBarriers(target, 'see').at(-1)
   if (barrier === undefined) return ''
   return `Nagios and NRPE may be unable to run them: the program is in ${quote(barrier.path)}, which is closed to other users.\n`
-}
-
-function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 
 function isFolder(path: string): boolean {

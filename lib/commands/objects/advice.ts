@@ -1,25 +1,57 @@
 import { stringify } from 'yaml'
 import { listAgentUsers } from '../../cluster/site/agent-system.ts'
-import type { DirectorSource } from '../../cluster/site/directors.ts'
+import type { Copy, DirectorSource } from '../../cluster/site/directors.ts'
 import type { Advice, Plan } from '../../cluster/site/plan.ts'
 import type { Site } from '../../cluster/site/site.ts'
 import { parseAddress } from '../../core/address.ts'
-import { clean } from '../../core/text.ts'
+import { clean, joinWords, quote } from '../../core/text.ts'
+import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { readRoute } from '../../probe/host/iproute.ts'
 import { resolve } from '../../probe/net/resolve.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { Format } from './files.ts'
 import { allowedHosts } from './write/nrpe.ts'
 import { aboutBothUsers } from './write/sudoers.ts'
 
-const most = 10
+const mostLines = 10
 
 export function renderNotes(notes: readonly string[]): string {
   return notes.map(note => `Note: ${clean(note)}\n`).join('')
 }
 
+/** A plan, and the input from which it was made. */
+interface Planned {
+  readonly format: Format
+  readonly plan: Plan
+  readonly site: Site
+  readonly siteFile: string | undefined
+  readonly sources: readonly DirectorSource[]
+  readonly copies: readonly Copy[]
+}
+
+export async function renderAdvice(planned: Planned, probes: Probes, deadline: Deadline): Promise<string> {
+  const { format, plan, site, siteFile, copies } = planned
+  return (
+    describeLongWait(format, plan, site) +
+    renderMissingLines(await findMissingLines(planned, probes, deadline), site, siteFile) +
+    (format === 'sudoers' ? describeSudoUsers(plan, site) : '') +
+    (await describeUnseenIncludes(copies, probes, deadline)) +
+    describeUnreadLines(copies)
+  )
+}
+
+/** Only the address of the monitoring host matters to the agents. */
+async function findMissingLines(planned: Planned, probes: Probes, deadline: Deadline): Promise<Advice[]> {
+  const { format, plan, site, sources } = planned
+  if (format === 'sudoers') return []
+  const monitoring = await adviseMonitoring(plan, site, probes, deadline)
+  if (format === 'nrpe') return monitoring
+  return [...(await adviseAddresses(sources, plan, deadline)), ...monitoring, ...plan.advice]
+}
+
 /** The lines that the site file lacks, as YAML to paste; empty if nothing is missing. */
-export function renderAdvice(advice: readonly Advice[], site: Site, file: string | undefined): string {
+function renderMissingLines(advice: readonly Advice[], site: Site, file: string | undefined): string {
   const bySection = Map.groupBy(advice, ({ section }) => section)
   const blocks = [...bySection].flatMap(([section, missing]) => {
     const own = Map.groupBy(missing, ({ why }) => why)
@@ -37,7 +69,7 @@ export function renderAdvice(advice: readonly Advice[], site: Site, file: string
 }
 
 /** The sudoers file is the same for all hosts, so it may name a user that one of them does not need. */
-export function describeSudoUsers(plan: Plan, site: Site): string {
+function describeSudoUsers(plan: Plan, site: Site): string {
   if (listAgentUsers(plan, site).length < 2) return ''
   const advice =
     'If all hosts have the same system, add "system: debian" or "system: redhat" to the site file.'
@@ -46,12 +78,12 @@ export function describeSudoUsers(plan: Plan, site: Site): string {
 
 function listLines(advice: readonly Advice[]): string[] {
   const lines = advice.flatMap(each => each.lines).map(line => `  ${line}`)
-  const left = lines.length - most
-  return left > 1 ? [...lines.slice(0, most), `  # … and ${left} more`] : lines
+  const left = lines.length - mostLines
+  return left > 1 ? [...lines.slice(0, mostLines), `  # … and ${left} more`] : lines
 }
 
 /** NRPE refuses the monitoring host until its address is known. It is probably this one. */
-export async function adviseMonitoring(
+async function adviseMonitoring(
   { hosts }: Plan,
   site: Site,
   probes: Probes,
@@ -72,7 +104,7 @@ export async function adviseMonitoring(
 }
 
 /** Asks for the addresses of directors whose names this host cannot resolve. */
-export async function adviseAddresses(
+async function adviseAddresses(
   sources: readonly DirectorSource[],
   { hosts }: Plan,
   deadline: Deadline,
@@ -92,4 +124,64 @@ export async function adviseAddresses(
       lines,
     },
   ]
+}
+
+/** NRPE, Nagios and Icinga 2 all stop a check after this many seconds, by default. */
+const usualLimit = 60
+
+const timeLimits: Readonly<Partial<Record<Format, readonly [program: string, setting: string]>>> = {
+  nagios: ['Nagios', 'service_check_timeout in nagios.cfg'],
+  icinga2: ['Icinga 2', 'check_timeout in a template under templates.service'],
+  nrpe: ['NRPE', 'command_timeout in nrpe.cfg on each agent'],
+}
+
+/** Reports a time limit of the site file that has no effect until another program allows it too. */
+export function describeLongWait(format: Format, { services, whole, failover }: Plan, site: Site): string {
+  const [program, setting] = timeLimits[format] ?? []
+  const ofOptions = [...services, whole ?? [], failover ?? []]
+    .flat()
+    .filter(({ command }) => format !== 'nrpe' || command !== undefined)
+    .map(({ call }) => Number(call?.options.timeout) || 0)
+  const ofAgents: number = site[site.transport].timeout
+  const longest: number = ofOptions.reduce((one, other) => Math.max(one, other), ofAgents)
+  if (program === undefined || longest <= usualLimit) return ''
+  const name: string = longest === ofAgents ? `${site.transport}.timeout` : 'The option timeout'
+  return `\n${name} is ${longest} s, but ${program} stops a check after ${usualLimit} s by default.\nSet ${setting} to more than ${longest}.\n`
+}
+
+/**
+ * Names the patterns of includes that match nothing. Usually somebody has copied keepalived.conf, but not its folder, and
+ * nothing would monitor what is in there.
+ */
+export async function describeUnseenIncludes(
+  copies: readonly Copy[],
+  probes: Pick<Probes, 'configFiles'>,
+  deadline: Deadline,
+): Promise<string> {
+  const lines: string[] = []
+  for (const { path, id } of copies) {
+    const files = await probes.configFiles(path, id, deadline, unknownVersion, 'unknown')
+    const includes = files.ok ? [...files.value.sources.includes] : []
+    for (const [key, found] of includes) {
+      const pattern = quote(key.slice(key.indexOf('\0') + 1))
+      if (found.length === 0) lines.push(`  ${path} includes ${pattern}, but no file here matches it`)
+    }
+  }
+  if (lines.length === 0) return ''
+  const advice =
+    'If the directors have such files, copy them too. Otherwise nothing monitors what they contain.'
+  return `\n${lines.join('\n')}\n${advice}\n`
+}
+
+/** Names the directors that their file has no @ID line for. Nothing would monitor what is in these lines. */
+function describeUnreadLines(copies: readonly Copy[]): string {
+  const lines = copies.flatMap(({ path, id = '', unreadIds = [] }) =>
+    unreadIds.length === 0
+      ? []
+      : clean(`${path} has lines for ${joinWords(unreadIds, 10)}, but none for ${id}`),
+  )
+  if (lines.length === 0) return ''
+  const advice =
+    'If some of them are for this director, name its id: config-id in the site file, or --config-id.'
+  return `\n${lines.map(line => `  ${line}\n`).join('')}${advice}\n`
 }

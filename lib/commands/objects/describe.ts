@@ -1,10 +1,10 @@
-import type { Plan } from '../../cluster/site/plan.ts'
+import type { Plan, PlanHost } from '../../cluster/site/plan.ts'
 import { fix, look, spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import { say } from '../../core/phrase.ts'
 import { count, plural } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import type { Publication, PublishSettings, Report } from './publish/publication.ts'
+import type { Publication, PublishReport, PublishSettings } from './publish/publication.ts'
 import { inspect, publish } from './publish/publish.ts'
 
 /** Checks that the files in the folder are up to date. Nothing is written. */
@@ -21,7 +21,6 @@ export function inspectFiles(publication: Publication, contents: string, setting
   return state('OK', `${describeCurrent(unchanged, folder)}: ${contents}`)
 }
 
-/** Writes the files, and reports what has changed. */
 export async function publishFiles(
   publication: Publication,
   contents: string,
@@ -62,7 +61,7 @@ function countOthers(others: Readonly<Record<string, readonly string[]>>): strin
     .join('')
 }
 
-function describeVerification({ verification }: Report, { format }: Publication): string[] {
+function describeVerification({ verification }: PublishReport, { format }: Publication): string[] {
   if (verification.kind === 'unasked') return []
   if (verification.kind === 'verified')
     return [
@@ -76,7 +75,6 @@ function describeVerification({ verification }: Report, { format }: Publication)
 }
 
 export function describePlan({ hosts, services, cluster }: Plan): string {
-  const countOf = (kind: (typeof hosts)[number]['kind']) =>
-    count(hosts.filter(host => host.kind === kind).length, kind)
+  const countOf = (kind: PlanHost['kind']) => count(hosts.filter(host => host.kind === kind).length, kind)
   return `${cluster} has ${countOf('director')}, ${countOf('real server')} and ${countOf('VIP')}, with ${count(services.length, 'service')}`
 }

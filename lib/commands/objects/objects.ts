@@ -3,7 +3,7 @@ import { nameInCache } from '../../cluster/look/last-known.ts'
 import { type Call, writeOption } from '../../cluster/site/call.ts'
 import type { Copy, DirectorSource } from '../../cluster/site/directors.ts'
 import { monitoringSystems } from '../../cluster/site/monitored.ts'
-import type { Advice, Plan } from '../../cluster/site/plan.ts'
+import type { Plan } from '../../cluster/site/plan.ts'
 import { readCluster } from '../../cluster/site/read-cluster.ts'
 import { refuseSkipped } from '../../cluster/site/read-site.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
@@ -18,32 +18,27 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
 import type { Check } from '../../runtime/check.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
-import type { Result } from '../../runtime/run.ts'
-import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice, renderNotes } from './advice.ts'
+import type { Result, Surroundings } from '../../runtime/run.ts'
+import { renderAdvice, renderNotes } from './advice.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
 import { objectsHelp } from './help.ts'
-import { describeLongWait } from './long-waits.ts'
 import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
 import { readEarlier } from './publish/earlier.ts'
 import { findSources } from './sources.ts'
 import { chooseTransport, describeRespelledHosts } from './two-meanings.ts'
-import { describeUnreadLines, describeUnseenIncludes } from './unread.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
 import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
 import { renderFiles } from './write/render.ts'
 
 /** What the command needs from the program around it. */
-export interface Program {
+interface ObjectsSurroundings extends Pick<Surroundings, 'probes' | 'colour'> {
   readonly checks: readonly Check[]
-  readonly probes: Probes
-  readonly colour: boolean
   /** Runs a check by name. */
   runCheck(argv: readonly string[], signal: Signal): Promise<Result>
 }
@@ -52,7 +47,7 @@ export interface Program {
 export async function runObjects(
   words: readonly string[],
   signal: Signal,
-  program: Program,
+  program: ObjectsSurroundings,
 ): Promise<Result> {
   const [format, ...rest] = words
   if (format === undefined || asksFor(objectsOptions, words, 'help'))
@@ -65,15 +60,11 @@ export async function runObjects(
     const parsed = parseOptions(objectsOptions, rest, 'config')
     if (!parsed.ok) throw new Refusal(parsed.problem)
     const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
-    const deadline = startDeadline(options.timeout, signal)
-    try {
-      validateOptions(format, options)
-      return await (isForMetrics(format)
-        ? makeMetricsFiles(format, options, program, deadline)
-        : makeObjects(format, options, program, deadline))
-    } finally {
-      deadline.stop()
-    }
+    using deadline = startDeadline(options.timeout, signal)
+    validateOptions(format, options)
+    return await (isForMetrics(format)
+      ? makeMetricsFiles(format, options, program, deadline)
+      : makeObjects(format, options, program, deadline))
   } catch (error) {
     if (error instanceof Refusal)
       return show(state('UNKNOWN', error.message, { actions: error.hint }), program)
@@ -105,7 +96,7 @@ function validateOptions(format: Format, options: ObjectsOptions): void {
 async function makeMetricsFiles(
   format: MetricsFormat,
   options: ObjectsOptions,
-  program: Program,
+  program: ObjectsSurroundings,
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, verify, replace } = options
@@ -141,7 +132,7 @@ async function makeMetricsFiles(
 async function makeObjects(
   format: Exclude<Format, MetricsFormat>,
   options: ObjectsOptions,
-  program: Program,
+  program: ObjectsSurroundings,
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, main, verify, replace } = options
@@ -154,13 +145,8 @@ async function makeObjects(
   )
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
   const checks = new Map(program.checks.map(each => [each.name, each]))
-  const plan: Plan = planObjects(
-    format,
-    { site, sources },
-    findFiles(options, sources),
-    checks,
-    earlier.hosts,
-  )
+  const clusterOptions = findFiles(options, sources)
+  const plan: Plan = planObjects(format, { site, sources }, clusterOptions, checks, earlier.hosts)
   const files = renderFiles(format, plan, site, checks, earlier.needsCommand)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
@@ -169,23 +155,13 @@ async function makeObjects(
     ...chosen.notes,
     ...describeRespelledHosts(plan, earlier),
   ])
-  if (check) return append(show(inspectFiles(publication, describePlan(plan), { replace }), program), remarks)
-  const missing = await collectAdvice(format, plan, sources, site, program.probes, deadline)
-  const includes = await describeUnseenIncludes(copies, program.probes, deadline)
-  const users = format === 'sudoers' ? describeSudoUsers(plan, site) : ''
-  const advice =
-    remarks +
-    describeLongWait(format, plan, site) +
-    renderAdvice(missing, site, options.site) +
-    users +
-    includes +
-    describeUnreadLines(copies)
+  const contents: string = describePlan(plan)
+  if (check) return append(show(inspectFiles(publication, contents, { replace }), program), remarks)
+  const planned = { format, plan, site, siteFile: options.site, sources, copies }
+  const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
-  const result = show(
-    await publishFiles(publication, describePlan(plan), { verify, replace }, deadline),
-    program,
-  )
+  const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
   if (result.exitCode !== exitCodes.OK) return result
   const system = monitoringSystems.find(each => each === format)
   if (system !== undefined)
@@ -230,22 +206,7 @@ function writeCommand(format: Format, options: ObjectsOptions, sources: readonly
   return ['lvs-checks', 'objects', format, ...words].map(quoteWord).join(' ')
 }
 
-/** What the site file lacks. Only the address of the monitoring host matters to the agents. */
-async function collectAdvice(
-  format: Format,
-  plan: Plan,
-  sources: readonly DirectorSource[],
-  site: Site,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<readonly Advice[]> {
-  if (format === 'sudoers') return []
-  const monitoring = await adviseMonitoring(plan, site, probes, deadline)
-  if (format === 'nrpe') return monitoring
-  return [...(await adviseAddresses(sources, plan, deadline)), ...monitoring, ...plan.advice]
-}
-
-function show(finding: Finding, { colour }: Program): Result {
+function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
   return {
     exitCode: exitCodes[finding.state],
     stdout: renderText(finding, { service: 'LVS OBJECTS', isWhole: true, verbosity: 1, colour }),
@@ -255,7 +216,7 @@ function show(finding: Finding, { colour }: Program): Result {
 /** If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored. */
 async function refuseFaulty(
   { path, given, id }: Copy & Pick<DirectorSource, 'given'>,
-  program: Program,
+  program: ObjectsSurroundings,
   deadline: Deadline,
 ): Promise<void> {
   const words = ['check_keepalived_config', path, '--copy', ...(id === undefined ? [] : ['--config-id', id])]

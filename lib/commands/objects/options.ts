@@ -11,7 +11,6 @@ const plainFolder: Kind<string> = {
   parse: value => (/^\/[\w./+-]+$/.test(value) ? value : undefined),
 }
 
-/** The options of `lvs-checks objects`. */
 export const objectsOptions = {
   ...directorsOptions,
   ssh: { ...directorsOptions.ssh, since: '0.6.0' },

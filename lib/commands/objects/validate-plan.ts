@@ -16,12 +16,9 @@ export function validatePlan(
   { options, systems, ssh, nrpe, alarms, notify }: Site,
   checks: Checks,
 ): void {
-  const {
-    hosts,
-    mismatches: [mismatch],
-  } = plan
+  const [mismatch] = plan.mismatches
   if (mismatch !== undefined) throw mismatch.refusal
-  const agents: readonly string[] = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
+  const agents: readonly string[] = plan.hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
   for (const [setting, byHost = {}] of Object.entries({
     systems,
     'ssh.ports': ssh.ports,

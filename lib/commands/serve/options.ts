@@ -11,7 +11,6 @@ export const icingaUser = 'icinga'
 
 const folder = { ...file, placeholder: 'DIR' }
 
-/** The options of `lvs-checks serve`. */
 export const serveOptions = {
   status: flag({ help: 'Show what the running process does. The output is that of a check.' }),
   'max-checks': withDefault(integer(1, 100_000), '1000', {

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
+import type { Loaders } from '../../cluster/agent/run-check.ts'
 import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { spell } from '../../core/phrase.ts'
@@ -22,12 +23,10 @@ import { endForgottenPause, resumeNagios } from './nagios/pause.ts'
 import { findQuerySocket } from './nagios/query-socket.ts'
 import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
 import type { Front } from './receiver.ts'
-import type { Registry } from './runner/order.ts'
 import { Runner } from './runner/runner.ts'
 import { serveThread } from './runner/thread.ts'
 import { startThread } from './self.ts'
-import { askStatus, describeWork, offerStatus } from './status.ts'
-import { reportToSystemd } from './systemd.ts'
+import { askStatus, describeWork, offerStatus, reportToSystemd } from './status.ts'
 
 const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 
@@ -35,7 +34,7 @@ const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 export async function runServe(
   words: readonly string[],
   signal: AbortSignal,
-  registry: Registry,
+  registry: Loaders,
 ): Promise<Result> {
   if (!isMainThread) {
     // An error ends only this thread, and the main thread reports it.
@@ -61,7 +60,7 @@ async function resume(path = findQuerySocket(), settings?: string): Promise<void
   await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, 120))
 }
 
-async function serve(options: ServeOptions, signal: AbortSignal, registry: Registry): Promise<Result> {
+async function serve(options: ServeOptions, signal: AbortSignal, registry: Loaders): Promise<Result> {
   if (signal.aborted) return ended
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
@@ -92,7 +91,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
   }
 }
 
-function prepareProcess(options: ServeOptions, registry: Registry): [Runner, Log] {
+function prepareProcess(options: ServeOptions, registry: Loaders): [Runner, Log] {
   // By default, two names that no name server answers would block the names of all other checks.
   process.env.UV_THREADPOOL_SIZE = '128'
   collectByGrowth()

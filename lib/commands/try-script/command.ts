@@ -20,11 +20,9 @@ import type { Values } from '../../runtime/cli/option.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
-import { listDifferences } from './differences.ts'
 import { planLaunch } from './launch.ts'
-import { mayStop } from './may-stop.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
-import { hasSucceeded, renderList, renderRefusal, renderRun } from './report.ts'
+import { hasSucceeded, listDifferences, renderList, renderRefusal, renderRun } from './report.ts'
 import { runOnce } from './run.ts'
 import { type CheckingScript, listScripts } from './scripts.ts'
 import { readInherited } from './surroundings.ts'
@@ -46,13 +44,9 @@ export async function runTryScript(
   if (!parsed.ok) return renderRefusal({ text: parsed.problem })
   if (parsed.values.script !== undefined && process.getuid?.() !== 0)
     return renderRefusal({ text: 'only root can run a script as keepalived does', hint: [fix('Use sudo')] })
-  const deadline = startDeadline(seconds, signal)
-  try {
-    const result = await tryScript(parsed.values, signal, probes, deadline)
-    return result.ok ? result.value : renderRefusal(result)
-  } finally {
-    deadline.stop()
-  }
+  using deadline = startDeadline(seconds, signal)
+  const result = await tryScript(parsed.values, signal, probes, deadline)
+  return result.ok ? result.value : renderRefusal(result)
 }
 
 async function tryScript(
@@ -144,4 +138,17 @@ async function findReachable(
   return failure('denied', 'cannot imitate keepalived: it has its own network namespace', [
     fix(`Write this before the command: nsenter -t ${processOf(running, role).pid} -n`),
   ])
+}
+
+const daemon = /keepalived(?:\.service|\.pid)?(?![\w/.-])/
+const ending = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
+
+/** Wider than the rule script-stops-keepalived, and for any language: a needless refusal costs less than a failover. */
+export function mayStop(argv: readonly string[], source: string): boolean {
+  const call: string = argv.join(' ')
+  // With a number or without an argument, killall5 sends a signal to all processes.
+  if (/^\S*\/killall5(?: -?[\do]|$)/.test(call)) return true
+  const lines: string[] = [call, ...source.split('\n')].filter(line => !/^\s*#/.test(line))
+  const isInVariable: boolean = lines.some(line => /^\s*(?:local )?\w+=/.test(line) && daemon.test(line))
+  return lines.some(line => ending.test(line) && (daemon.test(line) || (isInVariable && line.includes('$'))))
 }

@@ -45,16 +45,10 @@ export async function planLaunch(
   const { version } = model.global
   const user = await findUser(script, model, probes, deadline)
   if (!user.ok) return user
+  const common = { ...inherited, user: user.value }
   const viaShell = (path: string, first: string): Outcome<Launch> => {
     const line: string = [first, ...rest.map(each => quoteWord(each))].join(' ')
-    return success({
-      ...inherited,
-      user: user.value,
-      path,
-      file: '/bin/sh',
-      argv: ['sh', '-c', line],
-      usesShell: true,
-    })
+    return success({ ...common, path, file: '/bin/sh', argv: ['sh', '-c', line], usesShell: true })
   }
   if (/^<[ \t]*\//.test(written)) return viaShell('/bin/sh', written)
   const isBare: boolean = !written.includes('/')
@@ -63,11 +57,8 @@ export async function planLaunch(
     return failure('missing', `keepalived does not find ${quote(written)} in its PATH`, [
       fix('Write its full path'),
     ])
-  if (
-    isBare &&
-    (user.value.uid !== 0 || user.value.gid !== 0) &&
-    changesOf(version).has('searchesOnlyAsRoot')
-  )
+  const isRoot: boolean = user.value.uid === 0 && user.value.gid === 0
+  if (isBare && !isRoot && changesOf(version).has('searchesOnlyAsRoot'))
     return failure('denied', `${quote(written)} needs a full path, because its user is not root`, [
       fix(`Write ${path}`),
     ])
@@ -88,7 +79,7 @@ export async function planLaunch(
   const facts = await probes.describeFile(path)
   if (facts.ok && lacksInterpreter(facts.value)) return viaShell(path, quoteWord(started))
   const file: string = changesOf(version).has('keepsProgramName') ? realpathSync(path) : started
-  return success({ ...inherited, user: user.value, path, file, argv: [started, ...rest], usesShell: false })
+  return success({ ...common, path, file, argv: [started, ...rest], usesShell: false })
 }
 
 /** keepalived only tests the folders of a script that gets the rights of root. */

@@ -4,7 +4,6 @@ import { flag, single } from '../../runtime/cli/option.ts'
 import { text } from '../../runtime/cli/option-types.ts'
 import { version } from '../../runtime/version.ts'
 
-/** The options of `lvs-checks try-script`. */
 export const tryScriptOptions = {
   script: single(text('NAME', 'chk_haproxy'), {
     help: 'Name of a vrrp_script, or the real server of a MISC_CHECK. --script itself can be omitted.',

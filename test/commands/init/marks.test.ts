@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { toSiteKey } from '../../../lib/cluster/site/service-key.ts'
-import { assignToMarks } from '../../../lib/commands/init/marks.ts'
+import { assignToMarks } from '../../../lib/commands/init/services.ts'
 import { formatService } from '../../../lib/core/service.ts'
 import { servicesOf } from '../../../lib/parsers/keepalived/services.ts'
 import { modelOf } from '../../cluster/description/support.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeUnseenIncludes } from '../../../lib/commands/objects/unread.ts'
+import { describeUnseenIncludes } from '../../../lib/commands/objects/advice.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { sourceOf } from '../../support/plan.ts'

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { admitCommand } from '../../../lib/commands/ssh/command.ts'
-import { mayStop } from '../../../lib/commands/try-script/may-stop.ts'
+import { mayStop } from '../../../lib/commands/try-script/command.ts'
 import { registry } from '../../../plugins/index.ts'
 
 const root: string = join(import.meta.dirname, '../../..')

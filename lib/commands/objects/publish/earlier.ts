@@ -1,10 +1,9 @@
 import { basename, dirname, resolve } from 'node:path'
-import { readFile } from '../../../probe/files/file.ts'
 import { type Format, formats } from '../files.ts'
 import { readHeader } from './header.ts'
 import { listIncluded } from './nagios-main.ts'
 import type { Publication } from './publication.ts'
-import { listFiles, listHosts, sizeLimit } from './survey.ts'
+import { listFiles, listHosts, readText } from './survey.ts'
 import { usualIcingaMain } from './verify-icinga2.ts'
 import { findNagiosMain } from './verify-nagios.ts'
 
@@ -21,10 +20,10 @@ export interface Earlier {
 }
 
 /** Where the files go. Without a folder, they are printed. */
-type Target = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly folder: string | undefined }
+type OutputPlace = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly folder: string | undefined }
 
 /** Reads the files of an earlier run, and the configuration around them. It skips files that this user cannot read. */
-export function readEarlier(target: Target): Earlier {
+export function readEarlier(target: OutputPlace): Earlier {
   const { folder, cluster, format } = target
   const inFolder = readAll(folder === undefined ? [] : listFiles(folder), format)
   const hosts = [...inFolder].flatMap(([path, text]) => {
@@ -85,18 +84,13 @@ function findNeededCommands(texts: readonly string[], format: keyof typeof synta
 }
 
 /** The files that the monitoring system reads. Those of Icinga 2 are in the folder of its main file. */
-function listAround({ format, main }: Target): string[] {
+function listAround({ format, main }: OutputPlace): string[] {
   if (format === 'icinga2') return listFiles(dirname(main ?? usualIcingaMain), 8)
   const path = main ?? findNagiosMain()
-  const content = path === undefined ? undefined : readFile(path, sizeLimit)
-  return path !== undefined && content?.ok ? listIncluded(content.value.toString(), resolve(path)) : []
+  return path === undefined ? [] : listIncluded(readText(path), resolve(path))
 }
 
 function readAll(paths: readonly string[], format: Format): Map<string, string> {
-  const texts = new Map<string, string>()
-  for (const path of paths.filter(each => each.endsWith(formats[format].extension))) {
-    const content = readFile(path, sizeLimit)
-    if (content.ok) texts.set(path, content.value.toString())
-  }
-  return texts
+  const ofFormat: string[] = paths.filter(path => path.endsWith(formats[format].extension))
+  return new Map(ofFormat.map(path => [path, readText(path)]))
 }

@@ -3,7 +3,7 @@ import { type Format, formats, type GeneratedFile } from '../files.ts'
 import type { Publication } from './publication.ts'
 
 /** What the first two lines of a generated file say. */
-export interface Header {
+interface Header {
   /** undefined in a file that is the same for every cluster. */
   readonly cluster: string | undefined
   readonly format: string

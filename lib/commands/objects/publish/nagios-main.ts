@@ -1,19 +1,20 @@
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import type { Exchange } from './verification.ts'
+import { listFolder } from './survey.ts'
+import type { FileSwap } from './verification.ts'
 
 /**
  * The text of a nagios.cfg with which Nagios reads the new files: each `cfg_dir` with changes becomes a `cfg_file` line
  * for each file that Nagios would find in it. undefined if Nagios does not read any of the changed files.
  * @param main the path of this nagios.cfg: other paths in it are relative to its folder
  */
-export function exchangeFiles(text: string, main: string, exchange: Exchange): string | undefined {
+export function swapFiles(text: string, main: string, swap: FileSwap): string | undefined {
   let isRead = false
   const lines = text.split('\n').flatMap(line => {
     const [, name, value = ''] = /^\s*(cfg_file|cfg_dir|resource_file)\s*=(.*)$/.exec(line) ?? []
     if (name === undefined) return [line]
     const path = resolve(dirname(main), value.trim())
-    const files = name === 'resource_file' ? undefined : filesAfter(name, path, exchange)
+    const files = name === 'resource_file' ? undefined : filesAfter(name, path, swap)
     if (files === undefined) return [`${name}=${path}`]
     isRead = true
     return files.map(file => `cfg_file=${file}`)
@@ -35,7 +36,7 @@ export function readVariable(text: string, name: string): string | undefined {
 }
 
 /** The files that Nagios reads for a line after the change; undefined if nothing changes for this line. */
-function filesAfter(name: string, path: string, { replaced, removed }: Exchange): string[] | undefined {
+function filesAfter(name: string, path: string, { replaced, removed }: FileSwap): string[] | undefined {
   const { files, folders } = name === 'cfg_file' ? { files: [path], folders: new Set() } : listConfig(path)
   const isChanged = (file: string) => replaced.has(realPath(file)) || removed.has(realPath(file))
   const added = [...replaced].filter(
@@ -57,7 +58,7 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
     // A link may lead back to a folder above it.
     if (folders.has(real)) return
     folders.add(real)
-    for (const name of namesIn(folder).filter(each => !each.startsWith('.'))) {
+    for (const { name } of listFolder(folder).filter(each => !each.name.startsWith('.'))) {
       const path = join(folder, name)
       const stats = existsSync(path) ? statSync(path) : undefined
       if (stats?.isDirectory()) visit(path)
@@ -66,14 +67,6 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
   }
   visit(top)
   return { files, folders }
-}
-
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
-  }
 }
 
 function realPath(path: string): string {

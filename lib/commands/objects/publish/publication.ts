@@ -24,15 +24,19 @@ export interface PublishSettings {
   readonly constants?: readonly string[]
 }
 
-/** Whether the monitoring system accepts the new files. `command` is what verifies them on the command line. */
-export type Verification =
+/**
+ * Whether the monitoring system accepts the new files. `command` is what verifies them on the command line.
+ * publish() moves `remarks` to those of the report.
+ */
+export type Verification = { readonly remarks?: readonly string[] } & (
   | { readonly kind: 'verified'; readonly command: string }
   | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: Hint }
   /** No file changes, or something was refused before. */
   | { readonly kind: 'unasked' }
+)
 
 /** What a run has done or would do. Paths are relative to the folder. If something was refused, no file has changed. */
-export interface Report {
+export interface PublishReport {
   readonly written: readonly string[]
   readonly unchanged: readonly string[]
   readonly removed: readonly string[]

@@ -6,14 +6,14 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import { lockFolder } from './lock.ts'
-import type { Publication, PublishSettings, Report, Verification } from './publication.ts'
-import { removeScratch } from './scratch.ts'
+import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
 import { commit, remove, stage } from './staging.ts'
 import { type Survey, survey } from './survey.ts'
-import type { Candidate, Verdict } from './verification.ts'
+import { removeScratch } from './temporary-files.ts'
+import type { Candidate } from './verification.ts'
 
 /** What publish() would do, without the verification. Nothing is written. */
-export function inspect(publication: Publication, settings: PublishSettings = {}): Report {
+export function inspect(publication: Publication, settings: PublishSettings = {}): PublishReport {
   try {
     const folder = findFolder(publication.folder)
     return reportOf(survey(publication, settings, folder), folder)
@@ -31,7 +31,7 @@ export async function publish(
   publication: Publication,
   deadline: Deadline,
   settings: PublishSettings = {},
-): Promise<Report> {
+): Promise<PublishReport> {
   try {
     const folder = findFolder(publication.folder)
     const unlock = await lockFolder(folder, deadline)
@@ -50,7 +50,7 @@ export async function publish(
   }
 }
 
-async function replace(candidate: Candidate): Promise<Report> {
+async function replace(candidate: Candidate): Promise<PublishReport> {
   const { survey: found, settings, folder, deadline } = candidate
   const discard = stage(found.changes)
   try {
@@ -81,7 +81,7 @@ function blameCopies(error: unknown, { copies }: Survey): never {
 }
 
 /** A module is loaded only if its monitoring system is asked. */
-async function verify(candidate: Candidate): Promise<Verdict> {
+async function verify(candidate: Candidate): Promise<Verification> {
   switch (candidate.publication.format) {
     case 'nagios':
       return (await import('./verify-nagios.ts')).verifyNagios(candidate)
@@ -113,18 +113,18 @@ function reportOf(
   { changes, unchanged, removals, refused, remarks }: Survey,
   folder: string,
   verification: Verification = { kind: 'unasked' },
-): Report {
+): PublishReport {
   if (refused.length > 0) return refusedReport(refused, remarks)
   const namesOf = (places: Survey['removals']) => places.map(({ path }) => relative(folder, path))
   return { written: namesOf(changes), unchanged, removed: namesOf(removals), refused, remarks, verification }
 }
 
-function refusedReport(refused: readonly Refusal[], remarks: readonly string[] = []): Report {
+function refusedReport(refused: readonly Refusal[], remarks: readonly string[] = []): PublishReport {
   return { written: [], unchanged: [], removed: [], refused, remarks, verification: { kind: 'unasked' } }
 }
 
 /** Anything but a refusal or a failed system call is a mistake in this program. */
-function refuse(error: unknown, { folder }: Publication): Report {
+function refuse(error: unknown, { folder }: Publication): PublishReport {
   if (codeOf(error) === '' && !(error instanceof Refusal)) throw error
   return refusedReport([refuseAfter('write to', folder, error)])
 }

@@ -24,7 +24,7 @@ export interface Change extends Destination {
   readonly owner?: { readonly uid: number; readonly gid: number }
 }
 
-export const sizeLimit = 64 * 1024 * 1024
+const sizeLimit = 64 * 1024 * 1024
 
 /** What a run has to do in a folder. */
 export interface Survey {
@@ -138,8 +138,7 @@ function findObsolete(
   for (const path of found) {
     if (made.has(path) || extname(path) !== formats[format].extension) continue
     const stamp = stampOf(statFile(path))
-    const content = readFile(path, sizeLimit)
-    const text = content.ok ? content.value.toString() : ''
+    const text = readText(path)
     const header = readHeader(text)
     if (header?.format !== format) continue
     if (header.cluster !== undefined && header.cluster !== cluster) {
@@ -173,13 +172,19 @@ export function listFiles(folder: string, depth = 2): string[] {
   })
 }
 
-function listFolder(folder: string): Dirent[] {
+/** Empty if this user cannot read the folder. Then this user has written no files there either. */
+export function listFolder(folder: string): Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
   } catch {
-    // This user has written no files in a folder that he cannot read.
     return []
   }
+}
+
+/** Empty if this user cannot read the file. */
+export function readText(path: string, limit = sizeLimit): string {
+  const content = readFile(path, limit)
+  return content.ok ? content.value.toString() : ''
 }
 
 export function statFile(path: string): BigIntStats | undefined {

@@ -4,7 +4,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type CommandResult, findProgram, runCommand } from '../../../probe/programs/command.ts'
-import type { Publication, PublishSettings, Verification } from './publication.ts'
+import type { Publication, PublishSettings } from './publication.ts'
 import type { Survey } from './survey.ts'
 import { besideOf, nameFinalPaths } from './temporary-files.ts'
 
@@ -18,16 +18,14 @@ export interface Candidate {
   readonly deadline: Deadline
 }
 
-export type Verdict = Verification & { readonly remarks?: readonly string[] }
-
 /** Which files the monitoring system reads instead of the current ones. All paths are absolute. */
-export interface Exchange {
+export interface FileSwap {
   /** New files by their final paths. */
   readonly replaced: ReadonlyMap<string, string>
   readonly removed: ReadonlySet<string>
 }
 
-export function exchangeOf({ changes, removals }: Survey): Exchange {
+export function swapOf({ changes, removals }: Survey): FileSwap {
   return {
     replaced: new Map(changes.map(({ path }) => [path, besideOf(path, 'new')])),
     removed: new Set(removals.map(({ path }) => path)),
@@ -63,4 +61,19 @@ export function linesFrom(text: string, start = /./): string[] {
   const first = lines.findIndex(line => start.test(line))
   const kept = first === -1 ? lines.slice(-12) : lines.slice(first, first + 12)
   return kept.map(line => shorten(clean(nameFinalPaths(line).trimEnd()), 300))
+}
+
+/**
+ * The number of a user or a group, given by name or number; undefined if it does not exist. getent(1) knows those of a
+ * directory server too.
+ */
+export async function findId(
+  table: 'passwd' | 'group',
+  name: string | undefined,
+  deadline: Deadline,
+): Promise<number | undefined> {
+  if (name === undefined || !/^[\w.][\w.@-]*\$?$/.test(name)) return undefined
+  const result = await runCommand('getent', [table, name], deadline)
+  const [, id] = (result.ok && /^[^:]*:[^:]*:(\d+)/.exec(result.value.stdout)) || []
+  return id === undefined ? undefined : Number(id)
 }

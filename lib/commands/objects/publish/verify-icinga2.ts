@@ -1,4 +1,13 @@
-import { chownSync, existsSync, mkdirSync, realpathSync, statSync } from 'node:fs'
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
 import { userInfo } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
 import { Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
@@ -7,17 +16,18 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readFile } from '../../../probe/files/file.ts'
-import { findId } from './account.ts'
-import { isBelow, linkConfig } from './linked-config.ts'
-import { makeScratch } from './scratch.ts'
+import type { Verification } from './publication.ts'
+import { listFolder } from './survey.ts'
+import { isTemporary, makeScratch } from './temporary-files.ts'
 import {
   ask,
   type Candidate,
   commandLine,
-  exchangeOf,
+  type FileSwap,
+  findId,
   isInstalled,
   linesFrom,
-  type Verdict,
+  swapOf,
 } from './verification.ts'
 
 export const usualIcingaMain = '/etc/icinga2/icinga2.conf'
@@ -28,7 +38,7 @@ const dumpLimit = 256 * 1024 * 1024
  * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API
  * in their places, and writes its reports to a folder of this run.
  */
-export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
+export async function verifyIcinga2(candidate: Candidate): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
   const { program = 'icinga2', constants = [] } = settings
   const { main = usualIcingaMain } = publication
@@ -44,8 +54,8 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
   const defines = constants.flatMap(constant => ['-D', constant])
   const scratch = await makeRoom(candidate, program, realMain, defines)
   const [to, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
-  const exchange = exchangeOf(survey)
-  linkConfig(from, to, exchange)
+  const swap = swapOf(survey)
+  linkConfig(from, to, swap)
   // ZonesDir does not follow ConfigDir (2.13.6, measured). Icinga writes a report to LogDir if it crashes.
   const places = { ConfigDir: to, ZonesDir: join(to, 'zones.d'), CacheDir: cache, LogDir: cache }
   const argv = [
@@ -58,7 +68,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
   const report = `${stdout}\n${stderr}`.replaceAll(to, from)
   if (exitCode !== 0)
     throw new Refusal('Icinga 2 rejects the new files', undefined, linesFrom(report, /\bcritical\//))
-  const paths = [...exchange.replaced.keys()]
+  const paths = [...swap.replaced.keys()]
   const warnings = report
     .split('\n')
     .filter(line => /\bwarning\//.test(line) && paths.some(path => line.includes(path)))
@@ -115,4 +125,40 @@ async function ownAccount(deadline: Deadline): Promise<string[]> {
   if (isRoot) return []
   const group = (await ask('id', ['-gn'], deadline)).stdout.trim()
   return ['-D', `Configuration.RunAsUser=${userInfo().username}`, '-D', `Configuration.RunAsGroup=${group}`]
+}
+
+/**
+ * Makes a folder that looks like a configuration folder after the change. It consists of symbolic links, so that no
+ * secret is copied and Icinga reads each file with its usual permissions.
+ * @param from the configuration folder, absolute and without symbolic links
+ */
+function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): void {
+  const placeOf = (path: string) => join(to, relative(from, path))
+  const visit = (folder: string) => {
+    mkdirSync(placeOf(folder))
+    // Icinga's own user enters it, whatever the umask of this process is.
+    chmodSync(placeOf(folder), 0o755)
+    // Icinga reports what it cannot read. It does not read /etc/icinga2/pki.
+    for (const entry of listFolder(folder)) {
+      const path = join(folder, entry.name)
+      if (entry.isDirectory()) visit(path)
+      else if (entry.isSymbolicLink()) symlinkSync(targetOf(path, from, placeOf), placeOf(path))
+      else if (!replaced.has(path) && !removed.has(path) && !isTemporary(path))
+        symlinkSync(path, placeOf(path))
+    }
+  }
+  visit(from)
+  for (const [path, file] of replaced) symlinkSync(file, placeOf(path))
+}
+
+/** A link within the configuration folder leads to the new state, any other to where it leads now. */
+function targetOf(link: string, from: string, placeOf: (path: string) => string): string {
+  if (statSync(link, { throwIfNoEntry: false }) === undefined) return readlinkSync(link)
+  const target = realpathSync(link)
+  return isBelow(target, from) ? placeOf(target) : target
+}
+
+/** True for a path in the folder, and for the folder itself. */
+function isBelow(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(`${folder}/`)
 }

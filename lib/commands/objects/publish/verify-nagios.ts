@@ -5,20 +5,11 @@ import { fix, type Hint } from '../../../core/action.ts'
 import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { findFamily } from '../../../probe/this-host.ts'
-import { findId } from './account.ts'
-import { exchangeFiles, listIncluded, readVariable } from './nagios-main.ts'
-import type { Publication } from './publication.ts'
-import { makeScratch } from './scratch.ts'
-import { nameFinalPaths } from './temporary-files.ts'
-import {
-  ask,
-  type Candidate,
-  commandLine,
-  exchangeOf,
-  isInstalled,
-  linesFrom,
-  type Verdict,
-} from './verification.ts'
+import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
+import type { Publication, Verification } from './publication.ts'
+import { readText } from './survey.ts'
+import { makeScratch, nameFinalPaths } from './temporary-files.ts'
+import { ask, type Candidate, commandLine, findId, isInstalled, linesFrom, swapOf } from './verification.ts'
 
 const programs = listSystems().map(({ nagios }) => nagios.program)
 const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/nagios/etc/nagios.cfg']
@@ -27,7 +18,7 @@ const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/na
  * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
  * errors: Nagios only warns about a duplicate service, and then drops it.
  */
-export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
+export async function verifyNagios(candidate: Candidate): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
   const program = settings.program ?? programs.find(isInstalled)
   const main = publication.main ?? findNagiosMain()
@@ -39,13 +30,13 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   const content = readFile(main, 4 * 1024 * 1024)
   if (!content.ok) throw new Refusal(content.text, content.hint)
   const text = content.value.toString()
-  const exchanged = exchangeFiles(text, resolve(main), exchangeOf(survey))
-  if (exchanged === undefined)
+  const swapped = swapFiles(text, resolve(main), swapOf(survey))
+  if (swapped === undefined)
     return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
 
   const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
   const copy = join(makeScratch(folder, group), 'nagios.cfg')
-  writeFileSync(copy, exchanged)
+  writeFileSync(copy, swapped)
   // Nagios reads it as its own user, whatever the umask of this process is.
   chmodSync(copy, 0o644)
   const after = await ask(program, ['-v', copy], deadline)
@@ -90,18 +81,11 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
 /** The sample command of Nagios mails only the first line, which often has no room for the fix. */
 function adviseLongMails(text: string, main: string): string[] {
   const isShort = (line: string): boolean =>
+    line.length < 4_000 &&
     /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&
     !line.includes('$LONGSERVICEOUTPUT$')
-  const file: string | undefined = listIncluded(text, resolve(main)).find(path => {
-    const content = readFile(path, 1024 * 1024)
-    return (
-      content.ok &&
-      content.value
-        .toString()
-        .split('\n')
-        .some(each => each.length < 4_000 && isShort(each))
-    )
-  })
+  const readLines = (path: string): string[] => readText(path, 1024 * 1024).split('\n')
+  const file = listIncluded(text, resolve(main)).find(path => readLines(path).some(isShort))
   if (file === undefined) return []
   const edit: string = String.raw`/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/`
   return [
@@ -129,7 +113,6 @@ function warningsIn(output: string): string[] {
   return output.split('\n').filter(line => /^\s*Warning:/.test(line))
 }
 
-/** The main configuration file of Nagios on this host. */
 export function findNagiosMain(): string | undefined {
   return mains.find(path => existsSync(path))
 }

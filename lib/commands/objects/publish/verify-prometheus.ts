@@ -1,9 +1,10 @@
 import { Refusal } from '../../../cluster/site/refusal.ts'
+import type { Verification } from './publication.ts'
 import { besideOf } from './temporary-files.ts'
-import { ask, type Candidate, commandLine, isInstalled, linesFrom, type Verdict } from './verification.ts'
+import { ask, type Candidate, commandLine, isInstalled, linesFrom } from './verification.ts'
 
 /** Lets promtool read the new rules: Prometheus does not start with a broken file. */
-export async function verifyPrometheus({ settings, survey, deadline }: Candidate): Promise<Verdict> {
+export async function verifyPrometheus({ settings, survey, deadline }: Candidate): Promise<Verification> {
   const { program = 'promtool' } = settings
   const { path } = survey.changes.find(each => each.path.endsWith('.yml')) ?? {}
   if (path === undefined) return { kind: 'unasked' }

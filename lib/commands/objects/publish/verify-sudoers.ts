@@ -1,9 +1,10 @@
 import { Refusal } from '../../../cluster/site/refusal.ts'
+import type { Verification } from './publication.ts'
 import { besideOf } from './temporary-files.ts'
-import { ask, type Candidate, commandLine, isInstalled, linesFrom, type Verdict } from './verification.ts'
+import { ask, type Candidate, commandLine, isInstalled, linesFrom } from './verification.ts'
 
 /** Lets visudo read each new file: on some systems, one mistake in one of them locks everybody out of sudo. */
-export async function verifySudoers({ settings, survey, deadline }: Candidate): Promise<Verdict> {
+export async function verifySudoers({ settings, survey, deadline }: Candidate): Promise<Verification> {
   const { program = 'visudo' } = settings
   const paths = survey.changes.map(({ path }) => path)
   if (paths.length === 0) return { kind: 'unasked' }

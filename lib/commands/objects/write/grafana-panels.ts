@@ -18,7 +18,7 @@ interface Subject extends Pick<Panel, 'title' | 'size'> {
 /** The text and the colour of each value. */
 export type Meanings = Readonly<Record<number, readonly [text: string, colour: string]>>
 
-export interface Format {
+interface ValueFormat {
   readonly unit?: string
   readonly decimals?: number
   readonly meanings?: Meanings
@@ -36,7 +36,12 @@ export function row(title: string): Panel {
 }
 
 /** @param textMode `name` shows the legend instead of the value */
-export function tile(subject: Subject, queries: Queries, format: Format, textMode: 'name' | 'value'): Panel {
+export function tile(
+  subject: Subject,
+  queries: Queries,
+  format: ValueFormat,
+  textMode: 'name' | 'value',
+): Panel {
   return {
     ...makePanel('stat', subject, writeFormat(format)),
     targets: listTargets(queries, { instant: true, range: false }),
@@ -81,7 +86,7 @@ export function chart(subject: Subject, queries: Queries, unit: string, step: nu
   }
 }
 
-export interface Column extends Format {
+interface Column extends ValueFormat {
   readonly title: string
   readonly expr: string
 }
@@ -155,7 +160,7 @@ function refIdOf(at: number): string {
   return String.fromCharCode(65 + at)
 }
 
-function writeFormat({ meanings, colours = ['text'], ...numbers }: Format): object {
+function writeFormat({ meanings, colours = ['text'], ...numbers }: ValueFormat): object {
   const [lowest, ...limits] = colours
   const steps = [{ color: lowest, value: null }, ...limits.map(([value, color]) => ({ color, value }))]
   const options = Object.entries(meanings ?? {}).map(([value, [text, color]], index) => [

@@ -2,9 +2,9 @@ import type { AnyMode, Check } from '../../../runtime/check.ts'
 import { commonOptionsBeside } from '../../../runtime/cli/common.ts'
 import { helpOf } from '../../../runtime/cli/help.ts'
 import type { Option, Table } from '../../../runtime/cli/option.ts'
+import { certificateName, icingaUser, offerFolder, runFolder } from '../../serve/options.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
-import { renderServeTemplate } from './icinga2-serve.ts'
 import { addressOption } from './nagios-commands.ts'
 
 /** Options that make no sense for a monitoring system. */
@@ -45,6 +45,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
   ]
   const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
   const options = Object.entries(table).filter(([name]) => !unused.includes(name))
+  const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
   // Only these checks look at the address of their host. The others look at the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
   return [
@@ -57,41 +58,33 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
     // Longer than the default of -t, so that the check itself can report what took too long.
     '  timeout = 1m',
     '  arguments = {',
-    ...options.flatMap(([name, option]) =>
-      renderArgument(name, option, icingaVariable(check, mode.flag, name)),
-    ),
+    ...options.flatMap(([name, option]) => renderArgument(name, option, variableOf(name))),
     '  }',
     '',
     `  vars.ifw_api_command = ${icingaString(check.name)}`,
     '  vars.ifw_api_arguments = {',
     ...(mode === check.modes[0] ? [] : [`    ${icingaString(`--${mode.flag}`)} = { set_if = true }`]),
-    ...options.flatMap(([name, option]) =>
-      renderApiArgument(name, option, icingaVariable(check, mode.flag, name)),
-    ),
+    ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
     '  }',
-    ...(address === undefined
-      ? []
-      : ['', `  vars.${icingaVariable(check, mode.flag, address)} = "$check_address$"`]),
+    ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),
     '}',
     '',
   ].join('\n')
 }
 
+const macro = (variable: string): string => icingaString(`$${variable}$`)
+
 function renderArgument(name: string, option: Option, variable: string): string[] {
   const about = describe(name, option)
-  const macro = icingaString(`$${variable}$`)
+  const own = macro(variable)
   if (option.type === 'flag' || option.type === 'count')
-    return argument(`--${name}`, about, `set_if = ${macro}`)
-  if (option.type === 'single') return argument(`--${name}`, about, `value = ${macro}`)
-  if (option.type === 'many') return argument(`--${name}`, about, `value = ${macro}`, 'repeat_key = true')
+    return argument(`--${name}`, about, `set_if = ${own}`)
+  if (option.type === 'single') return argument(`--${name}`, about, `value = ${own}`)
+  if (option.type === 'many') return argument(`--${name}`, about, `value = ${own}`, 'repeat_key = true')
   const value = icingaValueVariable(variable, option)
   return [
     // Without this condition, the option would be there twice. From Icinga 2.14 on, `separator` could replace it.
-    ...argument(
-      `--${name}`,
-      about,
-      `set_if = {{ macro(${macro}) && !macro(${icingaString(`$${value}$`)}) }}`,
-    ),
+    ...argument(`--${name}`, about, `set_if = {{ macro(${own}) && !macro(${macro(value)}) }}`),
     ...argument(
       `--${name}=`,
       `${about} This is its value: ${option.kind.placeholder}.`,
@@ -104,7 +97,6 @@ function renderArgument(name: string, option: Option, variable: string): string[
 /** The same for ifw-api, which accepts no functions. `lvs-checks serve` ignores `--ssl` if it gets `--ssl=` too. */
 function renderApiArgument(name: string, option: Option, variable: string): string[] {
   const line = (key: string, value: string) => `    ${icingaString(key)} = ${value}`
-  const macro = (each: string) => icingaString(`$${each}$`)
   if (option.type === 'single' || option.type === 'many') return [line(`--${name}`, macro(variable))]
   const flag = line(`--${name}`, `{ set_if = ${macro(variable)} }`)
   return option.type === 'maybe'
@@ -123,4 +115,59 @@ function describe(name: string, option: Option): string {
     ...(option.secret === true ? ['This is a secret: whoever can see the object can read it.'] : []),
     ...(name === 'timeout' ? ['Icinga stops the check after a minute, or after check_timeout.'] : []),
   ].join(' ')
+}
+
+/**
+ * A template for the CheckCommands. It chooses before each check: ifw-api while `lvs-checks serve` makes its offer, otherwise
+ * the plugin. A master always resolves the macros as for the plugin, so each agent chooses for itself.
+ */
+function renderServeTemplate(name: string): string {
+  return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.
+template CheckCommand ${icingaString(name)} {
+  import "plugin-check-command"
+
+  if (get_templates(CheckCommand).any(each => each.name == "ifw-api-check-command")) {
+    var plugin = execute
+    import "ifw-api"
+    var api = execute
+    var checkCommand = this
+
+    // The name of this file is the password, and begins with the port.
+    var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}`)}
+    var latest = { offer = "" }
+    var findOffer = function() use(offers, latest) {
+      // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the folder.
+      if (!path_exists(offers + "/.")) { return "" }
+      var offer = ""
+      try { offer = glob(offers + "/*", GlobFile).map(basename).join("") } except { return "" }
+      // The process still answers for a moment after it has removed the file.
+      if (offer) { latest.offer = offer }
+      return offer
+    }
+    vars.ifw_api_host = "127.0.0.1"
+    vars.ifw_api_port = function() use(latest) { latest.offer.split("-")[0] }
+    vars.ifw_api_expected_san = ${icingaString(certificateName)}
+    vars.ifw_api_username = ${icingaString(icingaUser)}
+    vars.ifw_api_password = function() use(latest) { latest.offer }
+
+    var choose = function(args) use(plugin, api, checkCommand, findOffer) {
+      var at = args.len() - 2
+      var isOnlyResolving = args[at] != null && !args[at + 1]
+      if (isOnlyResolving || !findOffer()) { return plugin.callv(null, args) }
+      if (args[at + 1]) { args[at] = checkCommand.vars + args[at] }
+      return api.callv(null, args)
+    }
+    // Icinga 2.15 has added the producer.
+    if (api.arguments.len() == 4) {
+      execute = function(checkable, result, macros, useMacros) use(choose) {
+        choose([ checkable, result, macros, useMacros ])
+      }
+    } else {
+      execute = function(checkable, result, producer, macros, useMacros) use(choose) {
+        choose([ checkable, result, producer, macros, useMacros ])
+      }
+    }
+  }
+}
+`
 }

@@ -60,23 +60,18 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
       ]),
     ),
   )
-  const configuration =
-    plan.configuration === undefined ? [] : [renderService(plan.configuration, site, checks)]
+  const render = (service: PlanService | undefined, more: readonly string[]): string[] =>
+    service === undefined ? [] : [renderService(service, site, checks, more)]
+  const { certificates } = plan
   return [
     host,
-    renderService(whole, site, checks, ['enable_notifications = false', ...downtimes]),
-    ...configuration,
-    ...(plan.standby === undefined ? [] : [renderService(plan.standby, site, checks, downtimes)]),
-    ...(plan.failover === undefined
-      ? []
-      : [renderService(plan.failover, site, checks, renderDowntimes(plan, 'lvs_failover'))]),
+    ...render(whole, ['enable_notifications = false', ...downtimes]),
+    ...render(plan.configuration, []),
+    ...render(plan.standby, downtimes),
+    ...render(plan.failover, renderDowntimes(plan, 'lvs_failover')),
     ...asking,
-    ...(plan.certificates === undefined
-      ? []
-      : [
-          renderService(plan.certificates, site, checks, ['enable_notifications = true', ...withoutRule]),
-          ...(hasOwnNotifications(plan) ? [] : [renderRepeat(plan.certificates, site)]),
-        ]),
+    ...render(certificates, ['enable_notifications = true', ...withoutRule]),
+    ...(certificates === undefined || hasOwnNotifications(plan) ? [] : [renderRepeat(certificates, site)]),
   ]
 }
 

@@ -65,19 +65,17 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
     members: plan.hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name)).join(','),
   }
   const downtimes = `--downtimes '$HOSTDOWNTIME:${group.hostgroup_name}:,$ $HOSTNAME:${group.hostgroup_name}:,$'`
+  const render = (each: PlanService | undefined, more: Directives, macros: readonly string[]): string[] =>
+    each === undefined ? [] : [renderService(each, site, checks, more, macros)]
   return [
     define('command', command),
     define('host', host),
     define('hostgroup', group),
-    renderService(service, site, checks, { notifications_enabled: 0 }, [downtimes]),
+    ...render(service, { notifications_enabled: 0 }, [downtimes]),
     // A silent director has an alarm of its own.
-    ...(plan.configuration === undefined
-      ? []
-      : [renderService(plan.configuration, site, checks, { notification_options: 'w,c,r' })]),
-    ...(plan.standby === undefined ? [] : [renderService(plan.standby, site, checks, {}, [downtimes])]),
-    ...(plan.failover === undefined
-      ? []
-      : [renderService(plan.failover, site, checks, { notification_options: 'w,r' }, [downtimes])]),
+    ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
+    ...render(plan.standby, {}, [downtimes]),
+    ...render(plan.failover, { notification_options: 'w,r' }, [downtimes]),
     ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
     ...(plan.certificates === undefined ? [] : [renderReminder(plan.certificates, site, checks)]),
   ]

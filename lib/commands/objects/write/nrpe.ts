@@ -22,42 +22,23 @@ export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks
       `allowed_hosts would have ${head.length - 1} bytes, but NRPE reads only ${nrpeLineBytes}`,
       [fix('Write networks under monitoring, instead of single addresses')],
     )
-  const directors = new Map(
-    hosts.flatMap(({ name, description }) => (description ? [[name, description] as const] : [])),
-  )
+  const hostsByName = new Map(hosts.map(host => [host.name, host]))
   const byHost = Map.groupBy(
     services.filter(({ command }) => command !== undefined),
     ({ host }) => host,
   )
   return new Map(
-    [...byHost].map(([host, own]) => {
-      const folder = findPlugins(host, site)
-      const single = own.map(service => renderCommand(service, folder, checks))
-      const calls = own.flatMap(({ call }) =>
-        call ? [[call.check, ...wordsOf(call, checkOf(call, checks))]] : [],
-      )
-      const seconds = secondsOf(site)
-      const status = renderAll(agentCommands.status, calls, folder, each => agentWords(each, seconds))
-      const history = directors.has(host)
-        ? renderAll(agentCommands.history, calls, folder, each => agentWords(each, seconds, week))
-        : ''
-      const boot = renderAll(agentCommands.boot, calls, folder, each => bootWords(each, seconds))
-      const described = directors.get(host)
-      const describe =
-        described === undefined
-          ? ''
-          : omitIfTooLong(renderLine(agentCommands.describe, describeWords(described, seconds), folder))
-      return [
-        host,
-        head +
-          (folder === undefined ? aboutPluginFolder : '') +
-          single.join('') +
-          status +
-          history +
-          describe +
-          boot +
-          renderLocal(hosts.find(({ name }) => name === host)?.local, folder, site, checks),
+    [...byHost].map(([name, own]) => {
+      const { description, local } = hostsByName.get(name) ?? {}
+      const folder = findPlugins(name, site)
+      const lines = [
+        head,
+        folder === undefined ? aboutPluginFolder : '',
+        ...own.map(service => renderCommand(service, folder, checks)),
+        ...renderClusterCommands(own, description, folder, site, checks),
+        renderLocal(local, folder, site, checks),
       ]
+      return [name, lines.join('')]
     }),
   )
 }
@@ -70,16 +51,30 @@ function findPlugins(host: string, site: Site): string | undefined {
 
 const week = 7 * 86_400
 
-/** If the calls do not fit into a line, the agent finds them in the other commands. */
-function renderAll(
-  command: string,
-  calls: readonly (readonly string[])[],
+/** The commands with which the monitoring host asks for all checks at once. Only a director has a description. */
+function renderClusterCommands(
+  services: readonly PlanService[],
+  description: PlanHost['description'],
   folder: string | undefined,
-  toWords: (named: typeof calls) => string[],
-): string {
-  const render = (named: typeof calls) => renderLine(command, toWords(named), folder)
-  const line = render(calls)
-  return Buffer.byteLength(line.trimEnd()) > nrpeLineBytes ? render([]) : line
+  site: Site,
+  checks: Checks,
+): string[] {
+  const calls = services.flatMap(({ call }) => (call ? [writeCall(call, checks)] : []))
+  const seconds = secondsOf(site)
+  // If the calls do not fit into a line, the agent finds them in the other commands.
+  const render = (command: string, toWords: (named: typeof calls) => string[]): string =>
+    omitIfTooLong(renderLine(command, toWords(calls), folder)) || renderLine(command, toWords([]), folder)
+  const status = render(agentCommands.status, named => agentWords(named, seconds))
+  const boot = render(agentCommands.boot, named => bootWords(named, seconds))
+  if (description === undefined) return [status, boot]
+  const history = render(agentCommands.history, named => agentWords(named, seconds, week))
+  const describe = renderLine(agentCommands.describe, describeWords(description, seconds), folder)
+  return [status, history, omitIfTooLong(describe), boot]
+}
+
+/** The name of the check, and its options. */
+function writeCall(call: Call, checks: Checks): string[] {
+  return [call.check, ...wordsOf(call, checkOf(call, checks))]
 }
 
 /** Such a line would keep NRPE from starting. Without the command, the monitoring host reports what it lacks. */
@@ -95,7 +90,7 @@ function renderLocal(
 ): string {
   if (local === undefined) return ''
   const render = (command: string, calls: readonly Call[]): string => {
-    const words = calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))])
+    const words = calls.map(call => writeCall(call, checks))
     const line = renderLine(command, agentWords(words, secondsOf(site)), folder)
     return calls.length === 0 ? '' : omitIfTooLong(line)
   }
@@ -124,7 +119,7 @@ function renderCommand(
 ): string {
   if (call === undefined) return ''
   const render = (each: Call, plugins: string | undefined) =>
-    `command[${command}]=${nrpeCall([each.check, ...wordsOf(each, checkOf(each, checks))], plugins)}`
+    `command[${command}]=${nrpeCall(writeCall(each, checks), plugins)}`
   // The packet filter and finding the folder take room. A command that only fits without them stays as in earlier releases.
   const line =
     [call, withoutFirewall(call)]

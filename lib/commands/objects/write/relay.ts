@@ -23,15 +23,11 @@ export function chooseCalls(
   const settings: string[] = [given, user].flat().map(String)
   // The same applies to `HOST:PORT`.
   const { port, ports } = site[site.transport]
-  const usualPort: number | undefined =
-    config === undefined || ports === undefined
-      ? undefined
-      : site.transport === 'ssh'
-        ? findSshPort(site)
-        : port
+  const isSsh: boolean = site.transport === 'ssh'
+  const commonPort: number | undefined = isSsh ? findSshPort(site) : port
+  const usualPort = config === undefined || ports === undefined ? undefined : commonPort
   return ({ host, call, command, shared }) => {
     if (call !== undefined && command === undefined) return call
-    const isSsh: boolean = site.transport === 'ssh'
     if (!isSsh && (command === undefined || shared === undefined)) return undefined
     const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
     const options: Call['options'] = {

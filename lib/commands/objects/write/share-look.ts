@@ -1,7 +1,7 @@
 import type { Plan, PlanService } from '../../../cluster/site/plan.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 
-type Pace = Site['check']
+type CheckPace = Site['check']
 
 /**
  * Lets all services that would log in share one look. `Clients` always takes a new one, so nothing delays its alarms.
@@ -9,7 +9,7 @@ type Pace = Site['check']
  */
 export function shareLook(plan: Plan, { check, share, transport }: Site): Plan {
   const { whole, questions, services, configuration, standby, failover, certificates } = plan
-  const paceOf = ({ interval, retry, attempts }: PlanService): Pace => ({
+  const paceOf = ({ interval, retry, attempts }: PlanService): CheckPace => ({
     interval: interval ?? check.interval,
     retry: retry ?? check.retry,
     attempts: attempts ?? check.attempts,
@@ -48,7 +48,7 @@ export function shareLook(plan: Plan, { check, share, transport }: Site): Plan {
  * and its retries make up for the time that a look has waited. undefined if they would need less than half their time.
  * @param period seconds between two looks
  */
-function catchUp({ interval, retry, attempts }: Pace, period: number): Partial<Pace> | undefined {
+function catchUp({ interval, retry, attempts }: CheckPace, period: number): Partial<CheckPace> | undefined {
   const spare: number = interval - period
   const often: number = Math.max(spare, Math.min(retry, interval))
   const shorter: number = often === spare ? retry : Math.floor(retry - (often - spare) / (attempts - 1))

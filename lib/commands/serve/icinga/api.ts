@@ -1,10 +1,9 @@
 import { hash, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage, RequestListener } from 'node:http'
-import { renderLine } from '../../../core/render.ts'
-import { exitCodes } from '../../../core/state.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from '../../../parsers/monitoring/icinga-request.ts'
 import { BoundedBytes } from '../../../probe/http/bounded-bytes.ts'
 import { Switch } from '../../../probe/signal.ts'
+import { type Result, reportUnknown } from '../../../runtime/run.ts'
 import type { Log } from '../log.ts'
 import { icingaUser } from '../options.ts'
 import type { Runner } from '../runner/runner.ts'
@@ -22,18 +21,14 @@ export function answerIcinga(
   const expected = digest(`Basic ${btoa(`${icingaUser}:${password}`)}`)
   return async (request, response) => {
     const [, name = ''] = /^\/v1\/checker\?command=([\w.-]{1,100})$/.exec(request.url ?? '') ?? []
-    const reply = (status: number, exitCode: number, stdout: string) => {
+    const reply = (status: number, { exitCode, stdout }: Result) => {
       const body = formatIcingaAnswer(name, exitCode, stdout)
       const headers = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }
       response.writeHead(status, { ...headers, connection: 'close' }).end(body)
     }
     const refuse = (status: number, reason: string) => {
       log.seldom(`refused a request: ${reason}`)
-      reply(
-        status,
-        exitCodes.UNKNOWN,
-        renderLine('LVS', 'UNKNOWN', `lvs-checks serve has refused the check: ${reason}`),
-      )
+      reply(status, reportUnknown(`lvs-checks serve has refused the check: ${reason}`))
     }
     if (!timingSafeEqual(digest(request.headers.authorization ?? ''), expected))
       return refuse(401, 'ifw_api_username or ifw_api_password is wrong')
@@ -46,8 +41,7 @@ export function answerIcinga(
     const signal = new Switch()
     response.once('close', () => response.writableEnded || signal.abort())
     counts.all++
-    const { exitCode, stdout } = await runner.run({ name, words, signal })
-    reply(200, exitCode, stdout)
+    reply(200, await runner.run({ name, words, signal }))
   }
 }
 

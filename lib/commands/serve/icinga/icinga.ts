@@ -1,12 +1,21 @@
 import { constants, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import {
+  chmodSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fix } from '../../../core/action.ts'
 import { state } from '../../../core/finding.ts'
-import { count } from '../../../core/text.ts'
+import { count, quote } from '../../../core/text.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import type { Log } from '../log.ts'
@@ -15,8 +24,7 @@ import { type Front, patienceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
 import { answerIcinga } from './api.ts'
-import { getIdentity, type Identity } from './identity.ts'
-import { makeOffer, refuseOtherUser, withdrawOffer } from './offer.ts'
+import { getIdentity, type TlsIdentity } from './identity.ts'
 
 const day = 86_400_000
 
@@ -31,7 +39,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
   withdrawOffer(offers)
 
   /** Listens until a day before the certificate expires. */
-  const work = async ({ key, cert, expires }: Identity) => {
+  const work = async ({ key, cert, expires }: TlsIdentity) => {
     const isValid = () => Date.now() < expires - day
     if (!isValid()) throw new Error(`the certificate is only valid until ${new Date(expires).toISOString()}`)
     const password = `${options.port}-${randomUUID()}`
@@ -90,5 +98,41 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
       stopping.abort()
       return ended
     },
+  }
+}
+
+/**
+ * Before each check, the CheckCommands look for our offer: an empty file whose name is the password and begins with the port.
+ * Icinga 2.14 crashes if it cannot list the folder of the offer, and the CheckCommands before 0.12.0 always list it.
+ * So this folder is never missing, and it is only private while it contains an offer.
+ * The offer gets a new folder, because any user could have opened the public one, and could still list it.
+ */
+function makeOffer(folder: string, password: string): void {
+  replaceFolder(folder, fresh => writeFileSync(join(fresh, password), ''))
+}
+
+function withdrawOffer(folder: string): void {
+  replaceFolder(folder, fresh => chmodSync(fresh, 0o755))
+}
+
+/** Icinga could not list the private folder of another user. The owner of its DataDir is its user. */
+function refuseOtherUser(dataDir: string): Failure | undefined {
+  const owner: number = statSync(dataDir, { throwIfNoEntry: false })?.uid ?? 0
+  if (owner === 0 || owner === process.getuid?.()) return undefined
+  return failure('refused', `${quote(dataDir)} belongs to another user`, [
+    fix('Run lvs-checks serve as the user of Icinga'),
+  ])
+}
+
+/** The kernel replaces an empty folder in one step. */
+function replaceFolder(folder: string, prepare: (fresh: string) => void): void {
+  const fresh: string = mkdtempSync(`${folder}-`)
+  try {
+    prepare(fresh)
+    for (const name of existsSync(folder) ? readdirSync(folder) : [])
+      rmSync(join(folder, name), { recursive: true, force: true })
+    renameSync(fresh, folder)
+  } finally {
+    rmSync(fresh, { recursive: true, force: true })
   }
 }

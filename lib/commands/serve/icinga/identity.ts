@@ -10,7 +10,7 @@ import { startDeadline } from '../../../runtime/clock.ts'
 import { certificateName, type ServeOptions } from '../options.ts'
 
 /** The key and the certificate of the server, as PEM. */
-export interface Identity {
+export interface TlsIdentity {
   readonly key: Buffer
   readonly cert: Buffer
   /** Milliseconds since 1970. */
@@ -18,7 +18,7 @@ export interface Identity {
 }
 
 /** Reads the files of the administrator. Without them, it makes an ECDSA key, and the CA of Icinga signs it. */
-export async function getIdentity(options: ServeOptions): Promise<Outcome<Identity>> {
+export async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>> {
   if (existsSync(options.cert)) return readIdentity(options.key, options.cert)
   const authority = readFile(join(options.icinga, 'ca/ca.key'), 65_536)
   if (!authority.ok) {
@@ -64,7 +64,7 @@ export async function getIdentity(options: ServeOptions): Promise<Outcome<Identi
 }
 
 /** Icinga would report each check as UNKNOWN if it cannot trust the server. So a bad certificate is a failure. */
-function readIdentity(keyPath: string, certPath: string): Outcome<Identity> {
+function readIdentity(keyPath: string, certPath: string): Outcome<TlsIdentity> {
   const [key, cert] = [readFile(keyPath, 65_536), readFile(certPath, 65_536)]
   if (!key.ok) return key
   if (!cert.ok) return cert

@@ -17,7 +17,7 @@ import type { RunJob } from './link.ts'
 /** Bytes of stdout, and of stderr. Nagios reads answers of at most 1 MB, and an invalid byte becomes three. */
 const outputLimit = 150_000
 
-interface Command {
+interface CommandLine {
   /** Undefined if the line needs a shell. */
   readonly program: string | undefined
   readonly name: string
@@ -29,7 +29,7 @@ export class Jobs {
   readonly counts = { all: 0, inShell: 0 }
   readonly #runner: Runner
   readonly #log: Log
-  readonly #commands = new Recent<Command>()
+  readonly #commands = new Recent<CommandLine>()
   readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
 
   constructor(runner: Runner, log: Log) {
@@ -60,7 +60,7 @@ export class Jobs {
     }))
   }
 
-  #read(slice: string): Command {
+  #read(slice: string): CommandLine {
     // A copy, because a slice keeps all the jobs that came with it in memory.
     const line = structuredClone(slice)
     const [program, ...words] = parsePlainCall(line) ?? []

@@ -11,7 +11,6 @@ import {
 } from '../../../parsers/monitoring/nagios-job.ts'
 import { type Signal, Switch } from '../../../probe/signal.ts'
 import type { Journal } from './open-jobs.ts'
-import { gatherMs, Pace } from './pace.ts'
 
 /** Runs a job. Never throws. */
 export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
@@ -35,7 +34,7 @@ export class Link {
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
-  readonly #pace = new Pace()
+  readonly #starts = new StartQueue()
   /** By the id of the job. The old tables of a Map would keep finished jobs in memory until a full collection. */
   readonly #running: Record<number, { readonly began: number; abandon(result: JobResult): void }> = {}
   #rest = ''
@@ -66,7 +65,7 @@ export class Link {
     for (const { abandon } of Object.values(this.#running)) abandon(interrupted)
   }
 
-  /** Nagios loses the jobs that it sends in this instant: see disconnect.ts. */
+  /** Nagios loses the jobs that it sends in this instant: see leaveNagios(). */
   async close(): Promise<void> {
     this.#send()
     this.#socket.end()
@@ -112,7 +111,7 @@ export class Link {
     }
     const timer = setTimeout(abandon, job.seconds * 1000, { waitStatus: undefined, stdout: '' })
     this.#running[id] = { began, abandon }
-    this.#pace.add(() => {
+    this.#starts.add(() => {
       began = Date.now()
       if (!signal.aborted) void this.#runJob(job, signal).then(finish)
     })
@@ -132,5 +131,25 @@ export class Link {
       this.#journal.remove(ids)
       this.#journal.save()
     })
+  }
+}
+
+/** Jobs that come within this time start together, and answers leave together. That saves wake-ups and writes. */
+const gatherMs = 5
+/** After so many starts, running checks read from their sockets. Otherwise a server would seem slow. */
+const atOnce = 16
+
+/** Starts jobs in small groups. */
+class StartQueue {
+  readonly #waiting: (() => void)[] = []
+
+  add(start: () => void): void {
+    if (this.#waiting.push(start) === 1) setTimeout(this.#startSome, gatherMs)
+  }
+
+  readonly #startSome = (): void => {
+    const some = this.#waiting.splice(0, atOnce)
+    if (this.#waiting.length > 0) setImmediate(this.#startSome)
+    for (const start of some) start()
   }
 }

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
 import { state } from '../../../core/finding.ts'
 import { count, quote } from '../../../core/text.ts'
 import { Stamps } from '../../../probe/files/file-changes.ts'
@@ -11,12 +11,11 @@ import type { Log } from '../log.ts'
 import { type Front, patienceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
-import { leaveNagios } from './disconnect.ts'
 import { Jobs } from './jobs.ts'
 import { Link, type RunJob } from './link.ts'
 import { Journal } from './open-jobs.ts'
-import { endForgottenPause } from './pause.ts'
-import { connectToNagios, findQuerySocket } from './query-socket.ts'
+import { endForgottenPause, pauseNagios } from './pause.ts'
+import { askNagios, connectToNagios, findQuerySocket } from './query-socket.ts'
 
 /**
  * Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without one. No process can have this one.
@@ -52,19 +51,19 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
     const file = new Stamps()
     file.stat(querySocket)
     using cleanUp = new DisposableStack()
-    const lines: Line[] = []
+    const connections: NewConnection[] = []
     for (const plugin of runner.names) {
       const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), each => each.destroy())
-      lines.push({ plugin, socket, journal: cleanUp.use(Journal.create(join(folder, randomUUID()))) })
+      connections.push({ plugin, socket, journal: cleanUp.use(Journal.create(join(folder, randomUUID()))) })
     }
-    const inherited = lines.flatMap(({ socket, journal }) => [socket, journal.descriptor])
+    const inherited = connections.flatMap(({ socket, journal }) => [socket, journal.descriptor])
     cleanUp.defer(
-      runAfterDeath([...ownWords, 'serve', '--heir', querySocket, `${lines.length}`], ...inherited),
+      runAfterDeath([...ownWords, 'serve', '--heir', querySocket, `${connections.length}`], ...inherited),
     )
     const links: Link[] = []
     try {
-      const add = async (line: Line) => links.push(await register(line, jobs.run))
-      for (const each of await Promise.allSettled(lines.map(add)))
+      const add = async (each: NewConnection) => links.push(await register(each, jobs.run))
+      for (const each of await Promise.allSettled(connections.map(add)))
         if (each.status === 'rejected') throw each.reason
       problem = undefined
       log.event(`working for Nagios at ${querySocket}`)
@@ -106,14 +105,14 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
 }
 
 /** A connection before its registration. */
-interface Line {
+interface NewConnection {
   readonly plugin: string
   readonly socket: Socket
   readonly journal: Journal
 }
 
 /** Waits for the answer even if the process is stopping, because jobs may follow it at once. */
-async function register({ plugin, socket, journal }: Line, runJob: RunJob): Promise<Link> {
+async function register({ plugin, socket, journal }: NewConnection, runJob: RunJob): Promise<Link> {
   socket.write(`${registration};plugin=${plugin}\0`)
   await once(socket, 'readable', { signal: AbortSignal.timeout(patienceMs) })
   const answer = String(socket.read(3) ?? '')
@@ -140,4 +139,45 @@ export async function inheritJobs(
   // Only the number of the next job shows whether the journal lacks one.
   await sleep(1_100)
   await leaveNagios(links, path, log)
+}
+
+/** A job that has run for so long is slow, so Nagios does not have to pause for it. */
+const quickMs = 300
+
+/**
+ * Closes the connections without losing a job. Nagios would lose one that crosses our goodbye, so it has to pause for a moment.
+ * @param path the socket of the query handler
+ */
+async function leaveNagios(links: readonly Link[], path: string, log: Log): Promise<void> {
+  const close = () => Promise.all(links.map(link => link.close()))
+  // Naemon gives the open jobs to its own workers.
+  if (!links.some(link => link.isOpen) || (await askNagios(path, 'command help'))?.includes('naemon')) {
+    await close()
+    return
+  }
+  const end = performance.now() + patienceMs
+  const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
+  for (;;) {
+    const hasTime = await waitUntil(hasNoJobFor(quickMs), end)
+    await using _ = await pauseNagios(path)
+    const isIdle = await waitUntil(hasNoJobFor(0), performance.now() + (hasTime ? quickMs : 1_000))
+    if (hasTime && !isIdle) continue
+    for (const link of links) link.interrupt()
+    await close()
+    break
+  }
+  const lost = links.reduce((sum, link) => sum + link.crossed, 0)
+  if (lost > 0)
+    log.event(
+      `Nagios has sent ${count(lost, 'check')} just as we left, and waits eleven minutes for the result`,
+    )
+}
+
+async function waitUntil(isTrue: () => boolean, end: number): Promise<boolean> {
+  while (performance.now() < end) {
+    await sleep(5)
+    await afterReading()
+    if (isTrue()) return true
+  }
+  return false
 }

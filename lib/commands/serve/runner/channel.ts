@@ -1,7 +1,7 @@
 import type { Signal } from '../../../probe/signal.ts'
 
 /** Functions that the other thread may call. The signal ends them early. */
-export type Offer = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
+type Offer = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
 
 /** Calls the functions that the other thread offers. */
 export interface Channel<Theirs extends Offer> {
@@ -13,7 +13,7 @@ export interface Channel<Theirs extends Offer> {
   close(reason: unknown): void
 }
 
-interface Port {
+interface ThreadPort {
   postMessage(message: Message): void
   on(event: 'message', listener: (message: Message) => void): unknown
 }
@@ -22,7 +22,7 @@ type Message =
   | { readonly kind: 'call'; readonly id: number; readonly name: string; readonly asked: unknown[] }
   | { readonly kind: 'abort' | 'return' | 'throw'; readonly id: number; readonly value?: unknown }
 
-export function openChannel<Theirs extends Offer>(port: Port, ours: Offer): Channel<Theirs> {
+export function openChannel<Theirs extends Offer>(port: ThreadPort, ours: Offer): Channel<Theirs> {
   const outgoing = new Map<number, PromiseWithResolvers<unknown>>()
   const incoming = new Map<number, AbortController>()
   let lastId = 0

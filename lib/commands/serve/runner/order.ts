@@ -1,10 +1,6 @@
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Signal } from '../../../probe/signal.ts'
-import type { Check } from '../../../runtime/check.ts'
-
-/** All checks by name. */
-export type Registry = Readonly<Record<string, () => Promise<Check>>>
 
 /** Environment variables that the monitoring system sets for one check. */
 export type Variables = Readonly<Record<string, string>> | undefined

@@ -1,3 +1,4 @@
+import type { Loaders } from '../../../cluster/agent/run-check.ts'
 import { fix } from '../../../core/action.ts'
 import { matchWithin } from '../../../probe/http/pattern.ts'
 import { failure, type Outcome } from '../../../probe/outcome.ts'
@@ -18,12 +19,11 @@ import {
 } from '../../../runtime/run.ts'
 import type { Log } from '../log.ts'
 import { Recent } from '../recent.ts'
-import { type Order, type Registry, withVariables } from './order.ts'
-import { Standstill } from './standstill.ts'
+import { type Order, withVariables } from './order.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
-export interface Limits {
+interface Limits {
   readonly checks: number
   readonly threads: number
 }
@@ -39,13 +39,13 @@ export class Runner {
   readonly threads: Threads
   /** Checks that have ended; of those, the ones that had no turn in time, and the ones that cost a thread. */
   readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
-  readonly #registry: Registry
+  readonly #registry: Loaders
   readonly #log: Log
   readonly #calls = new Recent<Call>()
   readonly #standstill = new Standstill()
   readonly #probes = rememberFiles({ ...world, match: (...asked) => this.#match(...asked) })
 
-  constructor(registry: Registry, limits: Limits, startThread: StartThread, log: Log) {
+  constructor(registry: Loaders, limits: Limits, startThread: StartThread, log: Log) {
     this.#registry = registry
     this.#log = log
     this.turns = new Turns(limits.checks)
@@ -167,4 +167,38 @@ function explainEnd(error: unknown, { values }: Call): string | undefined {
   return codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY'
     ? `needed more than ${threadMegabytes} MB of memory`
     : undefined
+}
+
+/** Milliseconds between two signs of life. */
+const beatMs = 1_000
+/** A busy process has shorter pauses. */
+const leastMs = 3_000
+
+/** Notices when the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
+class Standstill {
+  #lastBeat = performance.now()
+  #lastEnd = Number.NEGATIVE_INFINITY
+
+  constructor() {
+    setInterval(() => this.#beat(), beatMs).unref()
+  }
+
+  /** @param time of performance.now() */
+  hasHappenedSince(time: number): boolean {
+    // After a standstill, the timers of the checks may fire before ours.
+    this.#beat()
+    return this.#lastEnd > time
+  }
+
+  /** A standstill that has just ended does not count for work that begins now. */
+  now(): number {
+    this.#beat()
+    return this.#lastBeat
+  }
+
+  #beat(): void {
+    const now = performance.now()
+    if (now - this.#lastBeat > leastMs) this.#lastEnd = now
+    this.#lastBeat = now
+  }
 }

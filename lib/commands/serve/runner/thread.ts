@@ -1,4 +1,5 @@
 import { parentPort } from 'node:worker_threads'
+import type { Loaders } from '../../../cluster/agent/run-check.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { collectInThread } from '../../../probe/force-gc.ts'
 import type { PingRequest } from '../../../probe/net/ping.ts'
@@ -7,7 +8,7 @@ import type { Signal } from '../../../probe/signal.ts'
 import { world } from '../../../runtime/real-probes.ts'
 import { type Result, run } from '../../../runtime/run.ts'
 import { openChannel } from './channel.ts'
-import { type Registry, type Variables, withVariables } from './order.ts'
+import { type Variables, withVariables } from './order.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
 /** The part of a deadline that can travel to another thread: its seconds, and the milliseconds that have passed. */
@@ -27,7 +28,7 @@ export type ThreadOffer = {
 }
 
 /** The life of a thread: it runs what the main thread asks for. */
-export function serveThread(registry: Registry): void {
+export function serveThread(registry: Loaders): void {
   if (parentPort === null) throw new Error('only a thread may call this')
   collectInThread()
   const offer: ThreadOffer = {

@@ -24,13 +24,9 @@ export function rememberFiles(probes: Probes): Probes {
         return files.recall(`${limit} ${path}`, async () => {
           const until = performance.now() + sharedRoutes.ms
           const read = await probes.readFile(path, limit, piece)
-          return read.ok
-            ? success({
-                value: read.value,
-                bytes: read.value.length,
-                isCurrent: () => performance.now() < until,
-              })
-            : read
+          if (!read.ok) return read
+          const isCurrent = (): boolean => performance.now() < until
+          return success({ value: read.value, bytes: read.value.length, isCurrent })
         })
       }
       // The files of the kernel change without a trace.

@@ -3,14 +3,14 @@ import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSyn
 import { join } from 'node:path'
 import type {
   Publication,
+  PublishReport,
   PublishSettings,
-  Report,
 } from '../../../../lib/commands/objects/publish/publication.ts'
 import { publish } from '../../../../lib/commands/objects/publish/publish.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
 
-export function run(publication: Publication, settings?: PublishSettings): Promise<Report> {
+export function run(publication: Publication, settings?: PublishSettings): Promise<PublishReport> {
   return within(25, deadline => publish(publication, deadline, settings))
 }
 
