@@ -35,9 +35,19 @@ async function answer(id: string): Promise<void> {
 }
 
 function run(words: readonly string[]) {
-  if (words[0] === 'status')
-    return runStatus(words.slice(1), never, { checks: parts, probes: world, siteFolder, colour: false })
+  if (words[0] === 'status') return askStatus(words.slice(1))
   return words[0] === 'director' ? wait(words) : runCheck(words, never)
+}
+
+/** A real monitoring host does not share its processor with the cluster. So the time of the other hosts counts as its own here. */
+async function askStatus(words: readonly string[]) {
+  const { threadCpuUsage } = process
+  process.threadCpuUsage = () => ({ user: process.uptime() * 1e6, system: 0 })
+  try {
+    return await runStatus(words, never, { checks: parts, probes: world, siteFolder, colour: false })
+  } finally {
+    process.threadCpuUsage = threadCpuUsage
+  }
 }
 
 async function wait([, expected = '', seconds]: readonly string[]) {
