@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { siteFolder } from '../lib/cluster/site/site-folder.ts'
+import { siteFolder } from '../lib/cluster/site/file/site-folder.ts'
 import { main, mayColour, ownProcess } from '../lib/runtime/main.ts'
 import { world } from '../lib/runtime/real-probes.ts'
 import { type Result, unknownCheck } from '../lib/runtime/run.ts'

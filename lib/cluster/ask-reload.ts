@@ -25,7 +25,7 @@ import {
 } from './predict/reload/health.ts'
 import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
 import { predictReloads } from './predict/reload/predict.ts'
-import { Refusal } from './site/refusal.ts'
+import { Refusal } from './site/options/refusal.ts'
 
 type Reading = Pick<Context, 'probes' | 'deadline'>
 

@@ -8,7 +8,7 @@ import { findFaults } from './diagnose/diagnose.ts'
 import { nameInCache } from './look/last-known.ts'
 import { makeCluster } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
-import type { DirectorsOptions } from './site/directors-options.ts'
+import type { DirectorsOptions } from './site/options/directors-options.ts'
 import {
   type Heading,
   hasFault,

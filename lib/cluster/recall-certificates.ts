@@ -1,7 +1,7 @@
 import type { Probes } from '../probe/probes.ts'
 import { nameInCache } from './look/last-known.ts'
 import { listCertificates } from './model/certificates.ts'
-import type { ClusterOptions } from './site/options.ts'
+import type { ClusterOptions } from './site/options/options.ts'
 import { certificateSchema } from './wire/certificate.ts'
 import { readStoredList } from './wire/fields.ts'
 import type { Look } from './wire/look.ts'

@@ -3,8 +3,8 @@
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
-import { askingOptions, type ClusterOptions } from './site/options.ts'
-import { expandWords } from './site/typed-words.ts'
+import { askingOptions, type ClusterOptions } from './site/options/options.ts'
+import { expandWords } from './site/options/typed-words.ts'
 import type { Look } from './wire/look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */

@@ -22,8 +22,8 @@ import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictRestart } from './predict/restart.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
 import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
-import type { ClusterOptions } from './site/options.ts'
-import { Refusal } from './site/refusal.ts'
+import type { ClusterOptions } from './site/options/options.ts'
+import { Refusal } from './site/options/refusal.ts'
 import type { Look } from './wire/look.ts'
 
 /** At most one of the first five is set. Without any, the question is about every single failure. */

@@ -1,4 +1,4 @@
-import { statusOptions } from '../../lib/cluster/site/options.ts'
+import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'

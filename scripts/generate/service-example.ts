@@ -1,4 +1,4 @@
-import { type Call, readCall, wordsOf } from '../../lib/cluster/site/call.ts'
+import { type Call, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
 import {
   icingaCommandName,
   icingaVariables,

@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { siteSchema } from '../../lib/cluster/site/site.ts'
-import { timeWithUnits } from '../../lib/cluster/site/site-typing.ts'
+import { siteSchema } from '../../lib/cluster/site/file/site.ts'
+import { timeWithUnits } from '../../lib/cluster/site/file/site-typing.ts'
 
 /** docs/site.schema.json, with which an editor completes and checks a site file. */
 export function renderSiteSchema(): string {

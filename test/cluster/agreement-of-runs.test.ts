@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
-import { clusterOptions } from '../../lib/cluster/site/options.ts'
+import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'

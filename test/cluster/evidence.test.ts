@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Asking } from '../../lib/cluster/look/agents.ts'
 import { watchNeighbours } from '../../lib/cluster/look/neighbours.ts'
-import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
+import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import type { Values } from '../../lib/core/values.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
-import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
+import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
 import type { FloatingAddress } from '../../lib/cluster/wire/layout.ts'

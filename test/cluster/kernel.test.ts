@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { DriftFacts } from '../../lib/checks/ipvs-drift/facts.ts'
 import { describeKernel, readKernel } from '../../lib/cluster/agent/kernel.ts'
-import { emptyLayout } from '../../lib/cluster/site/layout.ts'
+import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'

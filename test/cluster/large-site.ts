@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { emptyLayout, listServices } from '../../lib/cluster/site/layout.ts'
+import { emptyLayout, listServices } from '../../lib/cluster/site/plan/layout.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { readConfig } from '../../lib/parsers/keepalived/read.ts'
 import type { TableRow } from '../../lib/simulation/situation.ts'

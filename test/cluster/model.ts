@@ -1,6 +1,6 @@
 import { toSource } from '../../lib/cluster/look/origins.ts'
 import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { type DirectorSource, nameDirectors } from '../../lib/cluster/site/directors.ts'
+import { type DirectorSource, nameDirectors } from '../../lib/cluster/site/file/directors.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 
 type Answers = Pick<Look, 'layout' | 'reports' | 'views'>

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
-import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options.ts'
+import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'

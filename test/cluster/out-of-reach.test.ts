@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
+import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import type { RuleId } from '../../lib/core/rule.ts'

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { emptyLayout } from '../../lib/cluster/site/layout.ts'
+import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {

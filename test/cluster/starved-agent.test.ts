@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { explainNrpe, explainSsh } from '../../lib/cluster/look/explain.ts'
-import { emptySite } from '../../lib/cluster/site/site.ts'
+import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { overload } from '../../lib/probe/overload.ts'
 import { readCall, reportUnfinished } from '../../lib/runtime/run.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
-import { directorsOptions } from '../../lib/cluster/site/directors-options.ts'
-import { expandWords } from '../../lib/cluster/site/typed-words.ts'
+import { directorsOptions } from '../../lib/cluster/site/options/directors-options.ts'
+import { expandWords } from '../../lib/cluster/site/options/typed-words.ts'
 import { runObjects } from '../../lib/commands/objects/objects.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { parseTypedHost } from '../../lib/core/typed-host.ts'

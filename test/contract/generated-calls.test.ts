@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkOf, wordsOf } from '../../lib/cluster/site/call.ts'
+import { checkOf, wordsOf } from '../../lib/cluster/site/options/call.ts'
 import { watchConfiguration } from '../../lib/commands/objects/watch-configuration.ts'
 import { describeIdle } from '../../lib/runtime/cli/idle.ts'
 import { idleOf, readCall, tableOf } from '../../lib/runtime/run.ts'

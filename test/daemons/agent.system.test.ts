@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkOf, wordsOf } from '../../lib/cluster/site/call.ts'
+import { checkOf, wordsOf } from '../../lib/cluster/site/options/call.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { runCheck } from '../../plugins/index.ts'
 import { need } from '../support/need.ts'

@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Call, wordsOf } from '../../lib/cluster/site/call.ts'
+import { type Call, wordsOf } from '../../lib/cluster/site/options/call.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { objectName } from '../../lib/cluster/site/directors.ts'
+import { objectName } from '../../lib/cluster/site/file/directors.ts'
 import { icingaString } from '../../lib/commands/objects/write/escape.ts'
 import { Turns } from '../../lib/probe/turns.ts'
 import { need } from '../support/need.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { hosts, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'

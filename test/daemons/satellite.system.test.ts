@@ -1,6 +1,6 @@
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
-import { makePlan } from '../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { need } from '../support/need.ts'
 import { checks, siteOf, sourceOf } from '../support/plan.ts'

@@ -2,7 +2,7 @@
 
 import { globSync } from 'node:fs'
 import { join } from 'node:path'
-import { formatSpan, moment } from '../../lib/cluster/site/moment.ts'
+import { formatSpan, moment } from '../../lib/cluster/site/options/moment.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { failure } from '../../lib/probe/outcome.ts'
 import { makeStore, probesThatAnswer } from '../support/probes.ts'

@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { readSiteFile } from '../../lib/cluster/site/read-cluster.ts'
+import { readSiteFile } from '../../lib/cluster/site/file/read-cluster.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { readConfigFiles } from '../../lib/probe/files/config-files.ts'

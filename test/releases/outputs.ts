@@ -1,4 +1,4 @@
-import { clusterOptions } from '../../lib/cluster/site/options.ts'
+import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { judgeCluster } from '../../lib/cluster/tell/cluster-check.ts'
 import type { History } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'

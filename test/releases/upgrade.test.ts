@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { makePlan } from '../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Format } from '../../lib/commands/objects/files.ts'
 import { readEarlier } from '../../lib/commands/objects/publish/earlier.ts'
 import { inspect } from '../../lib/commands/objects/publish/publish.ts'

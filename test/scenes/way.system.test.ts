@@ -1,6 +1,6 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { makePlan } from '../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { builtChecks, startNagios } from '../daemons/nagios.ts'
 import { startNrpe } from '../daemons/nrpe.ts'

@@ -1,6 +1,6 @@
 /** Reads what HAProxy reports about its servers: in its statistics (management.txt, chapter 9), or in its log. */
 import { shorten } from '../../core/text.ts'
-import { admit, withheld } from '../../parsers/foreign/door.ts'
+import { admit, withheld } from '../../parsers/foreign/admit.ts'
 import type { Defect } from '../defect.ts'
 import type { Server } from '../tree.ts'
 

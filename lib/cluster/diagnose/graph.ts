@@ -2,7 +2,7 @@ import { type Dependency, dependencies } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service, Vip } from '../model/parts.ts'
-import type { Subjects } from '../site/address-index.ts'
+import type { Subjects } from '../site/plan/address-index.ts'
 import type { ConfiguredInstance } from '../wire/layout.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */

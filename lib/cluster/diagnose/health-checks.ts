@@ -3,7 +3,7 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import { doClientsNotice, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { keyForClients } from '../site/address-index.ts'
+import { keyForClients } from '../site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '../wire/layout.ts'
 import type { CheckGap, Disagreement, Fault } from './fault.ts'
 

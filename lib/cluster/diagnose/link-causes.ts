@@ -5,7 +5,7 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import { doClientsNotice, isOutage, type Statement } from '../model/problem.ts'
 import { findRule, isMisreading, isMistakeInFile } from '../rules/rule-index.ts'
-import type { Subjects } from '../site/address-index.ts'
+import type { Subjects } from '../site/plan/address-index.ts'
 import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 
 /** A problem on something that a symptom depends on. */

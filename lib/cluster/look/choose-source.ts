@@ -3,7 +3,7 @@ import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepa
 import { isOwnServer } from '../../parsers/keepalived/own-servers.ts'
 import { findTwinMarks } from '../../parsers/keepalived/twin-marks.ts'
 import type { Outcome } from '../../probe/outcome.ts'
-import { type DirectorSource, vipsOf } from '../site/directors.ts'
+import { type DirectorSource, vipsOf } from '../site/file/directors.ts'
 import type { Description } from '../wire/description/description.ts'
 
 /** All that may tell what a director has. */

@@ -16,7 +16,7 @@ import type {
   DescribedVirtualServer,
 } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import { type Director, vipsOf } from '../site/directors.ts'
+import { type Director, vipsOf } from '../site/file/directors.ts'
 
 type ComparedDirector = Pick<Director, 'name' | 'model' | 'next' | 'description'>
 

@@ -2,7 +2,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { parseTypedHost } from '../../core/typed-host.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { Site } from '../site/site.ts'
+import type { Site } from '../site/file/site.ts'
 
 /** One host of ProxyJump. */
 export interface Jump {

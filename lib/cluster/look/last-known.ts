@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { checksum } from '../../core/checksum.ts'
-import type { DirectorsOptions } from '../site/directors-options.ts'
+import type { DirectorsOptions } from '../site/options/directors-options.ts'
 
 export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
 

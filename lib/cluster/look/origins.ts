@@ -1,6 +1,6 @@
 import { withoutSecrets } from '../../parsers/keepalived/without-secrets.ts'
-import { type Director, vipsOf } from '../site/directors.ts'
-import { listLocalPorts } from '../site/listeners.ts'
+import { type Director, vipsOf } from '../site/file/directors.ts'
+import { listLocalPorts } from '../site/plan/listeners.ts'
 import type { Origin, Source } from '../wire/look.ts'
 
 /** Where the knowledge about each director comes from. */

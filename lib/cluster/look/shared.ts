@@ -7,7 +7,7 @@ import type { Deadline } from '../../probe/deadline.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
-import type { Sharing } from '../site/sharing.ts'
+import type { Sharing } from '../site/options/sharing.ts'
 import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
 
 /** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */

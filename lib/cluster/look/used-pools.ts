@@ -1,7 +1,7 @@
 /** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
 import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { ClusterOptions } from '../site/options.ts'
+import type { ClusterOptions } from '../site/options/options.ts'
 import { names, readStoredList } from '../wire/fields.ts'
 import type { Look } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'

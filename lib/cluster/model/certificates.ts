@@ -1,5 +1,5 @@
 import type { State } from '../../core/state.ts'
-import { AddressIndex } from '../site/address-index.ts'
+import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate, Chain } from '../wire/certificate.ts'
 import type { VirtualService } from '../wire/layout.ts'

@@ -1,5 +1,5 @@
 import { type FailingTracker, joinObserved, type Observed } from '../../core/observed.ts'
-import { undescribed } from '../site/directors.ts'
+import { undescribed } from '../site/file/directors.ts'
 import type { Instance, Report, View } from '../wire/answer.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import type { Look, Source } from '../wire/look.ts'

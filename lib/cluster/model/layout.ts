@@ -5,7 +5,7 @@ import { groupAlike } from '../../core/group-alike.ts'
 import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
 import { translateKey } from '../../simulation/ipvs/twins.ts'
 import { describeFailure } from '../agent/summarize.ts'
-import { emptyLayout, listServices } from '../site/layout.ts'
+import { emptyLayout, listServices } from '../site/plan/layout.ts'
 import type { Look, Source } from '../wire/look.ts'
 
 /** The facts, for directors that have themselves as a server: each has that address, and only that of the holder serves. */

@@ -3,7 +3,7 @@
 import { tidy } from '../../core/fold.ts'
 import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
 import { shortenKey } from '../../core/service.ts'
-import { keyForClients } from '../site/address-index.ts'
+import { keyForClients } from '../site/plan/address-index.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { Parts } from './parts.ts'
 import type { Statement } from './problem.ts'

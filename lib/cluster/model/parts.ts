@@ -7,7 +7,7 @@ import type { DirectResult, FailingTracker } from '../../core/observed.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
-import type { AddressIndex } from '../site/address-index.ts'
+import type { AddressIndex } from '../site/plan/address-index.ts'
 import type { History, Instance, LocalService, SentProblem, View } from '../wire/answer.ts'
 import type { Description } from '../wire/description/description.ts'
 import type {

@@ -5,7 +5,7 @@ import type { Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import type { KnownValues } from '../../core/values.ts'
 import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
-import type { Subjects } from '../site/address-index.ts'
+import type { Subjects } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Parts, Service } from './parts.ts'
 

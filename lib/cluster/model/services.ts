@@ -1,6 +1,6 @@
 import type { RequestResult } from '../../core/observed.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { AddressIndex } from '../site/address-index.ts'
+import { AddressIndex } from '../site/plan/address-index.ts'
 import type { DirectAnswer, Look } from '../wire/look.ts'
 import { isFollowerOf } from './leaderships.ts'
 import { type Branch, Observation, type OwnTree, type Parts, type Service } from './parts.ts'

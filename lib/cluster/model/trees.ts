@@ -13,7 +13,7 @@ import {
 import { parseAddress } from '../../core/address.ts'
 import type { Observed } from '../../core/observed.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
-import type { AddressIndex } from '../site/address-index.ts'
+import type { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report, View } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'

@@ -9,7 +9,7 @@ import { joinWords } from '../../core/text.ts'
 import { forReaders } from '../../core/values.ts'
 import { dayMs } from '../model/certificates.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { writeCommandLine } from '../site/command-line.ts'
+import { writeCommandLine } from '../site/options/command-line.ts'
 import type { Certificate, Chain } from '../wire/certificate.ts'
 import { makeRobust } from './pager/mail.ts'
 

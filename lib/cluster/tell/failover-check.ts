@@ -6,8 +6,8 @@ import { forReaders } from '../../core/values.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { type Outlook, playFailures, type Weakness } from '../predict/outlook/outlook.ts'
 import { report } from '../rules/failover.ts'
-import { writeCommandLine } from '../site/command-line.ts'
-import { noteAge } from '../site/sharing.ts'
+import { writeCommandLine } from '../site/options/command-line.ts'
+import { noteAge } from '../site/options/sharing.ts'
 import { adviseWeakness, describeWeakness } from './words/outlook.ts'
 
 export function judgeFailover(cluster: Cluster): Finding {

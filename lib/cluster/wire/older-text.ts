@@ -1,5 +1,5 @@
 /** Versions before 0.12.0 have quoted other programs. Their answers and saved looks lose that text when they are read. */
-import { admit, admitStatus } from '../../parsers/foreign/door.ts'
+import { admit, admitStatus } from '../../parsers/foreign/admit.ts'
 import { nameError } from '../../parsers/foreign/errors.ts'
 import { admitOfKeepalived } from '../../parsers/foreign/keepalived.ts'
 

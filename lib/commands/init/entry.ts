@@ -1,4 +1,4 @@
-import type { SiteService } from '../../cluster/site/site.ts'
+import type { SiteService } from '../../cluster/site/file/site.ts'
 
 /** One line in a section of the site file. */
 export interface SiteEntry<Value> {

@@ -1,4 +1,4 @@
-import { directorsOptions } from '../../cluster/site/directors-options.ts'
+import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { flag, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { file, seconds, text } from '../../runtime/cli/option-types.ts'

@@ -1,6 +1,6 @@
 import { Resolver } from 'node:dns/promises'
 import type { Context } from '../../cluster/agent/run-check.ts'
-import type { RealServerHost } from '../../cluster/site/hosts.ts'
+import type { RealServerHost } from '../../cluster/site/plan/hosts.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
 import { type Deadline, raceDeadline, withinSeconds } from '../../probe/deadline.ts'

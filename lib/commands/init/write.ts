@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { quotePath, Refusal, refuseAfter } from '../../cluster/site/refusal.ts'
+import { quotePath, Refusal, refuseAfter } from '../../cluster/site/options/refusal.ts'
 import { fix, orElse } from '../../core/action.ts'
 import { listParents } from '../../probe/files/folder.ts'
 

@@ -1,4 +1,4 @@
-import type { Plan, PlanHost } from '../../cluster/site/plan.ts'
+import type { Plan, PlanHost } from '../../cluster/site/plan/plan.ts'
 import { fix, look, spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import { say } from '../../core/phrase.ts'

@@ -1,4 +1,4 @@
-import { directorsOptions } from '../../cluster/site/directors-options.ts'
+import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
 import { flag, type Kind, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { file, seconds } from '../../runtime/cli/option-types.ts'
 import { type Format, usualTextfileFolder } from './files.ts'

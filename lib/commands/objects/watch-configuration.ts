@@ -1,4 +1,4 @@
-import type { Plan, PlanService } from '../../cluster/site/plan.ts'
+import type { Plan, PlanService } from '../../cluster/site/plan/plan.ts'
 
 /**
  * Adds the service that notices a change on the directors. The services that report all faults learn about it too.

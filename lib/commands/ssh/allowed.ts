@@ -1,4 +1,4 @@
-import type { Call } from '../../cluster/site/call.ts'
+import type { Call } from '../../cluster/site/options/call.ts'
 
 const common: readonly string[] = [
   'timeout',

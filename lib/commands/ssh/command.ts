@@ -1,4 +1,4 @@
-import { readCall, wordsOf } from '../../cluster/site/call.ts'
+import { readCall, wordsOf } from '../../cluster/site/options/call.ts'
 import { renderLine } from '../../core/render.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
 import { newerOptionsVariable, sshService, sshVariable } from '../../core/ssh-call.ts'

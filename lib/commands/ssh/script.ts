@@ -1,4 +1,4 @@
-import { locateHostKeys, setupFolder, setupKey, setupUser } from '../../cluster/site/ssh-login.ts'
+import { locateHostKeys, setupFolder, setupKey, setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { installers, setupSteps } from './host-steps.ts'
 import { undoSteps } from './undo-steps.ts'

@@ -3,7 +3,7 @@ import type { Loaders, Progress } from '../../cluster/agent/run-check.ts'
 import { describeFailure } from '../../cluster/agent/summarize.ts'
 import { gatherCluster } from '../../cluster/gather.ts'
 import { makeFailedLook } from '../../cluster/model/layout.ts'
-import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options.ts'
+import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options/options.ts'
 import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
@@ -128,7 +128,7 @@ async function gather(options: ClusterOptions, signal: AbortSignal, asking: Aski
 async function findPause({ site }: ClusterOptions, probes: Probes): Promise<number> {
   const usual = 60
   if (site === undefined) return usual
-  const { readSiteFile } = await import('../../cluster/site/read-cluster.ts')
+  const { readSiteFile } = await import('../../cluster/site/file/read-cluster.ts')
   return readSiteFile(site, probes).then(
     ({ check }) => Math.max(usual, check.interval),
     () => usual,

@@ -1,15 +1,15 @@
 import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ignoreExpiring } from '../../cluster/model/certificates.ts'
-import { joinMoment } from '../../cluster/site/moment.ts'
+import { joinMoment } from '../../cluster/site/options/moment.ts'
 import {
   type ClusterOptions,
   clusterOptions,
   type StatusOptions,
   statusOptions,
-} from '../../cluster/site/options.ts'
-import { Refusal } from '../../cluster/site/refusal.ts'
-import { expandWords } from '../../cluster/site/typed-words.ts'
+} from '../../cluster/site/options/options.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { expandWords } from '../../cluster/site/options/typed-words.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { spellHint } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'

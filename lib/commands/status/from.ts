@@ -1,9 +1,9 @@
 /** `--from` and `--at`: a saved look stands for the hosts. */
 
 import { findPlannedHosts } from '../../cluster/look/planned-hosts.ts'
-import { formatSpan } from '../../cluster/site/moment.ts'
-import type { ClusterOptions, StatusOptions } from '../../cluster/site/options.ts'
-import { Refusal } from '../../cluster/site/refusal.ts'
+import { formatSpan } from '../../cluster/site/options/moment.ts'
+import type { ClusterOptions, StatusOptions } from '../../cluster/site/options/options.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { formatTime } from '../../cluster/tell/words/timeline.ts'
 import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'

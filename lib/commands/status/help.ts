@@ -1,4 +1,4 @@
-import { statusOptions } from '../../cluster/site/options.ts'
+import { statusOptions } from '../../cluster/site/options/options.ts'
 import { renderSections } from '../../runtime/cli/help.ts'
 import { version } from '../../runtime/version.ts'
 

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path'
-import { Refusal } from '../../cluster/site/refusal.ts'
-import { siteEnding } from '../../cluster/site/typed-words.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { siteEnding } from '../../cluster/site/options/typed-words.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
@@ -27,7 +27,7 @@ export async function chooseSiteFiles(
   paths: readonly string[],
   probes: Probes,
 ): Promise<readonly string[] | string> {
-  const { readSiteFile } = await import('../../cluster/site/read-cluster.ts')
+  const { readSiteFile } = await import('../../cluster/site/file/read-cluster.ts')
   const readName = async (site: string): Promise<string> => {
     try {
       return (await readSiteFile(site, probes)).cluster

@@ -1,12 +1,12 @@
-import { joinMoment } from '../../cluster/site/moment.ts'
+import { joinMoment } from '../../cluster/site/options/moment.ts'
 import {
   type ClusterOptions,
   clusterOptions,
   namesCluster,
   validateCluster,
-} from '../../cluster/site/options.ts'
-import { Refusal } from '../../cluster/site/refusal.ts'
-import { expandWords } from '../../cluster/site/typed-words.ts'
+} from '../../cluster/site/options/options.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { expandWords } from '../../cluster/site/options/typed-words.ts'
 import { askWhatIf, type Predicted, predictFromLook } from '../../cluster/what-if.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'

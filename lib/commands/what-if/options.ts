@@ -1,6 +1,6 @@
 import { configOptions } from '../../checks/keepalived-config/options.ts'
-import { directorsOptions } from '../../cluster/site/directors-options.ts'
-import { clusterOptions, statusOptions } from '../../cluster/site/options.ts'
+import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
+import { clusterOptions, statusOptions } from '../../cluster/site/options/options.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, text } from '../../runtime/cli/option-types.ts'
 

@@ -1,4 +1,4 @@
-import { admit, withheld } from '../foreign/door.ts'
+import { admit, withheld } from '../foreign/admit.ts'
 
 export const protocols = ['postgresql', 'mysql', 'redis', 'smtp'] as const
 export type Protocol = (typeof protocols)[number]

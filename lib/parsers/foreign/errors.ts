@@ -1,5 +1,5 @@
 /** The errors of programs, in the few words that may leave their host. */
-import { admit, withheld } from './door.ts'
+import { admit, withheld } from './admit.ts'
 
 /** What the check recognises in an error. In the log of nginx, a client chooses the words after its address. */
 export function nameError(line: string): string {

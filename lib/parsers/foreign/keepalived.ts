@@ -1,5 +1,5 @@
 import { looksLikeKeyword } from '../keepalived/file/known-words.ts'
-import { admit, admitCommand, isPlainWord, withheld } from './door.ts'
+import { admit, admitCommand, isPlainWord, withheld } from './admit.ts'
 
 /** keepalived fills these sentences only with names, numbers and the path of a program. */
 const sentences: RegExp = new RegExp(

@@ -1,4 +1,4 @@
-import { admitCommand } from '../foreign/door.ts'
+import { admitCommand } from '../foreign/admit.ts'
 import type { LogLine } from './event.ts'
 import { ofInstance } from './instance-line.ts'
 import { reloadOf } from './reloads.ts'

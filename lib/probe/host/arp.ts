@@ -14,7 +14,7 @@ import {
 import { joinRounds, ndiscArguments, parseNdisc } from '../../parsers/arp/ndisc6.ts'
 import type { Round } from '../../parsers/arp/round.ts'
 import { explainTrouble, lacksPermission, type Trouble } from '../../parsers/arp/trouble.ts'
-import { admitMessage } from '../../parsers/foreign/door.ts'
+import { admitMessage } from '../../parsers/foreign/admit.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'

@@ -1,5 +1,5 @@
 import { fix, look } from '../../core/action.ts'
-import { admitMessage } from '../../parsers/foreign/door.ts'
+import { admitMessage } from '../../parsers/foreign/admit.ts'
 import { type FouPort, parseFouPorts } from '../../parsers/host/fou-port.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import { parseInterfaces } from '../../parsers/host/parse-interfaces.ts'

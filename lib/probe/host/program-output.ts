@@ -1,5 +1,5 @@
 import { findOutputLimit, formatSize } from '../../core/limits.ts'
-import { admitMessage } from '../../parsers/foreign/door.ts'
+import { admitMessage } from '../../parsers/foreign/admit.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { CommandResult } from '../programs/command.ts'
 

@@ -1,6 +1,6 @@
 /** A cluster whose agents answer by NRPE. No packet is sent. */
 
-import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import type { Instance, Report, View } from '../../../lib/cluster/wire/answer.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'

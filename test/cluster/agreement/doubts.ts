@@ -3,7 +3,7 @@
 import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { report } from '../../../lib/cluster/rules/cluster.ts'
-import { undescribed } from '../../../lib/cluster/site/directors.ts'
+import { undescribed } from '../../../lib/cluster/site/file/directors.ts'
 import type { Instance, Report, View } from '../../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { spell } from '../../../lib/core/phrase.ts'

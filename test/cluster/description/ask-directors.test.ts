@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'

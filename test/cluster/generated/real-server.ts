@@ -1,6 +1,6 @@
 import { targetsOfOptions } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { RealServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { Call } from '../../../lib/cluster/site/call.ts'
+import type { Call } from '../../../lib/cluster/site/options/call.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import type { Method } from '../../../lib/parsers/keepalived/model.ts'
 import { success } from '../../../lib/probe/outcome.ts'

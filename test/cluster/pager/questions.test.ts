@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { writeStep } from '../../../lib/cluster/tell/pager/mail.ts'
 import { fix } from '../../../lib/core/action.ts'
 import { listRecorded } from '../../lab/status/recordings.ts'

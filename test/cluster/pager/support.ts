@@ -1,5 +1,5 @@
 import { findPlannedHosts } from '../../../lib/cluster/look/planned-hosts.ts'
-import type { ClusterOptions } from '../../../lib/cluster/site/options.ts'
+import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { renderText } from '../../../lib/core/render.ts'
 import { readCall } from '../../../lib/runtime/run.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/call.ts'
+import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import {
   icingaCommandName,
   icingaVariable,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { pair, siteOf } from '../../support/plan.ts'
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { listBoundServices } from '../../../lib/cluster/site/listeners.ts'
-import { narrowToStandbys } from '../../../lib/cluster/site/local-calls.ts'
-import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
+import { listBoundServices } from '../../../lib/cluster/site/plan/listeners.ts'
+import { narrowToStandbys } from '../../../lib/cluster/site/plan/local-calls.ts'
+import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 

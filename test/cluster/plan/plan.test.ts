@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import type { Plan, PlanService } from '../../../lib/cluster/site/plan.ts'
+import type { Plan, PlanService } from '../../../lib/cluster/site/plan/plan.ts'
 import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
 import { directorConfig } from '../../lab/config.ts'
 import { addressOf } from '../../lab/network.ts'

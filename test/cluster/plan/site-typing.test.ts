@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { readSiteFile } from '../../../lib/cluster/site/read-cluster.ts'
-import { readSite } from '../../../lib/cluster/site/read-site.ts'
+import { readSiteFile } from '../../../lib/cluster/site/file/read-cluster.ts'
+import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { deafProbes } from '../../support/probes.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import type { Format, MetricsFormat } from '../../../lib/commands/objects/files.ts'
 import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, pair, planOf, siteOf } from '../../support/plan.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { nameDirectors, undescribed } from '../../../lib/cluster/site/directors.ts'
-import { emptySite, type Site } from '../../../lib/cluster/site/site.ts'
+import { nameDirectors, undescribed } from '../../../lib/cluster/site/file/directors.ts'
+import { emptySite, type Site } from '../../../lib/cluster/site/file/site.ts'
 import { keepLogin } from '../../../lib/commands/init/directors.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toSiteKey } from '../../../lib/cluster/site/service-key.ts'
+import { toSiteKey } from '../../../lib/cluster/site/file/service-key.ts'
 import { assignToMarks } from '../../../lib/commands/init/services.ts'
 import { formatService } from '../../../lib/core/service.ts'
 import { servicesOf } from '../../../lib/parsers/keepalived/services.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listVirtualServices, nameDirectors } from '../../../lib/cluster/site/directors.ts'
+import { listVirtualServices, nameDirectors } from '../../../lib/cluster/site/file/directors.ts'
 import { findUnreachable } from '../../../lib/commands/init/unreachable.ts'
 import { type FailureKind, failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'

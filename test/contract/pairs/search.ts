@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { writeOption } from '../../../lib/cluster/site/call.ts'
+import { writeOption } from '../../../lib/cluster/site/options/call.ts'
 import { findIdle } from '../../../lib/runtime/cli/idle.ts'
 import type { Option } from '../../../lib/runtime/cli/option.ts'
 import { type Call, idleOf, readCall } from '../../../lib/runtime/run.ts'

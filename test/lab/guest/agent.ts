@@ -11,7 +11,7 @@
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
-import { siteFolder } from '../../../lib/cluster/site/site-folder.ts'
+import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
 import { runStatus } from '../../../lib/commands/status/command.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../../plugins/index.ts'

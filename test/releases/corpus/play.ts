@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
-import { siteFolder } from '../../../lib/cluster/site/site-folder.ts'
+import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
 import { explain } from '../../../lib/commands/explain/explain.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
 import { runStatus } from '../../../lib/commands/status/command.ts'

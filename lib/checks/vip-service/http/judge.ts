@@ -5,7 +5,7 @@ import type { Metric } from '../../../core/metric.ts'
 import { type Phrase, say } from '../../../core/phrase.ts'
 import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
-import { admitStatus, admitUrl } from '../../../parsers/foreign/door.ts'
+import { admitStatus, admitUrl } from '../../../parsers/foreign/admit.ts'
 import {
   type Addressee,
   type AttemptVerdict,

@@ -2,7 +2,7 @@ import { look } from '../../../core/action.ts'
 import type { About, Finding } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
-import { admit } from '../../../parsers/foreign/door.ts'
+import { admit } from '../../../parsers/foreign/admit.ts'
 import {
   type Addressee,
   type AttemptVerdict,

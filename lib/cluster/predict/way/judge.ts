@@ -4,7 +4,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Problem } from '../../model/problem.ts'
-import { toSiteKey } from '../../site/service-key.ts'
+import { toSiteKey } from '../../site/file/service-key.ts'
 import { type Aftermath, findEnd, followClients } from './follow.ts'
 import type { HopReason } from './hop.ts'
 

@@ -1,6 +1,6 @@
 import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
-import type { ClusterOptions } from '../../site/options.ts'
+import type { ClusterOptions } from '../../site/options/options.ts'
 import type { Previous } from '../../wire/memory.ts'
 import { makeRobust } from './mail.ts'
 

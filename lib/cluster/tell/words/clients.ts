@@ -11,7 +11,7 @@ import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { keyForClients } from '../../site/address-index.ts'
+import { keyForClients } from '../../site/plan/address-index.ts'
 
 /** The first sentence of a notification leaves room for its cause. */
 const longestList = 45

@@ -8,7 +8,7 @@ import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import { listProxyTrees } from '../../model/trees.ts'
-import { suggestQuestion, whyUnasked } from '../../site/questions.ts'
+import { suggestQuestion, whyUnasked } from '../../site/plan/questions.ts'
 import type { Origin } from '../../wire/look.ts'
 
 /** Each subject once, with its hosts. */

@@ -2,7 +2,7 @@ import { fix } from '../../../core/action.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { CheckGap, Disagreement } from '../../diagnose/fault.ts'
 import { nameService } from '../../model/names.ts'
-import { keyForClients } from '../../site/address-index.ts'
+import { keyForClients } from '../../site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** The sentence that follows the cause. */

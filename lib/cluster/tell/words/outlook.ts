@@ -5,7 +5,7 @@ import { count } from '../../../core/text.ts'
 import type { RestingOutlook } from '../../diagnose/at-rest.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Weakness } from '../../predict/outlook/outlook.ts'
-import { writeCommandLine } from '../../site/command-line.ts'
+import { writeCommandLine } from '../../site/options/command-line.ts'
 import { describeGap } from './gaps.ts'
 
 const mostShown = 3

@@ -1,6 +1,6 @@
 import { closeSync, constants, openSync, readlinkSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
-import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
+import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 

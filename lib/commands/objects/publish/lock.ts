@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
-import { quotePath, Refusal } from '../../../cluster/site/refusal.ts'
+import { quotePath, Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { pause } from '../../../probe/pause.ts'

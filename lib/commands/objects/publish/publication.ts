@@ -1,4 +1,4 @@
-import type { Refusal } from '../../../cluster/site/refusal.ts'
+import type { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Hint } from '../../../core/action.ts'
 import type { Format, GeneratedFile } from '../files.ts'
 

@@ -1,6 +1,6 @@
 import { realpathSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
-import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
+import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'

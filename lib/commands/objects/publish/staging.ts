@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
-import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
+import { quotePath, Refusal, refuseAfter } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import { inFolderOf } from './in-folder.ts'

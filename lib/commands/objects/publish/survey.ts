@@ -1,6 +1,6 @@
 import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
-import { quotePath, Refusal } from '../../../cluster/site/refusal.ts'
+import { quotePath, Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { type Format, formats, type GeneratedFile } from '../files.ts'

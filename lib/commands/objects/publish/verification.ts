@@ -1,4 +1,4 @@
-import { Refusal } from '../../../cluster/site/refusal.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'

@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { userInfo } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
-import { Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
+import { Refusal, refuseAfter } from '../../../cluster/site/options/refusal.ts'
 import { look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'

@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { Refusal } from '../../../cluster/site/refusal.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { fix, type Hint } from '../../../core/action.ts'
 import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'

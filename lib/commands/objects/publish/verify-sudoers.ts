@@ -1,4 +1,4 @@
-import { Refusal } from '../../../cluster/site/refusal.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Verification } from './publication.ts'
 import { besideOf } from './temporary-files.ts'
 import { ask, type Candidate, commandLine, isInstalled, linesFrom } from './verification.ts'

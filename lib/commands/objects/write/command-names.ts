@@ -6,7 +6,7 @@ import {
   optionOf,
   type Value,
   writeOption,
-} from '../../../cluster/site/call.ts'
+} from '../../../cluster/site/options/call.ts'
 import type { Option } from '../../../runtime/cli/option.ts'
 
 /** The call as custom variables for the CheckCommand that icinga2-commands.ts generates. */

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib'
-import type { Site } from '../../../cluster/site/site.ts'
+import type { Site } from '../../../cluster/site/file/site.ts'
 import { roleNumbers } from '../../../cluster/tell/metrics/families.ts'
 import type { GeneratedFile } from '../files.ts'
 import {

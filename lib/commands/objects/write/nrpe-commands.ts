@@ -1,4 +1,4 @@
-import { type Call, wordsOf } from '../../../cluster/site/call.ts'
+import { type Call, wordsOf } from '../../../cluster/site/options/call.ts'
 import type { Check } from '../../../runtime/check.ts'
 import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
 

@@ -2,9 +2,9 @@
 
 import { describeFailure } from '../../../cluster/agent/summarize.ts'
 import { makeFailedLook } from '../../../cluster/model/layout.ts'
-import { formatSpan, type Moment, type Span } from '../../../cluster/site/moment.ts'
-import type { ClusterOptions } from '../../../cluster/site/options.ts'
-import { Refusal } from '../../../cluster/site/refusal.ts'
+import { formatSpan, type Moment, type Span } from '../../../cluster/site/options/moment.ts'
+import type { ClusterOptions } from '../../../cluster/site/options/options.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { findGap, hasFault, type Period } from '../../../cluster/wire/history.ts'
 import type { Look } from '../../../cluster/wire/look.ts'

@@ -1,10 +1,10 @@
 /** Finds the histories that a question is about. The monitoring system has written them, so they are hostile input. */
 
 import { nameHistory } from '../../../cluster/history.ts'
-import { nameCluster, writeCommandLine } from '../../../cluster/site/command-line.ts'
-import { writeMoment } from '../../../cluster/site/moment.ts'
-import { type ClusterOptions, namesCluster } from '../../../cluster/site/options.ts'
-import { Refusal } from '../../../cluster/site/refusal.ts'
+import { nameCluster, writeCommandLine } from '../../../cluster/site/options/command-line.ts'
+import { writeMoment } from '../../../cluster/site/options/moment.ts'
+import { type ClusterOptions, namesCluster } from '../../../cluster/site/options/options.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import {
   type Gap,
   historyLimits,

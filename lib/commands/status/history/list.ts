@@ -1,6 +1,6 @@
 /** `--history`: the incidents of each cluster. */
 
-import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options.ts'
+import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options/options.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { describeAge } from '../../../core/days.ts'
 import { paint, renderFacts } from '../../../core/render.ts'

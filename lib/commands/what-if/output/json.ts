@@ -1,6 +1,6 @@
 import { findGap, hasMoved, listRivals, nameHolders } from '../../../cluster/predict/moves.ts'
 import { listUnseen, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
-import type { Refusal } from '../../../cluster/site/refusal.ts'
+import type { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes, type State } from '../../../core/state.ts'

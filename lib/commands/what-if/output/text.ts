@@ -8,7 +8,7 @@ import {
   stateOf,
 } from '../../../cluster/predict/prediction.ts'
 import { lowerFirst } from '../../../cluster/predict/words.ts'
-import type { Refusal } from '../../../cluster/site/refusal.ts'
+import type { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'

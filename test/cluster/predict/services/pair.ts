@@ -1,7 +1,7 @@
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
-import { listServices } from '../../../../lib/cluster/site/layout.ts'
+import { listServices } from '../../../../lib/cluster/site/plan/layout.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import type { DescribedModel } from '../../../../lib/parsers/keepalived/configuration.ts'
 import type { Kernel, Sample } from '../../../../lib/simulation/ipvs/kernel.ts'

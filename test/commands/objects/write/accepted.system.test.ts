@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../../../lib/cluster/site/plan/make-plan.ts'
 import { renderIcingaCommands } from '../../../../lib/commands/objects/write/icinga2-commands.ts'
 import { renderNagiosCommands } from '../../../../lib/commands/objects/write/nagios-commands.ts'
 import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'

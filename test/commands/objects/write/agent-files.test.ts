@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readCall, wordsOf } from '../../../../lib/cluster/site/call.ts'
+import { readCall, wordsOf } from '../../../../lib/cluster/site/options/call.ts'
 import { renderNrpeCommands } from '../../../../lib/commands/objects/write/nrpe-commands.ts'
 import { renderSudoers } from '../../../../lib/commands/objects/write/sudoers.ts'
 import { type Source, sources } from '../../../../lib/core/permissions.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { wordsOf } from '../../../../lib/cluster/site/call.ts'
+import { wordsOf } from '../../../../lib/cluster/site/options/call.ts'
 import {
   addressOption,
   renderNagiosCommands,

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
+import { makePlan } from '../../../../lib/cluster/site/plan/make-plan.ts'
 import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
 import { shareLook } from '../../../../lib/commands/objects/write/share-look.ts'
 import { run } from '../../../../lib/runtime/run.ts'

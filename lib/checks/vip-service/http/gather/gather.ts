@@ -1,6 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { listSome, shorten } from '../../../../core/text.ts'
-import { admitUrl } from '../../../../parsers/foreign/door.ts'
+import { admitUrl } from '../../../../parsers/foreign/admit.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'

@@ -1,6 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { quote } from '../../../../core/text.ts'
-import { admitUrl } from '../../../../parsers/foreign/door.ts'
+import { admitUrl } from '../../../../parsers/foreign/admit.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { HttpRequest } from '../../../../probe/http/request.ts'
 import type { Target, TlsRequest } from '../../../../probe/net/target.ts'

@@ -1,0 +1,185 @@
+import { basename, dirname, isAbsolute, join } from 'node:path'
+import { fix, type Hint } from '../../../core/action.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { decodeSavedText } from '../../../core/saved-text.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords, quote } from '../../../core/text.ts'
+import { guessHost, hidePassword, parseTypedHost, type TypedHost } from '../../../core/typed-host.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { type DirectorSource, objectName, undescribed } from './directors.ts'
+import type { DirectorsOptions } from '../options/directors-options.ts'
+import { readCopy } from './read-copy.ts'
+import { readSiteForChecks } from './read-site.ts'
+import { quotePath, Refusal } from '../options/refusal.ts'
+import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
+import { siteFolder } from './site-folder.ts'
+import { addSiteOptions } from './site-options.ts'
+import { isFile, isKeepalivedConfig, isSiteFile, locateCopy, siteEnding } from '../options/typed-words.ts'
+
+const siteLimit = 4_000_000
+
+/** A cluster as the user has named it. No director was asked yet. */
+interface NamedCluster<Options> {
+  readonly site: Site
+  /** With those of the site file. */
+  readonly options: Options
+  readonly named: readonly DirectorSource[]
+}
+
+interface TypedDirector {
+  readonly director: SiteDirector
+  readonly typed?: TypedHost
+}
+
+/** @throws Refusal */
+export async function readCluster<Options extends DirectorsOptions>(
+  given: Options,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<NamedCluster<Options>> {
+  const { site: path, cluster } = given
+  if (cluster !== undefined && !clusterName.test(cluster))
+    throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
+  const written = path === undefined ? emptySite : await readSiteFile(path, probes)
+  const options = addSiteOptions(given, written)
+  const words: readonly TypedDirector[] = await listDirectors(written, options, probes)
+  const site = addLogins(addTransport({ ...written, cluster: cluster ?? written.cluster }, options), words)
+  const folder = written.directors === undefined || path === undefined ? undefined : dirname(path)
+  const named: DirectorSource[] = []
+  for (const { director } of words) named.push(await addCopy(director, folder, probes, deadline))
+  return { site, options, named }
+}
+
+/** Folds --ssh and --ssh-option into a site. ssh uses the first value of each option. */
+export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' | 'ssh-option'>): Site {
+  return {
+    ...site,
+    transport: options.ssh ? 'ssh' : site.transport,
+    ssh: { ...site.ssh, options: [...options['ssh-option'], ...site.ssh.options] },
+  }
+}
+
+/** @throws Refusal */
+export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
+  const content = await probes.readFile(path, siteLimit)
+  if (!content.ok) {
+    const other = content.kind === 'missing' ? await suggestSiteFile(path, probes) : undefined
+    throw new Refusal(content.text, other ?? content.hint)
+  }
+  const home = probes.environment('HOME')
+  const text: string = decodeSavedText(content.value)
+  try {
+    return readSiteForChecks(text, path, home.ok ? home.value : undefined)
+  } catch (error) {
+    if (!(error instanceof Refusal && isKeepalivedConfig(text))) throw error
+    throw new Refusal(`${quotePath(path)} is a configuration of keepalived, not a site file`, [
+      fix('Name this file without --site, or write a site file', 'lvs-checks init lvs1 lvs2 --ssh'),
+    ])
+  }
+}
+
+/** The way to the site file in the usual folder that has this name, such as `shop` or `shop.yaml`. */
+export async function suggestSiteFile(name: string, probes: Probes): Promise<Hint | undefined> {
+  const path: string = join(siteFolder, siteEnding.test(name) ? basename(name) : `${basename(name)}.yaml`)
+  return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
+}
+
+async function listDirectors(
+  { directors }: Site,
+  { config, 'config-id': ids }: DirectorsOptions,
+  probes: Probes,
+): Promise<readonly TypedDirector[]> {
+  const words: TypedDirector[] = await Promise.all(config.map(word => readWord(word, probes)))
+  if (directors !== undefined && config.length > 0)
+    throw new Refusal(
+      `the site file names the directors already: remove ${joinWords(config.map(each => quote(each)))} from the command line`,
+    )
+  if (ids.length > config.length) throw new Refusal('--config-id is given more often than --config')
+  return (
+    directors?.map(director => ({ director })) ??
+    words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
+  )
+}
+
+/** @param folder that of the site file, if it names the director */
+async function addCopy(
+  given: SiteDirector,
+  folder: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DirectorSource> {
+  const { config } = given
+  if (config === undefined) return undescribed(given)
+  const path: string = isAbsolute(config) ? config : join(folder ?? '', config)
+  const copy = await readCopy(path, given, probes, deadline)
+  if (copy.ok) return { given, copy: copy.value, model: copy.value.model }
+  const hint = [
+    fix('Paths in a site file are relative to its folder'),
+    fix('To ask the director instead, remove config. For a path on the director, use file'),
+  ]
+  throw new Refusal(copy.text, copy.kind !== 'missing' ? copy.hint : folder === undefined ? undefined : hint)
+}
+
+const fileEnding: RegExp = /\.(?:conf|cfg|ya?ml)$/
+
+/**
+ * A host, `FILE` or `NAME=FILE`. A word that could be both is a file if it exists.
+ * @throws Refusal
+ */
+async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
+  if (await isSiteFile(word, probes))
+    throw new Refusal(`${quote(word)} is a second site file`, [fix('Use one site file in each call')])
+  const copy = locateCopy(word)
+  if (await isFile(copy.config, probes)) return { director: copy }
+  const typed: TypedHost | undefined = fileEnding.test(word) ? undefined : parseTypedHost(word)
+  if (typed !== undefined) {
+    const { host } = typed
+    return { director: /^[A-Za-z0-9][^%]{0,63}$/.test(host) ? { name: host } : { address: host }, typed }
+  }
+  const advice: string | undefined = adviseWord(word)
+  const about = await probes.describeFile(copy.config)
+  if (advice === undefined || about.ok || about.kind !== 'missing') return { director: copy }
+  throw new Refusal(`${quote(hidePassword(word))} is neither a host nor a file`, [fix(advice)])
+}
+
+/** undefined if the word is probably meant as a path. */
+function adviseWord(word: string): string | undefined {
+  const { name, config } = locateCopy(word)
+  if (name !== undefined)
+    return /^[\d.]+$|:/.test(config) && parseTypedHost(config) ? `Use ${config} without a name` : undefined
+  if (!/^(?:[\d.]+(?:\/\d+)?$|[^/]*[:@[\s;])/.test(word)) return undefined
+  if (hidePassword(word) !== word && /:[^/]*@/.test(word))
+    return 'Remove the password: ssh must log in with a key'
+  const found = guessHost(word)
+  if (found !== undefined && !/@|\s/.test(word)) return `Use ${formatEndpoint(found.host, found.port)}`
+  return 'Write each director as HOST, USER@HOST or HOST:PORT, with a port from 1 to 65535'
+}
+
+/**
+ * Adds the user and the ports. If all directors have the same port, the real servers get it too.
+ * @throws Refusal
+ */
+function addLogins(site: Site, words: readonly TypedDirector[]): Site {
+  const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])
+  const [user = site.ssh.user, other] = new Set(hosts.flatMap(each => each.user ?? []))
+  if (other !== undefined)
+    throw new Refusal(`all directors need the same user for ssh, not ${user} and ${other}`, [
+      fix('Remove the users, and give each host its User in ~/.ssh/config'),
+    ])
+  const twice = hosts.find(one => hosts.some(({ host, port }) => host === one.host && port !== one.port))
+  if (twice !== undefined)
+    throw new Refusal(`each director needs an address of its own, but several have ${twice.host}`, [
+      fix('Give each director a name in ~/.ssh/config, with HostName and Port, and use these names'),
+    ])
+  const agent = site[site.transport]
+  const [first, second] = new Set(hosts.map(({ port }) => port))
+  const isCommon: boolean = second === undefined && hosts.every(({ port }) => port !== undefined)
+  const own = hosts.flatMap(({ host, port }) => (port === undefined ? [] : [[objectName(host), port]]))
+  const ports = { ...agent.ports, ...Object.fromEntries(own) }
+  const withPorts: Site =
+    own.length === 0
+      ? site
+      : { ...site, [site.transport]: { ...agent, ports, ...(isCommon && { port: first }) } }
+  return { ...withPorts, ssh: { ...withPorts.ssh, user } }
+}

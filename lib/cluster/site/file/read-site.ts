@@ -1,0 +1,239 @@
+import { dirname } from 'node:path'
+import {
+  type Document,
+  type ErrorCode,
+  isScalar,
+  Lexer,
+  LineCounter,
+  Parser,
+  parseDocument,
+  visit,
+} from 'yaml'
+import * as z from 'zod'
+import { fix, type Hint, look, spellAction } from '../../../core/action.ts'
+import { Refusal } from '../options/refusal.ts'
+import { type Site, siteSchema } from './site.ts'
+import { adapt } from './site-adapt.ts'
+import {
+  explainUnknown,
+  explainValue,
+  findSkippable,
+  type Path,
+  removeSetting,
+  type Shape,
+} from './site-shape.ts'
+import { findMistyped, keepSpelling, type PlacedMistake, replaceOddSpaces, typedText } from './site-typing.ts'
+
+/** A file may have thousands of doubtful values. */
+const mostNotes = 5
+
+/**
+ * Reads a site file for generated files, which need all settings.
+ * @throws Refusal that begins with the place, `site.yaml:3:5: `
+ */
+export function readSite(text: string, file: string): Site {
+  return refuseSkipped(readSiteForChecks(text, file))
+}
+
+/** @throws Refusal if the reader has skipped a setting */
+export function refuseSkipped(site: Site): Site {
+  if (site.skipped !== undefined) throw site.skipped
+  return site
+}
+
+/**
+ * Reads a site file, and skips invalid settings that no verdict needs.
+ * @param home replaces `~`
+ * @throws Refusal that begins with the place
+ */
+export function readSiteForChecks(text: string, file: string, home?: string): Site {
+  const yaml: string = replaceOddSpaces(text)
+  refuseExcess(yaml, file)
+  const lines = new LineCounter()
+  const document = parse(yaml, lines)
+  const mistyped: PlacedMistake[] = findMistyped(document)
+  const lineOf = ({ at }: PlacedMistake): number => lines.linePos(at).line
+  const locate = ({ at, problem, hint }: PlacedMistake): Refusal => {
+    const { line, col } = lines.linePos(at)
+    return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
+  }
+  // A mistyped text is the likely cause of any other mistake in its line.
+  const refuse = (mistake: PlacedMistake): Refusal =>
+    locate(mistyped.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
+  const place = (path: Path, problem: string): PlacedMistake => ({
+    at: placeOf(document, path),
+    problem: `${nameOf(path)}: ${problem}`,
+  })
+  const [error] = document.errors
+  if (error !== undefined) {
+    const [at] = error.pos
+    const hint = adviseSyntax(error.code, yaml.split('\n')[lines.linePos(at).line - 1] ?? '')
+    throw locate({ at, problem: `invalid YAML: ${error.message}`, hint })
+  }
+  const written: unknown = toValue(document, refuse)
+  const doubts: PlacedMistake[] = mistyped.slice(0, mostNotes)
+  const doubt = (path: Path, problem: string): void => {
+    if (doubts.length < mostNotes) doubts.push(place(path, problem))
+  }
+  const value: unknown = adapt(written, readShape(), [], {
+    folder: dirname(file),
+    home,
+    doubt,
+    refuse: (path, problem) => refuse(place(path, problem)),
+  })
+  const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
+  const notes: string[] = [
+    ...skipped.map(({ message }) => `the checks ignore this setting: ${message}`),
+    ...doubts.map(locate).map(({ message, hint = [] }) => [message, ...hint.map(spellAction)].join('. ')),
+  ]
+  const hasSshOption: boolean = site.transport === 'nrpe' && site.options.check_lvs_cluster?.ssh === true
+  return {
+    ...site,
+    ...(notes.length > 0 && { notes, skipped: skipped[0] }),
+    ...(hasSshOption && { transportOfOption: document.has('transport') ? 'against nrpe' : 'alone' }),
+  }
+}
+
+let shape: Shape | undefined
+
+function readShape(): Shape {
+  shape ??= JSON.parse(JSON.stringify(z.toJSONSchema(siteSchema, { io: 'input' }))) as Shape
+  return shape
+}
+
+function toValue(document: Document, refuse: (mistake: PlacedMistake) => Refusal): unknown {
+  keepSpelling(document)
+  const at: number | undefined = findRepeatedKey(document)
+  const hint = [fix('Write this name once, with the lines of both below it')]
+  if (at !== undefined) throw refuse({ at, problem: 'invalid YAML: Map keys must be unique', hint })
+  try {
+    // With aliases of aliases, a few kilobytes can stand for gigabytes.
+    return document.toJS({ maxAliasCount: 100 }) ?? {}
+  } catch (mistake) {
+    throw refuse({ at: 0, problem: `invalid YAML: ${mistake instanceof Error ? mistake.message : mistake}` })
+  }
+}
+
+/** Removes the skipped settings from the value. */
+function validate(
+  value: unknown,
+  refuse: (issue: z.core.$ZodIssue) => Refusal,
+): { readonly site: Site; readonly skipped: readonly Refusal[] } {
+  const skipped: Refusal[] = []
+  for (;;) {
+    const read = siteSchema.safeParse(value)
+    if (read.success) return { site: read.data, skipped }
+    // A misspelt setting may be the reason why another one is missing.
+    const isUnknown = ({ code }: z.core.$ZodIssue): number => Number(code === 'unrecognized_keys')
+    const issues = read.error.issues.toSorted((one, other) => isUnknown(other) - isUnknown(one))
+    const settings: Path[] = issues.flatMap(issue => {
+      const skippable = findSkippable(issue, readShape())
+      if (skippable === undefined) throw refuse(issue)
+      return skippable
+    })
+    skipped.push(...issues.slice(0, mostNotes).map(refuse))
+    if (settings.filter(path => removeSetting(value, path)).length === 0) throw skipped[0]
+  }
+}
+
+function explainIssue(issue: z.core.$ZodIssue, document: Document, value: unknown): PlacedMistake {
+  const { path } = issue
+  if (issue.code === 'unrecognized_keys') {
+    const [key = ''] = issue.keys
+    const whole: Path = [...path, key]
+    const { problem, hint } = explainUnknown(key, path, readShape())
+    return { at: placeOf(document, whole), problem: `unknown setting ${nameOf(whole)}, ${problem}`, hint }
+  }
+  const found: unknown = path.length === 0 ? value : document.getIn(path)
+  const problem: string = explainValue(issue, typedText(found) ?? found, readShape())
+  return { at: placeOf(document, path), problem: `${path.length === 0 ? '' : `${nameOf(path)}: `}${problem}` }
+}
+
+function parse(yaml: string, lineCounter: LineCounter): Document {
+  // The library makes an Error for each mistake, and their stacks would take most of the time.
+  const { stackTraceLimit } = Error
+  Error.stackTraceLimit = 0
+  try {
+    // With uniqueKeys, it would compare each key with all others.
+    return parseDocument(yaml, {
+      lineCounter,
+      uniqueKeys: false,
+      strict: true,
+      logLevel: 'error',
+      prettyErrors: false,
+    })
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit
+  }
+}
+
+/** A correct file has six levels. The tokens are enough for 10,000 real servers with two addresses. */
+const limits = { depth: 32, tokens: 200_000, references: 2_000 }
+
+/** The later steps of the library call themselves for each level, and search all references for each alias. */
+function refuseExcess(yaml: string, file: string): void {
+  const parser = new Parser()
+  const refuse = (problem: string, hint: Hint) => {
+    const before = yaml.slice(0, parser.offset).split('\n')
+    return new Refusal(`${file}:${before.length}:${before.at(-1)?.length}: ${problem}`, hint)
+  }
+  let tokens = 0
+  let references = 0
+  for (const token of new Lexer().lex(yaml)) {
+    Array.from(parser.next(token))
+    if (parser.stack.length > limits.depth)
+      throw refuse(`the settings are nested too deeply: the limit is ${limits.depth} levels`, [
+        look('Check the brackets and the indentation'),
+      ])
+    if (++tokens > limits.tokens)
+      throw refuse(
+        `the file has too many settings: the limit is ${limits.tokens} words and characters of YAML`,
+        [fix('Use one site file for each cluster')],
+      )
+    if (/^[&*]/.test(token) && ++references > limits.references)
+      throw refuse(`the file has more than ${limits.references} anchors and aliases`, [
+        fix('Replace some aliases with their values'),
+      ])
+  }
+}
+
+function findRepeatedKey(document: Document): number | undefined {
+  let place: number | undefined
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>()
+      for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+        if (seen.has(value)) place ??= range?.[0]
+        seen.add(value)
+      }
+    },
+  })
+  return place
+}
+
+function adviseSyntax(code: ErrorCode, line: string): Hint | undefined {
+  if (code === 'TAB_AS_INDENT') return [fix('Use spaces')]
+  if (/^(?:```|\$ |cat >|END$|EOF$|[[\w.-]+@\S+.*[#$] )/.test(line))
+    return [fix('Remove this line: it was copied from a web page or a terminal')]
+  return /(?<!["'])\[[\da-f:]+\]:/i.test(line)
+    ? [fix('Write IPv6 addresses in quotes, such as "[2001:db8::10]:80"')]
+    : undefined
+}
+
+/** `directors[0].config` */
+function nameOf(path: Path): string {
+  return path
+    .map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`))
+    .join('')
+    .replace(/^\./, '')
+}
+
+/** Where a value begins in the file, or the nearest value around it that the file has. */
+function placeOf(document: Document, path: Path): number {
+  for (let length = path.length; length > 0; length--) {
+    const node: unknown = document.getIn(path.slice(0, length), true)
+    if (typeof node === 'object' && node !== null && 'range' in node && Array.isArray(node.range))
+      return node.range[0]
+  }
+  return 0
+}

@@ -1,0 +1,176 @@
+import { resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { driftOptions } from '../../../checks/ipvs-drift/options.ts'
+import { configOptions } from '../../../checks/keepalived-config/options.ts'
+import { directorOptions } from '../../../checks/lvs-director/options.ts'
+import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
+import { conflictOptions } from '../../../checks/vip-conflict/options.ts'
+import { pingOptions } from '../../../checks/vip-ping/options.ts'
+import { dnsOptions } from '../../../checks/vip-service/dns/options.ts'
+import { httpOptions } from '../../../checks/vip-service/http/options.ts'
+import { tcpOptions } from '../../../checks/vip-service/tcp/options.ts'
+import { udpOptions } from '../../../checks/vip-service/udp/options.ts'
+import { commonOptions } from '../../../runtime/cli/common.ts'
+import type { Kind, Option, Table } from '../../../runtime/cli/option.ts'
+import { file } from '../../../runtime/cli/option-types.ts'
+import { failoverOptions } from '../options/failover-options.ts'
+import { clusterOptions } from '../options/options.ts'
+import { type Path, type Shape, shapeBelow } from './site-shape.ts'
+import { readSeconds, typedText, Unquoted } from './site-typing.ts'
+import { doubtText } from './site-values.ts'
+
+/** The surroundings of the values of one site file. */
+interface SiteContext {
+  readonly folder: string
+  /** The home folder of the user who reads the file. */
+  readonly home: string | undefined
+  /** Advises about a value that is used anyway. */
+  doubt(path: Path, problem: string): void
+  /** The error for a value that has no certain meaning. */
+  refuse(path: Path, problem: string): Error
+}
+
+/**
+ * Reads a value as it was meant: an item as a list, `"5666"` and `30s` as numbers, `01` as a text, `no` as false, and an
+ * empty line as the default. The schema refuses what remains wrong.
+ * @throws Refusal
+ */
+export function adapt(value: unknown, shape: Shape | undefined, path: Path, context: SiteContext): unknown {
+  // With an alias, a value can contain itself.
+  if (shape === undefined) return value
+  if (shape.anyOf !== undefined) return adaptOption(value, path, context)
+  const text: string | undefined = typedText(value)
+  if (shape.type === 'array' && (text !== undefined || Array.isArray(value)))
+    return [value]
+      .flat()
+      .flatMap(each => splitItems(each, shape.items))
+      .map((each, at) => adapt(each, shape.items, [...path, at], context))
+  if (text !== undefined) return adaptText(text, value, shape, path, context)
+  if (shape.type !== 'object' || Array.isArray(value)) return value ?? undefined
+  return Object.fromEntries(
+    Object.entries(value ?? {})
+      .map(([key, each]) => [key, adapt(each, shapeBelow(shape, key), [...path, key], context)])
+      .filter(([, each]) => each !== undefined),
+  )
+}
+
+/** `admins, ops` is two items, unless an item may contain a comma. */
+function splitItems(item: unknown, { pattern, allOf = [] }: Shape = {}): unknown[] {
+  if (typeof item !== 'string' || !item.includes(',')) return [item]
+  const patterns: string[] = [pattern, ...allOf.map(each => each.pattern)].flatMap(each => each ?? [])
+  if (patterns.every(each => new RegExp(each).test('a=b,c'))) return [item]
+  return item.split(',').map(each => each.trim())
+}
+
+function adaptText(text: string, value: unknown, shape: Shape, path: Path, context: SiteContext): unknown {
+  switch (shape.type) {
+    case 'number':
+    case 'integer':
+      if (value instanceof Unquoted) return value.value
+      if (/^\d+(?:\.\d+)?$/.test(text)) return Number(text)
+      return (shape.format === 'seconds' ? readSeconds(text) : undefined) ?? text
+    case 'boolean':
+      return readYesOrNo(text) ?? text
+    default: {
+      if (shape.format === 'path') return resolveLocal(text, path, context)
+      const problem: string | undefined = doubtText(shape.format, text)
+      if (problem !== undefined) context.doubt(path, problem)
+      return shape.enum?.find(word => word === text.toLowerCase()) ?? text
+    }
+  }
+}
+
+/** The full path of a file on the monitoring host. */
+function resolveLocal(text: string, path: Path, { folder, home, doubt }: SiteContext): string {
+  const [, rest] = /^(?:~|\$HOME|\$\{HOME\})(\/.*|$)/.exec(text) ?? []
+  if (rest !== undefined || text.startsWith('~'))
+    doubt(path, 'write the full path: the home folder differs for the user of the monitoring system')
+  if (rest !== undefined) return home === undefined ? text : home + rest
+  // A director is named after the parts of `config` as they were typed.
+  const isKept: boolean =
+    text === '' || text.startsWith('/') || (path[0] === 'directors' && path[2] === 'config')
+  return isKept ? text : resolve(folder, text)
+}
+
+function readYesOrNo(text: string): boolean | undefined {
+  if (/^(?:true|yes|y|on|1)$/i.test(text)) return true
+  return /^(?:false|no|n|off|0)$/i.test(text) ? false : undefined
+}
+
+/** The options of some checks, and whether these run on the monitoring host. */
+interface Receiver {
+  readonly tables: readonly Table[]
+  readonly isLocal: boolean
+}
+
+const service: Receiver = { tables: [httpOptions, tcpOptions, dnsOptions, udpOptions], isLocal: true }
+const hostCheck: Receiver = { tables: [directorOptions, realServerOptions], isLocal: true }
+const receivers = new Map<unknown, Receiver>([
+  ['check_vip_service', service],
+  ['check_vip_ping', { tables: [pingOptions], isLocal: true }],
+  ['check_lvs_cluster', { tables: [clusterOptions], isLocal: true }],
+  ['check_lvs_failover', { tables: [failoverOptions], isLocal: true }],
+  ['check_lvs_director', { tables: [directorOptions], isLocal: false }],
+  ['check_lvs_realserver', { tables: [realServerOptions], isLocal: false }],
+  ['check_ipvs_drift', { tables: [driftOptions], isLocal: false }],
+  ['check_keepalived_config', { tables: [configOptions], isLocal: false }],
+  ['check_vip_conflict', { tables: [conflictOptions], isLocal: false }],
+])
+
+/**
+ * Reads the value of an option of a check as it was meant. Later steps refuse unknown options and invalid values.
+ * @param path its place in the site file, which ends with its name
+ * @throws Refusal
+ */
+function adaptOption(value: unknown, path: Path, context: SiteContext): unknown {
+  const [section, check] = path
+  const receiver = section === 'options' ? receivers.get(check) : section === 'services' ? service : hostCheck
+  const name = String(path.at(-1))
+  const tables: readonly Table[] = [...(receiver?.tables ?? []), commonOptions]
+  const option: Option | undefined = tables.find(table => Object.hasOwn(table, name))?.[name]
+  if (value === null)
+    throw context.refuse(path, 'the value is missing: use yes or no for a flag, and quotes for a text')
+  const switched: boolean | undefined = readSwitch(value, option)
+  if (switched === false && (option?.type === 'single' || option?.type === 'many'))
+    throw context.refuse(path, `expected ${option.kind.expected}: only a flag can be switched off`)
+  if (switched !== undefined) return switched
+  const adaptOne = (each: unknown): unknown => {
+    const text: string | undefined = typedText(each)
+    if (text === undefined || option === undefined || !('kind' in option)) return text ?? each
+    const { kind } = option
+    if (kind.parse !== file.parse) return respell(text, each instanceof Unquoted ? each.value : text, kind)
+    if (text === '' || text.startsWith('/') || isProgramName(text, kind)) return text
+    if (receiver?.isLocal) return resolveLocal(text, path, context)
+    context.doubt(path, 'write the full path: this check runs on another host')
+    return text
+  }
+  return Array.isArray(value) ? value.map(adaptOne) : adaptOne(value)
+}
+
+/** undefined if the value is a text or a number for this option. */
+function readSwitch(value: unknown, option: Option | undefined): boolean | undefined {
+  const text: string = typedText(value) ?? ''
+  if (option?.type === 'flag') return readYesOrNo(text)
+  // `string: true` searches for this word, but `url: true` is a mistake that the check of the option names.
+  if (option !== undefined && 'kind' in option && option.kind.parse(text) !== undefined) return undefined
+  if (value instanceof Unquoted && typeof value.value === 'boolean') return value.value
+  return (option?.type === 'maybe' || option?.type === 'count') && /^\D/.test(text)
+    ? readYesOrNo(text)
+    : undefined
+}
+
+function isProgramName(text: string, { placeholder }: Kind<unknown>): boolean {
+  return placeholder === 'PROGRAM' && !text.includes('/')
+}
+
+/** A text stays as it was typed. A number or a time gets its usual spelling: `5.0` and `5s` become `5`. */
+function respell(text: string, value: unknown, kind: Kind<unknown>): string {
+  const typed: unknown = kind.parse(text)
+  const isTime: boolean = typed === undefined && ['SECONDS', 'TIME'].includes(kind.placeholder)
+  const number: unknown = (isTime ? readSeconds(text) : undefined) ?? value
+  if (typeof number !== 'number') return text
+  const plain: unknown = kind.parse(String(number))
+  const isSame: boolean =
+    typed === undefined ? plain !== undefined && typeof plain !== 'string' : isDeepStrictEqual(typed, plain)
+  return isSame ? String(number) : text
+}

@@ -1,0 +1,56 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { State } from '../../../core/state.ts'
+import { commonOptions } from '../../../runtime/cli/common.ts'
+import { defaultsOf, type Parsed, parseOptions } from '../../../runtime/cli/parse.ts'
+import { dropSwitchedOff, writeOption } from '../options/call.ts'
+import { type AskingOption, askingOptions, clusterOptions } from '../options/options.ts'
+import type { Site } from './site.ts'
+
+const table = { ...commonOptions, ...clusterOptions }
+
+/** Each of the asking options that the site file has, with its value or its mistake. */
+function parseShared(site: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
+  const written = dropSwitchedOff(site.options.check_lvs_cluster)
+  return askingOptions.flatMap(name => {
+    const value = written[name]
+    if (value === undefined) return []
+    try {
+      return { name, parsed: parseOptions(table, writeOption(name, table[name], value)) }
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      return { name, parsed: { ok: false, problem: error.message } }
+    }
+  })
+}
+
+/** Adds the valid options that the site file has for check_lvs_cluster, so that a call by hand does what the generated services do. */
+export function addSiteOptions<Given extends object>(given: Given, site: Site): Given {
+  const found = parseShared(site)
+  if (found.length === 0) return given
+  const defaults = defaultsOf(table)
+  const own = { ...defaults, ...given }
+  const missing = found.flatMap(({ name, parsed }) =>
+    parsed.ok && isDeepStrictEqual(own[name], defaults[name]) ? [[name, parsed.values[name]]] : [],
+  )
+  return { ...given, ...Object.fromEntries(missing) }
+}
+
+/** Notes about the options that addSiteOptions() skips. */
+export function describeSkippedOptions(site: Site): string[] {
+  return parseShared(site).flatMap(({ parsed }) =>
+    parsed.ok ? [] : `the checks ignore this setting: options: check_lvs_cluster: ${parsed.problem}`,
+  )
+}
+
+/** True if a service has a limit for its response time. Starting a program while it answers would distort this time. */
+export function hasTimedService({ services, options }: Site): boolean {
+  const all = [options.check_vip_service, ...Object.values(services).map(each => each.options)]
+  return all.some(each => each?.warning !== undefined || each?.critical !== undefined)
+}
+
+/** The states that the site file gives to the rules of a check. */
+export function listStates({ options }: Site, check: string): Map<string, State> {
+  const given = [options[check]?.state ?? []].flat()
+  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
+  return new Map(parsed.map(({ rule, state }) => [rule, state]))
+}

@@ -1,0 +1,133 @@
+/** What the schema shows about a mistake in a site file: how to explain it, and whether the checks may skip it. */
+
+import type * as z from 'zod'
+import { fix, type Hint } from '../../../core/action.ts'
+import { advise, nearest } from '../../../core/nearest.ts'
+import { count, quote } from '../../../core/text.ts'
+
+export type Path = readonly PropertyKey[]
+
+/** A part of the JSON Schema of the site file. */
+export interface Shape {
+  readonly type?: string
+  readonly properties?: Readonly<Record<string, Shape>>
+  readonly required?: readonly string[]
+  readonly additionalProperties?: Shape | false
+  readonly items?: Shape
+  readonly anyOf?: readonly Shape[]
+  readonly allOf?: readonly Shape[]
+  readonly enum?: readonly string[]
+  readonly pattern?: string
+  readonly format?: string
+}
+
+export function shapeBelow(
+  { properties, additionalProperties, items }: Shape,
+  key: PropertyKey,
+): Shape | undefined {
+  if (typeof key === 'number') return items
+  return properties?.[String(key)] ?? (additionalProperties || undefined)
+}
+
+/** What is wrong with a value, without its name, and what helps. */
+export interface SiteMistake {
+  readonly problem: string
+  readonly hint?: Hint
+}
+
+export function explainUnknown(key: string, path: Path, whole: Shape): SiteMistake {
+  const { properties = {} } = shapeAt(path, whole)
+  const names = Object.keys(properties)
+  if (names.some(name => key.startsWith(`${name}:`))) return { problem: 'write a space after the colon' }
+  const near = nearest(key, names)
+  const above = names.filter(name => Object.hasOwn(properties[name]?.properties ?? {}, key))
+  if (near === undefined && above.length > 0)
+    return { problem: `did you mean ${above.map(name => `${name}.${key}`).join(' or ')}?` }
+  const problem: string = advise(key, names)
+  if (near !== undefined || !names.includes('options')) return { problem }
+  return { problem, hint: [fix(`If it is an option of the check, write options: { ${key}: … }`)] }
+}
+
+const kinds: Readonly<Record<string, string>> = {
+  string: 'a text: write it in quotes',
+  number: 'a number',
+  integer: 'a whole number',
+  boolean: 'true or false',
+  array: 'a list, such as [a, b]',
+}
+
+const counted: Readonly<Record<string, string>> = { string: 'character', array: 'item' }
+
+export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Shape): string {
+  if (issue.code === 'invalid_value')
+    return `${quote(String(value))} is unknown, ${advise(String(value), issue.values.map(String))}`
+  if (issue.code === 'invalid_union') return 'expected a text, a number, a list of texts, yes or no'
+  if (issue.code === 'invalid_key') return issue.issues[0]?.message ?? issue.message
+  const { type = '', format, properties, required } = shapeAt(issue.path, whole)
+  const unit: string = format === 'seconds' ? 'second' : (counted[type] ?? '')
+  const write = (amount: number | bigint): string => (unit === '' ? `${amount}` : count(Number(amount), unit))
+  if (issue.code === 'too_big') return `expected at most ${write(issue.maximum)}`
+  if (issue.code === 'too_small') return `expected at least ${write(issue.minimum)}`
+  if (issue.code !== 'invalid_type') return issue.message
+  if (format === 'seconds')
+    return `expected ${type === 'integer' ? 'whole seconds' : 'a time'}, such as 30, 30s or 5m`
+  const [first = 'name'] = required ?? Object.keys(properties ?? {})
+  return `expected ${kinds[type] ?? `settings, such as ${first}: ${typeof value === 'string' && value.length <= 40 ? value : '…'}`}`
+}
+
+function shapeAt(path: Path, whole: Shape): Shape {
+  return path.reduce<Shape>((shape, key) => shapeBelow(shape, key) ?? {}, whole)
+}
+
+/**
+ * These settings only name things, or shape the generated files. A mistake in one of them must not end the monitoring, so the
+ * checks skip it. `*` stands for each entry.
+ */
+const withoutVerdict: readonly (readonly string[])[] = [
+  ...['cluster', 'real-servers.*', 'vips.*.name', 'directors.*.copy', 'system', 'systems'],
+  ...[
+    'existing-hosts',
+    'templates',
+    'contacts',
+    'alarms',
+    'share',
+    'notify',
+    'period',
+    'check',
+    'notes-url',
+    'icinga2',
+  ],
+  ...['monitoring', 'nrpe.user', 'nrpe.plugins', 'nrpe.timeout', 'ssh.timeout'],
+].map(each => each.split('.'))
+
+/** The settings to skip because of an issue. undefined if a verdict may depend on one of them. */
+export function findSkippable(issue: z.core.$ZodIssue, whole: Shape): Path[] | undefined {
+  const found: (Path | undefined)[] =
+    issue.code === 'unrecognized_keys'
+      ? issue.keys.map(key => (isHarmless(key, issue.path, whole) ? [...issue.path, key] : undefined))
+      : [findSetting(issue.path)]
+  return found.every(each => each !== undefined) ? found : undefined
+}
+
+function findSetting(path: Path): Path | undefined {
+  const setting = withoutVerdict.find(
+    keys => keys.length <= path.length && keys.every((key, at) => key === '*' || key === path[at]),
+  )
+  return setting && path.slice(0, setting.length)
+}
+
+/** Any other unknown key may be a setting with a wrong name or a wrong indentation. */
+const remark = /^(?:comments?|desc|description|notes?|owner|version|x-.*)$/i
+
+function isHarmless(key: string, path: Path, whole: Shape): boolean {
+  if (findSetting(path) !== undefined || remark.test(key)) return true
+  const near: string | undefined = nearest(key, Object.keys(shapeAt(path, whole).properties ?? {}))
+  return near !== undefined && findSetting([...path, near]) !== undefined
+}
+
+/** False if the value does not have this setting. */
+export function removeSetting(value: unknown, path: Path): boolean {
+  const parent: object = path.slice(0, -1).reduce((inner, key) => Object(inner[key]), Object(value))
+  const key: PropertyKey = path.at(-1) ?? ''
+  return Object.hasOwn(parent, key) && Reflect.deleteProperty(parent, key)
+}

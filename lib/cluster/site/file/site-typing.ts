@@ -1,0 +1,91 @@
+/** How people type the values of a site file. */
+
+import { type Document, visit } from 'yaml'
+import { fix } from '../../../core/action.ts'
+import { hasTypographicQuotes, oddSpaces, undecodable } from '../../../core/saved-text.ts'
+import type { SiteMistake } from './site-shape.ts'
+
+/** An unquoted value that YAML reads as a number or as a truth value. Only its place shows whether it is a text. */
+export class Unquoted {
+  readonly text: string
+  readonly value: unknown
+
+  constructor(text: string, value: unknown) {
+    this.text = text
+    this.value = value
+  }
+}
+
+/** A value as it was typed; undefined for a list, for settings, and for no value. */
+export function typedText(value: unknown): string | undefined {
+  if (value instanceof Unquoted) return value.text
+  return typeof value === 'string' ? value : undefined
+}
+
+/** `30s`, `1.5 min`, `1h30m`. `M` is missing, because it may mean a month. */
+export const timeWithUnits =
+  /^(?:\d{1,9}(?:\.\d{1,9})? ?(?:ms|s|secs?|seconds?|m|mins?|minutes?|h|hours?|d|days?) ?){1,4}$/
+
+const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+
+export function readSeconds(text: string): number | undefined {
+  if (!timeWithUnits.test(text)) return undefined
+  const parts = text.matchAll(/([\d.]+) ?(ms|[a-z])/g)
+  const total = parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (units[unit] ?? 1), 0)
+  return Math.round(total) / 1_000
+}
+
+const quotedOrSpaces = new RegExp(`"[^"\\n]*"|'[^'\\n]*'|[ ${oddSpaces}]+`, 'g')
+
+/** Replaces no-break spaces that indent or separate. Those within a text may be meant: a page can contain them. */
+export function replaceOddSpaces(yaml: string): string {
+  if (!new RegExp(`[${oddSpaces}]`).test(yaml)) return yaml
+  return yaml.replace(quotedOrSpaces, (found: string, at: number) => {
+    const [before, after] = [yaml[at - 1] ?? '\n', yaml[at + found.length] ?? '\n']
+    const separates: boolean = '\n:,-[{'.includes(before) || '\n#]}'.includes(after)
+    return separates && !/^["']/.test(found) ? ' '.repeat(found.length) : found
+  })
+}
+
+export type PlacedMistake = SiteMistake & { readonly at: number }
+
+/** The values that are valid YAML, but probably not what their author meant. */
+export function findMistyped(document: Document): PlacedMistake[] {
+  const found: PlacedMistake[] = document.warnings
+    .filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
+    .map(({ pos: [at] }) => ({
+      at,
+      problem: 'YAML drops a word that begins with !',
+      hint: [fix('Write the value in quotes')],
+    }))
+  visit(document, {
+    Scalar(_, { source = '', type, range }) {
+      const mistake: SiteMistake | undefined = explainCharacters(source, type === 'PLAIN')
+      if (mistake !== undefined) found.push({ ...mistake, at: range?.[0] ?? 0 })
+    },
+  })
+  return found
+}
+
+function explainCharacters(text: string, isUnquoted: boolean): SiteMistake | undefined {
+  if (text.includes(undecodable))
+    return { problem: 'this text is not UTF-8', hint: [fix('Save the file as UTF-8')] }
+  if (isUnquoted && hasTypographicQuotes(text))
+    return {
+      problem: 'this text has typographic quotes',
+      hint: [fix('Replace them with ". If they belong to the text, write " around it')],
+    }
+  return undefined
+}
+
+/** YAML would turn the name `01` into 1, and the text `1.10` into 1.1. */
+export function keepSpelling(document: Document): void {
+  visit(document, {
+    Scalar(place, node) {
+      const { value, source } = node
+      if (source === undefined || value === null || typeof value === 'string' || typeof value === 'symbol')
+        return
+      node.value = place === 'key' ? source : new Unquoted(source, value)
+    },
+  })
+}

@@ -1,0 +1,125 @@
+import type { AnyMode, Check } from '../../../runtime/check.ts'
+import { commonOptions } from '../../../runtime/cli/common.ts'
+import type { Option, Table } from '../../../runtime/cli/option.ts'
+import { textsOf } from '../../../runtime/cli/parse.ts'
+
+export type Value = true | string | readonly string[]
+
+/** A call of a check: its options by their long names, with the texts of their values, or true for a flag. */
+export interface Call {
+  readonly check: string
+  /** The flag that selects the mode, without dashes. Default: the first mode. */
+  readonly mode?: string
+  readonly options: Readonly<Record<string, Value>>
+}
+
+/** Removes the flags that a site file has switched off. */
+export function dropSwitchedOff(options: Readonly<Record<string, Value | false>> = {}): Call['options'] {
+  return Object.fromEntries(
+    Object.entries(options).flatMap(([name, value]) => (value === false ? [] : [[name, value]])),
+  )
+}
+
+/** The values of a repeatable option. */
+export function valuesOf(value: Value = []): string[] {
+  return [value].flat().map(String)
+}
+
+/** All checks by name. */
+export type Checks = ReadonlyMap<string, Check>
+
+/** The parts of a check that its calls depend on. */
+export type Called = Pick<Check, 'name' | 'modes'>
+
+/** Most functions here throw a RangeError for a mode, an option or a value that the check does not have. */
+export function checkOf({ check: name }: Call, checks: Checks): Check {
+  const check = checks.get(name)
+  if (check === undefined) throw new RangeError(`unknown check ${name}`)
+  return check
+}
+
+/** The words of the command line after the name of the check. */
+export function wordsOf(call: Call, check: Called): string[] {
+  const mode = modeOf(check, call.mode)
+  return [...(mode === check.modes[0] ? [] : [`--${mode.flag}`]), ...optionWordsOf(call, check)]
+}
+
+/**
+ * The whole command line for a run of the cluster. If the check does not have an option, it refuses this one call itself, and the
+ * others still run.
+ */
+export function commandOf(call: Call, checks: Checks): string[] {
+  const check: Check = checkOf(call, checks)
+  try {
+    return [call.check, ...wordsOf(call, check)]
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
+    const words: string[] = Object.entries(call.options).flatMap(([name, value]) =>
+      value === true ? `--${name}` : [value].flat().map(each => `--${name}=${each}`),
+    )
+    return [call.check, ...wordsOf({ ...call, options: {} }, check), ...words]
+  }
+}
+
+/** The words of wordsOf() without the flag that selects the mode. */
+export function optionWordsOf(call: Call, check: Called): string[] {
+  const mode = modeOf(check, call.mode)
+  return Object.entries(call.options).flatMap(([name, value]) =>
+    writeOption(name, optionOf(check, mode, name), value),
+  )
+}
+
+export function readCall(check: Called, argv: readonly string[]): Call {
+  const chosen = check.modes.find(({ flag }) => flag !== undefined && argv.includes(`--${flag}`))
+  const mode = chosen ?? check.modes[0]
+  const rest = argv.filter(word => mode.flag === undefined || word !== `--${mode.flag}`)
+  const read = textsOf({ ...commonOptions, ...mode.options }, rest, mode.positional)
+  if (!read.ok) throw new RangeError(read.problem)
+  const options: Record<string, Value> = {}
+  for (const { name, value } of read.given) {
+    const { type } = optionOf(check, mode, name)
+    const before = options[name]
+    if (type === 'many') options[name] = [...(Array.isArray(before) ? before : []), value ?? '']
+    else if (type === 'count' && before !== undefined) options[name] = `${Number(before) + 1}`
+    else options[name] = value ?? true
+  }
+  return { check: check.name, ...(mode === check.modes[0] ? {} : { mode: mode.flag }), options }
+}
+
+export function modeOf(check: Called, flag: string | undefined): AnyMode {
+  const mode = flag === undefined ? check.modes[0] : check.modes.find(each => each.flag === flag)
+  if (mode === undefined) throw new RangeError(`${check.name} has no mode --${flag}`)
+  return mode
+}
+
+export function optionOf(check: Called, mode: AnyMode, name: string): Option {
+  const tables: readonly Table[] = [mode.options, commonOptions]
+  const option = tables.find(table => Object.hasOwn(table, name))?.[name]
+  if (option === undefined) throw new RangeError(`${check.name} has no option --${name}`)
+  return option
+}
+
+/** An option as words: the letter if it has one. */
+export function writeOption(name: string, option: Option, given: Value): string[] {
+  const bare = option.short === undefined ? `--${name}` : `-${option.short}`
+  if (option.type === 'flag') {
+    if (given !== true) throw new RangeError(`--${name} takes no value: use true`)
+    return [bare]
+  }
+  if (option.type === 'count') {
+    const times = Number(given)
+    if (!Number.isInteger(times) || times < 0 || times > 9)
+      throw new RangeError(`--${name} takes a number from 0 to 9`)
+    return Array<string>(times).fill(bare)
+  }
+  if (given === true) {
+    if (option.type !== 'maybe') throw new RangeError(`--${name} needs a value: ${option.kind.expected}`)
+    return [bare]
+  }
+  if (option.type !== 'many' && typeof given !== 'string')
+    throw new RangeError(`--${name} takes one value, not several`)
+  return [given].flat().flatMap(value =>
+    // Attached, a value that begins with a dash does not look like an option.
+    option.type === 'maybe' || value.startsWith('-') ? [`--${name}=${value}`] : [bare, value],
+  )
+}

@@ -1,0 +1,61 @@
+import { configId } from '../../../checks/config-options.ts'
+import { flag, type Kind, many, single, type Values } from '../../../runtime/cli/option.ts'
+import { file, text } from '../../../runtime/cli/option-types.ts'
+
+/** `NAME=VALUE` or `NAME VALUE`, in one line. */
+export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
+
+const sshSetting: Kind<string> = {
+  placeholder: 'NAME=VALUE',
+  expected: 'an option of ssh without -o, such as ConnectTimeout=5',
+  example: 'User=monitor',
+  parse: value => (sshOption.test(value) ? value : undefined),
+}
+
+/** The options that name the directors of a cluster, and the way to their agents. */
+export const directorsOptions = {
+  config: many(
+    { ...file, placeholder: 'HOST|FILE' },
+    {
+      help: 'A director as [USER@]HOST[:PORT], or a copy of its keepalived.conf as FILE or NAME=FILE. The port is that of NRPE, or of ssh with --ssh. --config itself can be omitted.',
+      section: 'Cluster',
+      main: true,
+    },
+  ),
+  'config-id': many(configId, {
+    help: 'Value of @ID lines in keepalived.conf, as for keepalived -i: one for each director, in the same order.',
+    section: 'Cluster',
+  }),
+  site: single(file, {
+    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example. --site itself can be omitted before NAME.yaml.',
+    section: 'Cluster',
+    main: true,
+  }),
+  cluster: single(text('NAME', 'shop'), {
+    help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
+    section: 'Cluster',
+  }),
+  ssh: flag({
+    help: 'Ask the directors and real servers by ssh instead of NRPE. It must work without a password.',
+    section: 'Agents',
+    main: true,
+  }),
+  'ssh-option': many(sshSetting, {
+    help: 'An option for ssh, as after its -o. Repeatable.',
+    section: 'Agents',
+  }),
+  'check-nrpe': single(
+    { ...file, placeholder: 'PROGRAM' },
+    { help: 'The check_nrpe to use. Default: that in the usual folders of plugins.', section: 'Agents' },
+  ),
+} as const
+
+export type DirectorsOptions = Values<typeof directorsOptions>
+export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'>
+
+/** A site file or `ssh://HOST` may choose ssh too. */
+export function validateSshOptions(options: DirectorsOptions): string | undefined {
+  const { config, site, ssh, 'ssh-option': settings } = options
+  const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
+  return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
+}

@@ -1,0 +1,29 @@
+import { type Given, idleOnMetrics } from '../../../runtime/cli/common.ts'
+import type { Idle } from '../../../runtime/cli/idle.ts'
+import { directorsOptions, validateSshOptions } from './directors-options.ts'
+import { clusterOptions, namesCluster, transportIdle } from './options.ts'
+
+export const failoverOptions = {
+  ...directorsOptions,
+  preference: { ...clusterOptions.preference, since: undefined, main: true },
+  'leader-script': clusterOptions['leader-script'],
+  planned: {
+    ...clusterOptions.planned,
+    help: 'This director or real server is in maintenance: what follows from its absence is shown, but does not alarm. Repeatable.',
+    since: undefined,
+  },
+  downtimes: { ...clusterOptions.downtimes, since: undefined },
+  shared: clusterOptions.shared,
+  'max-hosts': clusterOptions['max-hosts'],
+  timeout: clusterOptions.timeout,
+} as const
+
+export type FailoverOptions = Given<typeof failoverOptions>
+
+export const failoverIdle: readonly Idle<FailoverOptions>[] = [transportIdle, idleOnMetrics('cluster')]
+
+/** What is wrong with these options together, in one sentence. */
+export function validateFailover(options: FailoverOptions): string | undefined {
+  if (!namesCluster(options)) return 'no cluster is given: use --site FILE, or name the directors'
+  return validateSshOptions(options)
+}

@@ -1,0 +1,62 @@
+import { checksum } from '../../../core/checksum.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import type { Layout } from '../../wire/layout.ts'
+
+/** The formats of `lvs-checks objects` whose services can pass `--generated`. */
+export const monitoringSystems = ['nagios', 'icinga2'] as const
+
+/** What the generated files of a monitoring system were made for. */
+export interface Generated {
+  readonly format: (typeof monitoringSystems)[number]
+  /** One hash for each part of the cluster. For a large cluster: `-`, and one hash for all. */
+  readonly hashes: string
+}
+
+/** Nagios limits the length of a command line. */
+const mostHashes = 200
+const hashLength = 4
+
+/** The value of `--generated`. */
+export function writeGenerated(format: Generated['format'], layout: Layout): string {
+  const hashes = listParts(layout).map(hash).toSorted()
+  return `${format}:${hashes.length > mostHashes ? `-${hash(hashes.join(''))}` : hashes.join('')}`
+}
+
+export function readGenerated(text: string): Generated | undefined {
+  const [, name, hashes = ''] = /^(\w+):(-?(?:[\da-z]{4})*)$/.exec(text) ?? []
+  const format = monitoringSystems.find(each => each === name)
+  return format && { format, hashes }
+}
+
+/** How a cluster differs from that of the generated files. Of a large one, it is only known whether it does. */
+export function compareGenerated(
+  { format, hashes }: Generated,
+  layout: Layout,
+): { readonly added: readonly string[]; readonly removed: number } | undefined {
+  if (writeGenerated(format, layout) === `${format}:${hashes}`) return undefined
+  if (hashes.startsWith('-')) return { added: [], removed: 0 }
+  const known = new Set(hashes.match(/.{4}/g))
+  const parts = listParts(layout)
+  return {
+    added: parts.filter(each => !known.has(hash(each))),
+    removed: known.difference(new Set(parts.map(hash))).size,
+  }
+}
+
+/** A changed word would make all generated files seem outdated. */
+function listParts({ directors, vips, services }: Layout): string[] {
+  return [
+    ...directors.map(({ addresses }) => `director ${addresses[0]}`),
+    ...vips.map(vip => `VIP ${vip}`),
+    ...services.map(({ key }) => `service ${key}`),
+    ...services.flatMap(({ key, servers }) =>
+      servers.map(
+        ({ address, port, method }) => `real server ${formatEndpoint(address, port)} (${method}) of ${key}`,
+      ),
+    ),
+  ]
+}
+
+function hash(text: string): string {
+  return (checksum(text) % 36 ** hashLength).toString(36).padStart(hashLength, '0')
+}

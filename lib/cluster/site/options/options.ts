@@ -1,0 +1,298 @@
+import { leaderScriptOption } from '../../../checks/config-options.ts'
+import { commonOptions, families, type Given, idleOnMetrics } from '../../../runtime/cli/common.ts'
+import type { Idle } from '../../../runtime/cli/idle.ts'
+import { flag, type Kind, many, single, type Values, withDefault } from '../../../runtime/cli/option.ts'
+import { choice, duration, file, integer, seconds, text } from '../../../runtime/cli/option-types.ts'
+import { alarmCount, previousResults } from '../../wire/memory.ts'
+import { type DirectorsOptions, directorsOptions, validateSshOptions } from './directors-options.ts'
+import { moment } from './moment.ts'
+import { type Generated, readGenerated } from './monitored.ts'
+import { sharedOption } from './sharing.ts'
+
+/** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
+const hostsInDowntime: Kind<readonly string[]> = {
+  placeholder: "'DEPTHS HOSTS'",
+  expected: 'a list of numbers of downtimes and a list of as many hosts, such as 1,0 lvs1,lvs2',
+  example: '1,0 lvs1,lvs2',
+  parse(text) {
+    if (text === '') return []
+    const [depths = [], hosts = [], rest] = text.split(' ', 3).map(each => each.split(','))
+    const isValid =
+      rest === undefined && depths.length === hosts.length && depths.every(each => /^-?\d+$/.test(each))
+    return isValid ? hosts.filter((_, at) => Number(depths[at]) > 0) : undefined
+  },
+}
+
+const generatedFiles: Kind<Generated> = {
+  placeholder: 'FORMAT:HASHES',
+  expected: 'the value that lvs-checks objects has written',
+  example: 'nagios:0a1b',
+  parse: readGenerated,
+}
+
+/** The options of check_lvs_cluster. Without a site file and without directors, it checks this host. */
+export const clusterOptions = {
+  ...directorsOptions,
+  about: single(choice('clients', 'redundancy'), {
+    help: 'Alarm only if clients are hurt, or only if something is broken that they do not feel yet.',
+    section: 'Alarms',
+    main: true,
+    since: '0.5.0',
+  }),
+  planned: many(text('HOST', 'lvs1'), {
+    help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are hurt. Repeatable.',
+    section: 'Alarms',
+    main: true,
+    since: '0.5.0',
+  }),
+  downtimes: single(hostsInDowntime, {
+    help: 'The same for the hosts that have a downtime. The generated services use this option.',
+    section: 'Alarms',
+    since: '0.5.0',
+  }),
+  previous: single(previousResults, {
+    help: 'The last results of the services of this question, to find what is new. The generated services use this option.',
+    section: 'Alarms',
+    since: '0.5.0',
+  }),
+  alarm: single(integer(2, alarmCount), {
+    help: 'Check nothing, but report the news that --previous has for the service with this number.',
+    section: 'Alarms',
+    since: '0.5.0',
+  }),
+  preference: many(text('NAME', 'chk_ingress'), {
+    help: 'The weight of this tracker is a mere preference: its failure need not move a VIP. Repeatable.',
+    section: 'Alarms',
+    since: '0.9.0',
+  }),
+  'leader-script': { ...leaderScriptOption, section: 'Alarms' },
+  configuration: flag({
+    help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
+    section: 'Alarms',
+    since: '0.6.0',
+  }),
+  standby: flag({
+    help: 'Only report whether each standby could serve the services that the directors serve themselves.',
+    section: 'Alarms',
+    since: '0.7.0',
+  }),
+  certificates: single(choice('only', 'ignore'), {
+    help: 'Only report the certificates that are about to expire, or ignore them because another service reports them.',
+    section: 'Alarms',
+    since: '0.11.0',
+  }),
+  generated: single(generatedFiles, {
+    help: 'What the generated files monitor. The generated services use this option.',
+    section: 'Alarms',
+    since: '0.6.0',
+  }),
+  shared: sharedOption,
+  'max-hosts': withDefault(integer(1, 100_000), '100', {
+    help: 'Above this number of real servers or VIPs, ask only those that a director or a connection finds at fault.',
+    section: 'Agents',
+  }),
+  call: many(text("'CHECK OPTIONS'", 'check_vip_ping 192.0.2.10'), {
+    help: 'Run this check here too. Without a site file or directors: run only these. Repeatable.',
+    section: 'Agents',
+  }),
+  agent: flag({
+    help: 'Print the results of this host as JSON, for the monitoring host. NRPE and ssh use this option.',
+    section: 'Agents',
+  }),
+  describe: flag({
+    help: 'With --agent: print the configuration of this director instead, without secrets. One --call of check_lvs_director may name its file.',
+    section: 'Agents',
+    since: '0.6.0',
+  }),
+  with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
+    help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. The exit code is then the worst of the checks. Repeatable.',
+    section: 'Agents',
+    since: '0.11.0',
+  }),
+  boot: flag({
+    help: 'With --agent: print what this host would restore after a reboot instead.',
+    section: 'Agents',
+    since: '0.9.0',
+  }),
+  since: single(duration, {
+    help: 'Also list what has happened within this time, according to the logs of the directors.',
+    section: 'Output',
+    main: true,
+  }),
+  timeout: withDefault(seconds(0.1, 3600), '30', {
+    short: 't',
+    help: 'Time limit of all checks together, in seconds.',
+    lastWins: true,
+    section: 'Common',
+    main: true,
+  }),
+} as const
+
+export type ClusterOptions = Given<typeof clusterOptions>
+
+/** True if the options name a whole cluster, and not only this host. */
+export function namesCluster({ site, config }: Pick<ClusterOptions, 'site' | 'config'>): boolean {
+  return site !== undefined || config.length > 0
+}
+
+/** For each check that asks agents. */
+export const transportIdle: Idle<DirectorsOptions> = {
+  options: ['check-nrpe'],
+  when: 'with --ssh',
+  applies: ({ ssh }) => ssh,
+}
+
+const isBrief = ({ verbose, output }: ClusterOptions) => verbose === 0 && output !== 'json'
+
+export const clusterIdle: readonly Idle<ClusterOptions>[] = [
+  {
+    options: [
+      ...families,
+      ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
+      ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
+      ...(['leader-script', 'certificates'] as const),
+    ],
+    when: 'with --alarm, which checks nothing',
+    applies: ({ alarm }) => alarm !== undefined,
+  },
+  transportIdle,
+  idleOnMetrics('cluster'),
+  {
+    options: [...families, 'config-id', 'cluster', 'check-nrpe', 'preference', 'shared', 'max-hosts'],
+    when: 'on the checks of this host: use --site FILE, or name the directors',
+    applies: options => !namesCluster(options),
+  },
+  { options: ['output', 'verbose'], when: 'with --agent', applies: ({ agent }) => agent },
+  {
+    options: ['since', 'with'],
+    when: 'with --describe or --boot',
+    applies: ({ describe, boot }) => describe || boot,
+  },
+  {
+    options: ['cluster'],
+    when: 'with --about or --standby',
+    applies: options => (options.about !== undefined || options.standby) && isBrief(options),
+  },
+  {
+    options: ['preference'],
+    when: 'without --about redundancy',
+    applies: options => options.about !== 'redundancy' && isBrief(options),
+  },
+  {
+    options: ['planned', 'downtimes', 'generated'],
+    when: 'with --certificates only',
+    applies: ({ certificates }) => certificates === 'only',
+  },
+  { options: ['max-hosts'], when: 'with --standby', applies: ({ standby }) => standby },
+  {
+    options: ['max-hosts', 'call', 'certificates'],
+    when: 'with --configuration',
+    applies: ({ configuration }) => configuration,
+  },
+]
+
+/** What is wrong with these options together, in one sentence. */
+export function validateCluster(options: ClusterOptions): string | undefined {
+  if (options.strict)
+    return '--strict has no effect here: use it for single checks, in the options of the site file'
+  const mistake: string | undefined = validateSshOptions(options)
+  if (mistake !== undefined) return mistake
+  if (options.previous !== undefined && options.about === undefined) return '--previous requires --about'
+  // The output comes back as a part of a command line, so it must not contain quotes.
+  if (options.previous !== undefined && (options.verbose > 2 || options.output !== 'text'))
+    return '--previous requires plain output: remove -vvv and --output'
+  if (options.alarm !== undefined && options.previous === undefined) return '--alarm requires --previous'
+  if (
+    options.agent &&
+    (options.about !== undefined || options.planned.length > 0 || options.downtimes !== undefined)
+  )
+    return '--agent only reports results: use --about and --planned on the monitoring host'
+  if (options.describe && !options.agent) return '--describe requires --agent'
+  if (options.with.length > 0 && !options.agent) return '--with requires --agent'
+  if (options.boot && (!options.agent || options.describe))
+    return '--boot requires --agent, without --describe'
+  if (options.configuration && options.about !== undefined)
+    return 'use only one of --about and --configuration'
+  if (options.standby && (options.configuration || options.about !== undefined))
+    return `use only one of --standby and --${options.configuration ? 'configuration' : 'about'}`
+  const other = (['about', 'configuration', 'standby'] as const).find(name => options[name])
+  if (options.certificates === 'only' && other) return `use only one of --certificates only and --${other}`
+  if (namesCluster(options))
+    return options.agent ? '--agent only checks this host: remove the files' : undefined
+  const needy = (['ssh', 'configuration', 'standby', 'certificates', 'generated'] as const).find(
+    name => options[name],
+  )
+  return needy && `--${needy} requires --site FILE, or the names of the directors`
+}
+
+export const statusOptions = {
+  ...directorsOptions,
+  planned: clusterOptions.planned,
+  preference: clusterOptions.preference,
+  'leader-script': clusterOptions['leader-script'],
+  certificates: single(choice('ignore'), {
+    help: 'A certificate that is about to expire is not a fault. The generated timer uses this option: Prometheus has an alert for it.',
+    section: 'Alarms',
+    since: '0.11.0',
+  }),
+  'max-hosts': clusterOptions['max-hosts'],
+  call: clusterOptions.call,
+  since: clusterOptions.since,
+  timeout: clusterOptions.timeout,
+  html: single(file, { help: 'Also write the answer to this file, as one web page.', section: 'Output' }),
+  save: single(file, {
+    help: 'Also save all that this run has learnt, without secrets, for --from.',
+    section: 'Output',
+    since: '0.11.0',
+  }),
+  from: single(file, {
+    help: 'Ask no host, but answer for the moment that --save has written to this file.',
+    section: 'Cluster',
+    since: '0.11.0',
+  }),
+  at: single(moment, {
+    help: "Ask no host, but answer for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+    section: 'Cluster',
+    since: '0.11.0',
+  }),
+  history: flag({
+    help: 'Ask no host, but list the incidents that the history has, with their start, end and cause.',
+    section: 'Output',
+    since: '0.11.0',
+  }),
+  every: single(duration, {
+    help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
+    section: 'Output',
+  }),
+  output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
+    help: 'Text for people, JSON with everything, or metrics for the textfile collector of node_exporter.',
+    section: 'Output',
+  }),
+  verbose: {
+    ...commonOptions.verbose,
+    help: 'List all causes, and the full text of each consequence.',
+    section: 'Output',
+  },
+  'use-ipv4': commonOptions['use-ipv4'],
+  'use-ipv6': commonOptions['use-ipv6'],
+  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+} as const
+
+export type StatusOptions = Values<typeof statusOptions>
+
+/** They decide what is asked, and how. The others only have an effect on the process of a generated service. */
+export const askingOptions = [
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'max-hosts',
+  'call',
+  'planned',
+  'preference',
+  'leader-script',
+  'since',
+  'state',
+  'use-ipv4',
+  'use-ipv6',
+] as const
+export type AskingOption = (typeof askingOptions)[number]

@@ -1,0 +1,47 @@
+import { fix, type Hint } from '../../../core/action.ts'
+import { nearest } from '../../../core/nearest.ts'
+import { listSome, quote } from '../../../core/text.ts'
+import { explainSystemError } from '../../../probe/system-error.ts'
+
+/** Thrown if nothing can be written. Its message says why, in one sentence without a full stop. */
+export class Refusal extends Error {
+  /** What to do about it. */
+  readonly hint: Hint | undefined
+  /** What the monitoring system reported. */
+  readonly details: readonly string[]
+
+  constructor(message: string, hint?: Hint, details: readonly string[] = []) {
+    super(message)
+    this.hint = hint
+    this.details = details
+  }
+}
+
+/** The refusal after a failed system call: `cannot write '/etc/x': permission denied`. */
+export function refuseAfter(action: string, path: string, error: unknown): Refusal {
+  if (error instanceof Refusal) return error
+  const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, () => [
+    fix('Run this as root'),
+  ])
+  return new Refusal(text, hint)
+}
+
+export function quotePath(path: string): string {
+  return quote(path, 300)
+}
+
+/** Refuses names in a setting of the site file that do not exist in the cluster. */
+export function refuseUnknown(
+  setting: string,
+  names: Iterable<string>,
+  known: Iterable<string>,
+  hint?: Hint,
+): void {
+  const all = [...new Set(known)]
+  const unknown = [...names].find(name => !all.includes(name))
+  if (unknown === undefined) return
+  if (all.length === 0) throw new Refusal(`${setting}: the cluster has none, so ${unknown} is unknown`, hint)
+  const near = nearest(unknown, all)
+  const advice = near === undefined ? `expected one of ${listSome(all)}` : `did you mean ${near}?`
+  throw new Refusal(`${setting}: the cluster does not have ${unknown}, ${advice}`, hint)
+}

@@ -1,0 +1,48 @@
+import { describeAge } from '../../../core/days.ts'
+import { parseState, type State } from '../../../core/state.ts'
+import { type Kind, single } from '../../../runtime/cli/option.ts'
+
+/** How a service uses the look that the services of its cluster share. */
+export interface Sharing {
+  /** The greatest age of a look. */
+  readonly seconds: number
+  /** This run needs a new look. */
+  readonly isNew: boolean
+}
+
+/** In `70,HARD,OK`, the macros of the monitoring system add the last result of the service. */
+const sharing: Kind<Sharing> = {
+  placeholder: 'SECONDS[,WHEN]',
+  expected: 'whole seconds, and perhaps new or the last result, such as 70,new or 70,HARD,OK',
+  example: '70,HARD,OK',
+  parse(text) {
+    const [, seconds, always, type, word = 'OK'] =
+      /^(\d{1,7})(?:,(new)|,(HARD|SOFT),(\w+))?$/.exec(text) ?? []
+    const state = parseState(word)
+    if (seconds === undefined || state === undefined) return undefined
+    // A retry must confirm a problem.
+    return { seconds: Number(seconds), isNew: always !== undefined || (type === 'SOFT' && state !== 'OK') }
+  },
+}
+
+export const sharedOption = single(sharing, {
+  help: 'Use the results of another service if they are at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. The generated services use this option.',
+  section: 'Alarms',
+  since: '0.11.0',
+})
+
+/**
+ * Only a problem gets this note: somebody may have fixed it since.
+ * @param seconds undefined for a look of its own
+ */
+export function noteAge(seconds: number | undefined, state: State): string[] {
+  if (seconds === undefined || state === 'OK') return []
+  return [
+    `this result is ${describeAge(Math.ceil(seconds))} old, because the services of a cluster share one look`,
+  ]
+}
+
+/** @param lastResult the macros for the state type and the state of the service, with a comma between them */
+export function writeSharing({ seconds, isNew }: Sharing, lastResult: string): string {
+  return `${seconds},${isNew ? 'new' : lastResult}`
+}

@@ -1,0 +1,49 @@
+/** The words without an option that stand for more than one director. A file of that name always stays a file. */
+
+import { parseTypedHost } from '../../../core/typed-host.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { NamingOptions } from './directors-options.ts'
+
+export const siteEnding: RegExp = /\.ya?ml$/
+/** Bytes. */
+const sampleSize: number = 65_536
+
+/** Splits `lvs1,lvs2`, and adds the options that `shop.yaml` and `ssh://lvs1` imply. */
+export async function expandWords<Given extends NamingOptions>(given: Given, probes: Probes): Promise<Given> {
+  const config: string[] = []
+  let { site, ssh } = given
+  for (const typed of given.config) {
+    const isPlain: boolean = !/,|^ssh:\/\//.test(typed) || (await isFile(locateCopy(typed).config, probes))
+    for (const word of isPlain ? [typed] : typed.split(/, */).filter(Boolean)) {
+      ssh ||= !isPlain && parseTypedHost(word)?.isSsh === true
+      if (site === undefined && (await isSiteFile(word, probes))) site = word
+      else config.push(word)
+    }
+  }
+  // A single comma must not turn into a call without directors.
+  return config.length === 0 && site === given.site ? given : { ...given, config, site, ssh }
+}
+
+/** `FILE` or `NAME=FILE` */
+export function locateCopy(word: string): { readonly name: string | undefined; readonly config: string } {
+  const [, name, config = word] = /^([A-Za-z0-9][\w.:-]{0,63})=(.+)$/.exec(word) ?? []
+  return { name, config }
+}
+
+export async function isFile(path: string, probes: Probes): Promise<boolean> {
+  const about = await probes.describeFile(path)
+  return about.ok && about.value.type !== 'directory'
+}
+
+/** A copy of keepalived.conf may have any name. */
+export async function isSiteFile(word: string, probes: Probes): Promise<boolean> {
+  if (!siteEnding.test(word) || locateCopy(word).name !== undefined) return false
+  const start = await probes.readFileStart(word, sampleSize)
+  return !start.ok || !isKeepalivedConfig(`${start.value}`)
+}
+
+export function isKeepalivedConfig(text: string): boolean {
+  return /^[ \t]*(?:@\S+[ \t]+)?(?:(?:global_defs|vrrp_[a-z_]+|virtual_server|include[a-z]?)[\s{]|\$\w+=)/m.test(
+    text,
+  )
+}

@@ -1,0 +1,156 @@
+import { stringify } from 'yaml'
+import { familyOf } from '../../../core/address.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import {
+  type Director,
+  type DirectorSource,
+  nameDirectors,
+  type VirtualService,
+  vipsOf,
+} from '../file/directors.ts'
+import { guessAddresses } from './dual-stack.ts'
+import type { RealServerHost } from './hosts.ts'
+import type { Advice } from './plan.ts'
+import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
+import type { Site, SiteService } from '../file/site.ts'
+
+/**
+ * Asks for what the site file must say so that the monitoring host can check each service.
+ * @param unchecked virtual servers whose address, port or question is unknown
+ */
+export function adviseServices(
+  unchecked: readonly VirtualService[],
+  services: readonly VirtualService[],
+  directors: readonly Director[],
+  site: Site,
+): Advice[] {
+  const idle = listIdleVips(services, directors, site)
+  const vips = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
+  const keys = new Set(services.map(({ key }) => key))
+  const free = vips.filter(vip => !keys.has(formatEndpoint(vip, 80)))
+  const advice = unchecked.map(each => adviseUnchecked(each, free))
+  // The other VIPs may be those of the firewall marks.
+  return unchecked.some(({ service }) => service.kind === 'fwmark')
+    ? advice
+    : [...advice, ...idle.map(adviseVip)]
+}
+
+/** With NAT, the VIPs on an interface of their own are the gateways of the real servers, and need no service. */
+function listIdleVips(
+  services: readonly VirtualService[],
+  directors: readonly Director[],
+  site: Site,
+): string[] {
+  const busy = new Set(
+    services.map(({ key, service }) =>
+      service.kind === 'address' ? service.address : site.services[key]?.address,
+    ),
+  )
+  const vips = directors
+    .flatMap(({ model }) => model.instances.flatMap(instance => instance.vips))
+    .filter(({ address }) => !address.startsWith('fe80:'))
+  const fronts = new Set(vips.flatMap(({ address, device }) => (busy.has(address) ? device : [])))
+  const hasNat = services.some(({ block }) => block.realServers.some(({ method }) => method === 'NAT'))
+  const idle = vips.filter(({ address, device }) => !busy.has(address) && (!hasNat || fronts.has(device)))
+  return [...new Set(idle.map(({ address }) => address))]
+}
+
+function adviseVip(vip: string): Advice {
+  return {
+    section: 'services',
+    why: 'Nothing checks what is behind these VIPs. Keep the lines that fit, or change the ports',
+    lines: [80, 443].map(port => `${yamlString(formatEndpoint(vip, port))}: {}`),
+  }
+}
+
+function adviseUnchecked(virtual: VirtualService, vips: readonly string[]): Advice {
+  const { key, service, block } = virtual
+  if (service.kind === 'fwmark') {
+    const vip = vips.find(each => familyOf(each) === service.family) ?? 'VIP'
+    const isDns = block.realServers.some(({ checkers }) => checkers.some(({ type }) => type === 'DNS_CHECK'))
+    return {
+      section: 'services',
+      why: 'Nothing checks what is behind these firewall marks. Name a VIP and a port of each',
+      lines: [`${key}: { address: ${yamlString(vip)}, ${isDns ? 'port: 53, check: dns' : 'port: 80'} }`],
+    }
+  }
+  if (service.protocol === 'UDP')
+    return {
+      section: 'services',
+      why: `These UDP services are not checked: ${whyUnasked[findWhyUnasked(virtual)]}. Name a question, or write check: none`,
+      lines: [suggestQuestion(key)],
+    }
+  return service.protocol === 'TCP'
+    ? {
+        section: 'services',
+        why: 'These virtual servers accept every port. Name one that answers',
+        lines: [`${yamlString(key)}: { port: 80 }`],
+      }
+    : {
+        section: 'services',
+        why: 'Only the directors check these services, because they use SCTP. These lines hide this note',
+        lines: [`${yamlString(key)}: { check: none }`],
+      }
+}
+
+/**
+ * Asks for options of a service, all in one line.
+ * @param lacks `name`: its host name, for TLS; `query`: the part of its URL that was removed
+ */
+export function adviseOptions(
+  key: string,
+  given: SiteService | undefined,
+  lacks: { readonly name: boolean; readonly query: boolean },
+): Advice[] {
+  if (!lacks.name && !lacks.query) return []
+  const options = {
+    ...given?.options,
+    ...(lacks.name && { hostname: 'www.example.com' }),
+    ...(lacks.query && { 'query-file': `/etc/lvs-checks/${key.replace(/[^\w.]+/g, '_')}.query` }),
+  }
+  const flow = stringify({ ...given, options }, { collectionStyle: 'flow', lineWidth: 0 }).trim()
+  const name = given === undefined ? 'Name' : 'Replace their lines to name'
+  const reasons = [
+    lacks.name &&
+      `The certificates of these services are accepted for any name. ${name} the host that clients ask for`,
+    lacks.query &&
+      `The query was removed from the URLs of these services, because it may contain a token. ${name} a file that contains it, or set url`,
+  ]
+  const why: string = reasons.filter(Boolean).join('. ')
+  return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow}`] }]
+}
+
+/** Asks whether hosts with one address each are the same. */
+export function adviseJoins(
+  services: readonly VirtualService[],
+  realServers: readonly RealServerHost[],
+): Advice[] {
+  const single = new Map(
+    realServers.flatMap(({ name, addresses: [address = '', ...others] }) =>
+      others.length === 0 && name.endsWith(`-rs-${address}`) ? [[address, name] as const] : [],
+    ),
+  )
+  return guessAddresses(services).flatMap(([ipv4, ipv6]) => {
+    const name = single.get(ipv4)
+    if (name === undefined || !single.delete(ipv6)) return []
+    single.delete(ipv4)
+    return {
+      section: 'real-servers',
+      why: 'If these addresses belong to the same real servers, these lines make one host of each',
+      lines: [`${name}: [${ipv4}, ${yamlString(ipv6)}]`],
+    }
+  })
+}
+
+function yamlString(text: string): string {
+  return JSON.stringify(text)
+}
+
+/** `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them. */
+export function adviseNames(sources: readonly DirectorSource[], directors: readonly Director[]): Advice[] {
+  const usual = nameDirectors(sources, new Set())
+  if (directors.every(({ name }, at) => name === usual[at]?.name)) return []
+  const lines = sources.map(({ given }, at) => `- ${JSON.stringify({ name: directors[at]?.name, ...given })}`)
+  const why = 'A downtime of these hosts only counts if the site file has their names'
+  return [{ section: 'directors', why, lines }]
+}

@@ -1,0 +1,19 @@
+import { type Family, listSystems } from '../../../core/systems.ts'
+import type { Plan } from './plan.ts'
+import type { Site } from '../file/site.ts'
+import { findSshUser, setupUser } from '../file/ssh-login.ts'
+
+/** The family of a director or a real server; undefined if the site file does not name it. */
+export function systemOf(host: string, { system, systems }: Site): Family | undefined {
+  return Object.hasOwn(systems, host) ? systems[host] : system
+}
+
+/** The users that run the checks on the directors and real servers. */
+export function listAgentUsers({ services }: Plan, site: Site): string[] {
+  if (site.transport === 'ssh')
+    return [findSshUser(site) ?? setupUser].map(user => (user === 'root' ? setupUser : user))
+  if (site.nrpe.user !== undefined) return [site.nrpe.user]
+  const hosts = new Set<string>(services.flatMap(({ host, command }) => (command === undefined ? [] : host)))
+  const users = [...hosts].flatMap(host => listSystems(systemOf(host, site)).map(({ nrpe }) => nrpe.user))
+  return [...new Set(users)].sort()
+}

@@ -1,0 +1,64 @@
+import type { directorOptions } from '../../../checks/lvs-director/options.ts'
+import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
+import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
+import type { Director } from '../file/directors.ts'
+import type { Site, SiteDirector } from '../file/site.ts'
+
+const [usualFile] = defaultConfigs
+
+/**
+ * The options with which a check on a director finds its keepalived.conf. The entry of the director comes first, then the
+ * options for this check, then its description.
+ */
+export function optionsOfFile(
+  check: string,
+  { given, description }: Pick<Director, 'given' | 'description'>,
+  site: Site,
+): Call['options'] {
+  const general = dropSwitchedOff(site.options[check])
+  const described = description?.file === usualFile ? undefined : description?.file
+  const config =
+    given.file ?? general.config ?? described ?? (check === 'check_vip_conflict' ? usualFile : undefined)
+  const id = given['config-id'] ?? general['config-id'] ?? description?.configId
+  return { ...(config !== undefined && { config }), ...(id !== undefined && { 'config-id': id }) }
+}
+
+/**
+ * The options with which check_lvs_director accepts a standby. Agents before 0.11.0 refuse --leader-script. They can only
+ * ignore all failed scripts, which is the same if they track no other.
+ * @param isForRun the model of the cluster knows the scripts too, so a run needs no option
+ */
+export function optionsOfLeader(
+  { model, description }: Director,
+  site: Site,
+  isForRun: boolean,
+): Call['options'] {
+  const declared = site['leader-scripts']
+  if (declared.length === 0) return {}
+  const tracked = [...model.instances, ...model.syncGroups].flatMap(({ trackScripts }) => trackScripts)
+  // This key of the description came with the same version.
+  const isKnown = description?.model.global.dynamicInterfaces !== undefined
+  if (!isKnown && tracked.length > 0 && tracked.every(({ value }) => declared.includes(value)))
+    return excuse('check_lvs_director', 'script-failed', site)
+  return isKnown || (description === undefined && !isForRun) ? { 'leader-script': declared } : {}
+}
+
+/** The options of check_lvs_director that a description depends on. */
+const forDescription: readonly (keyof typeof directorOptions)[] = ['pid-file', 'log', 'no-log']
+
+/** The command line that tells an agent which keepalived to describe. Empty if the site file does not say it. */
+export function callOfDescription(given: SiteDirector, site: Site): string[] {
+  const check = 'check_lvs_director'
+  const general = Object.entries(dropSwitchedOff(site.options[check])).filter(([name]) =>
+    forDescription.some(each => each === name),
+  )
+  const words = [...general, ...Object.entries(optionsOfFile(check, { given }, site))].flatMap(
+    ([name, value]) => (value === true ? `--${name}` : [`--${name}`, `${value}`]),
+  )
+  return words.length === 0 ? [] : [check, ...words]
+}
+
+/** The option that switches a rule off. The states of the site file stay. */
+export function excuse(check: string, rule: string, site: Site): Call['options'] {
+  return { state: [`${rule}=ok`, ...valuesOf(dropSwitchedOff(site.options[check]).state)] }
+}

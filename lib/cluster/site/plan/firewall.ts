@@ -1,0 +1,21 @@
+import { type Call, valuesOf } from '../options/call.ts'
+import type { Site } from '../file/site.ts'
+
+/** The checks with the option --firewall. */
+export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_lvs_realserver']
+const excuse = 'firewall-unreadable=ok'
+
+/** Lets an agent read the packet filter. A missing permission is only a problem if the options of the site file demand --firewall. */
+export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'>): Call {
+  const { check, options } = call
+  const firewall: boolean = site.firewall && site.options[check]?.firewall !== false
+  if (!firewall || !firewallReaders.includes(check) || options.firewall !== undefined) return call
+  return { ...call, options: { ...options, firewall: true, state: [excuse, ...valuesOf(options.state)] } }
+}
+
+/** The call as it was before withFirewall(). */
+export function withoutFirewall(call: Call): Call {
+  const { firewall: _, state, ...options } = call.options
+  const [first, ...states] = valuesOf(state)
+  return first === excuse ? { ...call, options: { ...options, state: states } } : call
+}

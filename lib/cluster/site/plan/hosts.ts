@@ -1,0 +1,224 @@
+import { proxyOptions } from '../../../checks/vip-service/options.ts'
+import { fix } from '../../../core/action.ts'
+import { familyOf, isOfLoopback, parseAddress } from '../../../core/address.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
+import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
+import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
+import { callOfDescription } from './director-calls.ts'
+import { type Director, listMoving, serversOf, type VirtualService } from '../file/directors.ts'
+import { joinAddresses } from './dual-stack.ts'
+import type { PlanHost } from './plan.ts'
+import { protocolOf } from './questions.ts'
+import { Refusal } from '../options/refusal.ts'
+import type { Site, SiteService, SiteVip } from '../file/site.ts'
+import { findSshPort, narrowToHost } from '../file/ssh-login.ts'
+import { callService, endpointOf } from './virtual-services.ts'
+
+/** A real server, which may have several addresses. */
+export interface RealServerHost {
+  readonly name: string
+  readonly addresses: readonly string[]
+  /** A director that is its own real server has a host and an agent already. */
+  readonly isDirector: boolean
+  /** According to the site file, only the directors reach it. */
+  readonly isUnreachable?: boolean
+}
+
+/**
+ * Groups addresses of real servers by host. Hosts without a name in the site file are named after their first address, which
+ * is that of IPv4 if they have both.
+ * @param earlier the hosts of an earlier run: two of them do not become one
+ */
+export function listRealServers(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  { cluster, 'real-servers': named, 'unreachable-hosts': unreachable }: Site,
+  earlier: ReadonlySet<string>,
+): RealServerHost[] {
+  const names = new Map<string, string>()
+  for (const [name, addresses] of Object.entries(named)) {
+    for (const text of addresses) {
+      const address = parseAddress(text)?.text
+      if (address === undefined) throw new Refusal(`real-servers: ${name}: ${text} is not an address`)
+      const other = names.get(address)
+      if (other !== undefined)
+        throw new Refusal(`real-servers: ${address} belongs to both ${other} and ${name}`)
+      names.set(address, name)
+    }
+  }
+  const all = new Set(services.flatMap(({ block }) => serversOf(block)).map(({ address }) => address))
+  // A service has the block of its first director, but each later one may have itself as a server.
+  for (const { director, address } of findOwnServers(directors))
+    if (director.addresses.includes(address)) all.add(address)
+  // A sorry server on the loopback is the director itself.
+  const addresses = [...all].filter(address => !isOfLoopback(address))
+  const directorAt = (address: string) =>
+    directors.find(director => director.addresses.includes(address) || director.name === names.get(address))
+  const nameOf = (address: string) => directorAt(address)?.name ?? names.get(address)
+  const hostOf = (address: string) => nameOf(address) ?? `${cluster}-rs-${address}`
+  for (const pair of joinAddresses(services)) {
+    if (pair.every(address => earlier.has(hostOf(address)))) continue
+    const name = pair.map(nameOf).find(each => each !== undefined) ?? `${cluster}-rs-${pair[0]}`
+    for (const address of pair) if (nameOf(address) === undefined) names.set(address, name)
+  }
+  const byName = Map.groupBy(
+    addresses.toSorted((one, other) => familyOf(one) - familyOf(other)),
+    hostOf,
+  )
+  return [...byName].map(([name, own]) => ({
+    name,
+    addresses: own,
+    isDirector: own.some(address => directorAt(address) !== undefined),
+    ...([name, ...own].some(each => unreachable.includes(each)) && { isUnreachable: true }),
+  }))
+}
+
+/** The settings of the site file for each VIP, by the usual form of its address. */
+export function indexVips({ vips }: Site): Map<string, SiteVip> {
+  return new Map(Object.entries(vips).map(([key, value]) => [parseAddress(key)?.text ?? key, value]))
+}
+
+/** The VIPs of all VRRP instances and virtual servers. */
+export function listVips(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  site: Site,
+): string[] {
+  const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
+  const asked = services.flatMap(each => endpointOf(each, site.services[each.key])?.vip ?? [])
+  // If the directors lose a VIP by mistake, its clients get no answer.
+  const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
+    ping && parseAddress(key) ? key : [],
+  )
+  const addresses = new Set([...listMoving(directors, site), ...balanced, ...asked, ...named])
+  return [...addresses].filter(address => !address.startsWith('fe80:'))
+}
+
+/** A host needs a check. But if ping cannot reach it, that must not make it DOWN. */
+const acceptSilence: string[] = ['no-reply=ok', 'unreachable=ok', 'own-network=ok']
+
+/**
+ * The VIPs that only real servers use, as their gateway. The monitoring host need not reach them, unless the site file has
+ * `ping: true`. The directors report a gateway that none of them has.
+ */
+export function listInnerGateways(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  site: Site,
+): Set<string> {
+  const used = new Set(services.map(each => endpointOf(each, site.services[each.key])?.vip))
+  // A firewall mark without an address may stand for any VIP.
+  if (used.has(undefined)) return new Set()
+  const settings = indexVips(site)
+  const inner = directors
+    .flatMap(({ model }) => [...gatewaysOf(model).values()])
+    .flatMap(same => (same.some(each => used.has(each)) ? [] : same))
+  return new Set(inner.filter(each => settings.get(each)?.ping === undefined))
+}
+
+/** The ping of a VIP that the monitoring host need not reach. */
+export function acceptUnreached(call: Call): Call {
+  return { ...call, options: { ...call.options, state: [...valuesOf(call.options.state), ...acceptSilence] } }
+}
+
+/** Connects to the first TCP port of a VIP. Without one, it asks the first UDP service whose question is known. */
+function callWithoutPing(vip: string, services: readonly VirtualService[], site: Site): Call {
+  const calls = services.flatMap((service): Call[] => {
+    const given: SiteService = { ...site.services[service.key], 'ask-real-servers': false }
+    const endpoint = endpointOf(service, given)
+    const call = endpoint && callService(service, endpoint, given, site.options.check_vip_service)
+    if (endpoint === undefined || call === undefined) return []
+    if (protocolOf(call) === 'UDP') return [{ ...call, options: { ...call.options, connections: '1' } }]
+    // Without the header, the service would log an error for each host check.
+    const proxy = Object.entries(call.options).filter(([name]) => Object.hasOwn(proxyOptions, name))
+    const options = { hostname: vip, port: `${endpoint.port}`, ...Object.fromEntries(proxy) }
+    return [{ check: call.check, mode: 'tcp', options }]
+  })
+  const silent: Call = { check: 'check_vip_ping', options: { hostname: [vip], state: acceptSilence } }
+  return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
+}
+
+/** If ping gets no answer, the host check of a director connects to the port of its agent. */
+function chooseAgentPort(site: Site): Call['options'] {
+  if (site.transport === 'ssh') return { port: `${findSshPort(site) ?? 22}` }
+  return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
+}
+
+/** @throws Refusal if two hosts have the same name */
+export function planHosts(
+  directors: readonly Director[],
+  realServers: readonly RealServerHost[],
+  services: readonly VirtualService[],
+  site: Site,
+): PlanHost[] {
+  const { cluster } = site
+  const host = (
+    kind: PlanHost['kind'],
+    name: string,
+    addresses: readonly string[],
+    parents: readonly string[],
+    call: Call,
+  ): PlanHost => ({
+    kind,
+    name,
+    alias: `${kind} ${kind === 'director' ? name : addresses.join(', ')} of ${cluster}`,
+    address: addresses[0] ?? '',
+    addresses,
+    groups: [cluster, `${cluster}-${kind.toLowerCase().replace(' ', '-')}s`],
+    parents,
+    call,
+    exists: site['existing-hosts'].includes(name),
+  })
+  const parents = directors.map(({ name }) => name)
+  const direct = new Set(
+    services
+      .flatMap(({ block }) => serversOf(block))
+      .flatMap(({ method, address }) => (method === 'NAT' ? [] : address)),
+  )
+  const settings = indexVips(site)
+  const byVip = Map.groupBy(services, each => endpointOf(each, site.services[each.key])?.vip)
+  const hosts = [
+    ...directors.map(({ name, address, addresses, given }) => ({
+      ...host('director', name, addresses, [], {
+        check: 'check_lvs_director',
+        options: {
+          ...chooseAgentPort(narrowToHost(name, site)),
+          // A user who names a port wants to know whether it is open.
+          ...dropSwitchedOff({ 'ping-first': site['host-check'].port === undefined, ...site['host-check'] }),
+          hostname: address,
+        },
+      }),
+      description: callOfDescription(given, site),
+    })),
+    ...realServers
+      .filter(({ isDirector }) => !isDirector)
+      .map(({ name, addresses, isUnreachable }) => {
+        const [hostname = ''] = addresses
+        const options: Call['options'] = isUnreachable
+          ? { hostname, state: acceptSilence }
+          : { ...dropSwitchedOff(site['host-check']), hostname }
+        // With NAT only, a real server is in a network behind the directors.
+        const behind = addresses.some(each => direct.has(each)) ? [] : parents
+        const call: Call = { check: 'check_lvs_realserver', options }
+        const planned = host('real server', name, addresses, behind, call)
+        return isUnreachable ? { ...planned, isRedundant: true } : planned
+      }),
+    ...listVips(directors, services, site).map(address => {
+      const { name = `${cluster}-vip-${address}`, ping = true } = settings.get(address) ?? {}
+      const instead = ping ? undefined : callWithoutPing(address, byVip.get(address) ?? [], site)
+      const options = { ...dropSwitchedOff(site.options.check_vip_ping), hostname: [address] }
+      const call: Call = instead ?? { check: 'check_vip_ping', options }
+      return { ...host('VIP', name, [address], parents, call), isRedundant: instead !== undefined }
+    }),
+  ]
+  for (const [one, other] of groupAlike(hosts, ({ name }) => name))
+    if (other !== undefined)
+      throw new Refusal(
+        `the ${one.alias} and the ${other.alias} have the same name, ${one.name}`,
+        one.kind === 'director' && other.kind === 'director'
+          ? [fix('Name each director: NAME=FILE on the command line, or name: in the site file')]
+          : [fix('Give one of them another name in the site file')],
+      )
+  return hosts
+}

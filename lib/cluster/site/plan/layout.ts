@@ -1,0 +1,76 @@
+import { formatService } from '../../../core/service.ts'
+import type { DescribedModel, DescribedVirtualServer } from '../../../parsers/keepalived/configuration.ts'
+import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '../../wire/layout.ts'
+
+const serviceLimit = 20_000
+
+export function emptyLayout(name: string): Layout {
+  return { name, directors: [], realServers: [], vips: [], services: [] }
+}
+
+/** The virtual servers of some directors, each once. */
+export function listServices(models: readonly Pick<DescribedModel, 'virtualServers'>[]): VirtualService[] {
+  const found = new Map<string, VirtualService>()
+  for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
+    for (const service of servicesOf(block)) {
+      if (found.size >= serviceLimit) return [...found.values()]
+      const key = formatService(service)
+      if (found.has(key)) continue
+      const endpoint = service.kind === 'address' ? { vip: service.address, port: service.port } : undefined
+      found.set(key, {
+        key,
+        ...endpoint,
+        scheduler: block.scheduler,
+        servers: listServers(block, endpoint?.port ?? 0),
+      })
+    }
+  }
+  return [...found.values()]
+}
+
+function listServers(
+  { realServers, sorryServer: sorry }: DescribedVirtualServer,
+  usual: number,
+): ConfiguredServer[] {
+  const servers = realServers.map(({ address, port = usual, method, weight }) => ({
+    address,
+    port,
+    method,
+    weight,
+  }))
+  if (sorry === undefined) return servers
+  return [
+    ...servers,
+    { address: sorry.address, port: sorry.port ?? usual, method: sorry.method, isSorry: true },
+  ]
+}
+
+/** The instances of a director, each with all that can put it into FAULT state. */
+export function listConfiguredInstances({ instances, syncGroups }: DescribedModel): ConfiguredInstance[] {
+  const byName = new Map(instances.map(each => [each.name, each]))
+  const groups = new Map(
+    syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
+  )
+  return instances.map(instance => {
+    const group = groups.get(instance.name)
+    const together = group?.members.flatMap(({ value }) => byName.get(value) ?? []) ?? [instance]
+    const tracking = [...together, group ?? []].flat()
+    const interfaces = [
+      ...together.flatMap(each =>
+        [
+          each.interface?.value ?? [],
+          each.ownInterface ?? [],
+          each.vips.flatMap(({ device }) => device ?? []),
+        ].flat(),
+      ),
+      ...tracking.flatMap(({ trackInterfaces }) => trackInterfaces.map(({ value }) => value)),
+    ]
+    return {
+      name: instance.name,
+      vips: instance.vips.map(({ address }) => address),
+      interfaces: [...new Set(interfaces)],
+      trackers: [...new Set(tracking.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))],
+    }
+  })
+}

@@ -1,0 +1,163 @@
+import { familyOf } from '../../../core/address.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { optionsOfFile } from './director-calls.ts'
+import {
+  type Director,
+  type DirectorSource,
+  listVirtualServices,
+  nameDirectors,
+  type VirtualService,
+  vipsOf,
+} from '../file/directors.ts'
+import { withFirewall } from './firewall.ts'
+import { listBoundServices } from './listeners.ts'
+import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
+import { isQuestion, keyOfCall } from './questions.ts'
+import { toSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
+
+/** A director is its own real server for each service without a virtual server. */
+export function addLocalCalls(
+  hosts: readonly PlanHost[],
+  directors: readonly Director[],
+  { local, balanced }: Readonly<Record<'local' | 'balanced', readonly VirtualService[]>>,
+  site: Site,
+): PlanHost[] {
+  // A firewall mark, or a virtual server with port 0, may take the packets of any port.
+  const wide = balanced.flatMap(({ key, service }) =>
+    service.kind === 'fwmark' ? [site.services[key]?.address] : service.port === 0 ? [service.address] : [],
+  )
+  const checked = local.flatMap(service => {
+    const [given, endpoint] = [site.services[service.key], endpointOf(service)]
+    if (endpoint === undefined || given?.check === 'none') return []
+    if (wide.some(vip => vip === undefined || vip === endpoint.vip)) return []
+    const call = callService(service, endpoint, given, site.options.check_vip_service)
+    // Silence would not show whether a standby is ready.
+    const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
+    return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
+  })
+  const vipsBy = new Map(directors.map(each => [each, new Set(each.model.instances.flatMap(vipsOf))]))
+  // Of three directors, only two may share a VIP.
+  const mayHold = (director: Director, vip: string): boolean =>
+    vipsBy.get(director)?.has(vip) === true ||
+    director.model.instances.length === 0 ||
+    vipsBy.values().every(vips => !vips.has(vip))
+  return hosts.map(host => {
+    const director = directors.find(({ name }) => name === host.name)
+    const own = checked.filter(({ vip }) => director !== undefined && mayHold(director, vip))
+    if (director === undefined || own.length === 0) return host
+    const keys = own.map(({ key }) => key)
+    const requests = own.flatMap(each => (each.call ? planRequest(each.call, each, host.address) : []))
+    return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
+  })
+}
+
+/** With `alarms: cluster`, the question about redundancy notifies about a standby. Otherwise no single check would. */
+export function planStandby(
+  whole: PlanService,
+  hosts: readonly PlanHost[],
+  site: Site,
+): PlanService | undefined {
+  if (site.alarms === 'cluster' || hosts.filter(({ local }) => local !== undefined).length < 2)
+    return undefined
+  const call: Call = { check: 'check_lvs_cluster', options: { ...whole.call?.options, standby: true } }
+  return { ...whole, name: 'Standby', call }
+}
+
+/** Only the part of a plan that shows whether the standbys could serve. */
+export function narrowToStandbys(plan: Plan): Plan {
+  const hosts = plan.hosts.filter(({ local }) => local !== undefined)
+  const keys = new Set(hosts.flatMap(({ local }) => local?.keys ?? []))
+  const vips = new Map(plan.hosts.map(({ name, address }) => [name, address]))
+  const services = plan.services.filter(({ host, call, command }) =>
+    command === undefined
+      ? call !== undefined && keys.has(toSiteKey(keyOfCall(vips.get(host) ?? '', call)))
+      : hosts.some(({ name }) => name === host),
+  )
+  const isAsked = ({ name }: PlanHost): boolean => services.some(({ host }) => host === name)
+  return { ...plan, services, hosts: plan.hosts.filter(isAsked) }
+}
+
+/** For each director, the services that the present sockets of all directors show. Until a director answers, its last ones count. */
+export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
+  const listeners = sources.flatMap(
+    ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
+  )
+  // Beside IPVS, a program on each address is not meant for the VIPs.
+  const proxied = sources.flatMap(
+    ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
+  )
+  return sources.map(({ model }) => listBoundServices(model.instances.flatMap(vipsOf), listeners, proxied))
+}
+
+/** Lets the agents check these services. No request is sent, because its form is unknown. */
+export function addBoundServices(plan: Plan, sources: readonly DirectorSource[], site: Site): Plan {
+  const balanced = listVirtualServices(nameDirectors(sources, new Set()))
+  const bound = listBoundPorts(sources)
+  const hosts = plan.hosts.map((host, at) => {
+    const source = sources[at]
+    const keys = (bound[at] ?? []).filter(key => balanced.every(each => each.key !== key))
+    if (source === undefined || keys.length === 0) return host
+    return { ...host, local: { keys, call: callLocalServices(keys, source, site), requests: [] } }
+  })
+  return { ...plan, hosts }
+}
+
+/** @param keys each as `192.0.2.10:80` */
+function callLocalServices(
+  keys: readonly string[],
+  director: Pick<Director, 'given' | 'description'>,
+  site: Site,
+): Call {
+  const check = 'check_lvs_realserver'
+  // The other options of this check are for real servers.
+  const { state, firewall } = dropSwitchedOff(site.options[check])
+  const options: Call['options'] = {
+    'local-service': [keys.join(',')],
+    ...optionsOfFile('check_lvs_director', director, site),
+    ...(state !== undefined && { state }),
+    ...(firewall !== undefined && { firewall }),
+  }
+  return withFirewall({ check, options }, site)
+}
+
+function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): DirectRequest {
+  const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
+  return {
+    key: keyOfCall(vip, call),
+    address,
+    port,
+    call: redirect(call, vip, address),
+    agentCall: isPublic(onDirector) ? onDirector : undefined,
+  }
+}
+
+/** The same request at another address. A standby is idle and cold, so its time does not count. */
+function redirect(call: Call, vip: string, address: string): Call {
+  const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
+  const { 'on-directors': _o, 'use-ipv4': _4, 'use-ipv6': _6, hostname = vip, ...options } = kept
+  const usesTls = options.ssl !== undefined || options.certificate !== undefined
+  const place: Call['options'] =
+    call.mode === 'tcp' || isQuestion(call)
+      ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
+      : { 'IP-address': address, hostname }
+  // The database on a standby is a replica until the failover.
+  const role = options.protocol !== undefined && options.protocol !== 'smtp' && { 'read-only': true as const }
+  return { ...call, options: { ...options, ...place, ...role, connections: '1' } }
+}
+
+/** These options name no file of the monitoring host, and send nothing that may be a secret. */
+const publicOptions: ReadonlySet<string> = new Set(
+  `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
+  invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all
+  refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer
+  expect-nxdomain expect-authority protocol read-only user database`.split(/\s+/),
+)
+
+function isPublic({ options }: Call): boolean {
+  return (
+    Object.keys(options).every(name => publicOptions.has(name)) &&
+    ![options.url, options.hostname].some(text => /[?#;@]/.test(`${text}`))
+  )
+}

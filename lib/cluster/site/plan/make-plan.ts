@@ -1,0 +1,343 @@
+import { fix } from '../../../core/action.ts'
+import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
+import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { planAlarms, planFailover } from './cluster-services.ts'
+import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
+import {
+  type Director,
+  type DirectorSource,
+  hasOnlyCopies,
+  listVirtualServices,
+  nameDirectors,
+  type VirtualService,
+} from '../file/directors.ts'
+import { withFirewall } from './firewall.ts'
+import {
+  acceptUnreached,
+  indexVips,
+  listInnerGateways,
+  listRealServers,
+  planHosts,
+  type RealServerHost,
+} from './hosts.ts'
+import { addLocalCalls, planStandby } from './local-calls.ts'
+import { listUnbalanced } from './local-services.ts'
+import { findMismatches, findOverridden } from './mismatches.ts'
+import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
+import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
+import { callsOf, indexModels } from './real-server-calls.ts'
+import { Refusal } from '../options/refusal.ts'
+import type { Site } from '../file/site.ts'
+import { describeSkippedOptions } from '../file/site-options.ts'
+import { callService, endpointOf, findPath } from './virtual-services.ts'
+
+/**
+ * Decides what to monitor in a cluster.
+ * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
+ * @param earlier the hosts of an earlier run. Their names stay, because history and the user's own objects refer to them
+ * @param isForRun the plan may leave the real servers to planLater()
+ * @throws Refusal if two hosts have the same name, or the site file names something that the copies do not have
+ */
+export function makePlan(
+  sources: readonly DirectorSource[],
+  site: Site,
+  files?: Call['options'],
+  earlier: ReadonlySet<string> = new Set(),
+  isForRun = false,
+): Plan {
+  if (sources.length === 0)
+    throw new Refusal('no director is given', [
+      fix('Name each director, on the command line or in the site file'),
+    ])
+  refuseOtherProtocol(site)
+  const directors = nameDirectors(sources, earlier)
+  const balanced = listVirtualServices(directors)
+  const { local = [], lost = [] } = listUnbalanced(directors, balanced, site)
+  const configured = [...balanced, ...local]
+  const virtualServices = [...configured, ...lost]
+  const realServers = listRealServers(directors, virtualServices, site, earlier)
+  // A run sees for itself whether the directors have such a VIP.
+  const inner: ReadonlySet<string> = isForRun
+    ? new Set()
+    : listInnerGateways(directors, virtualServices, site)
+  const hosts = planHosts(directors, realServers, virtualServices, site).map(each =>
+    each.kind === 'VIP' && inner.has(each.address) ? { ...each, call: acceptUnreached(each.call) } : each,
+  )
+  const vips = hosts.filter(({ kind }) => kind === 'VIP')
+  const mismatches = findMismatches(directors, configured, lost, hosts, site)
+  // A change on the directors must not end the monitoring of everything else.
+  const mistake = mismatches.find(({ isAboutNames }) => !isAboutNames)
+  if (mistake !== undefined && hasOnlyCopies(sources)) throw mistake.refusal
+  const modelsOf = indexModels(directors)
+  const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
+  const vipSettings = indexVips(site)
+  const ownServers = findOwnServers(directors)
+  const planServer = (server: RealServerHost) => {
+    const own = ownServers.find(({ address }) => server.addresses.includes(address))
+    const planned = servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site)
+    // NRPE would need a new command.
+    if (planned.length === 0 && isForRun && site.transport === 'ssh')
+      return directors.flatMap(each => (each.name === server.name ? checkMarks(each, site) : []))
+    return planned.map(each => (own === undefined ? each : allowStandby(each, own.director, site)))
+  }
+  // findOverridden() compares these options with each service.
+  const mayWait: boolean = isForRun && site.options.check_lvs_realserver === undefined
+  const later = new Map(realServers.flatMap(each => (mayWait && !each.isDirector ? [[each.name, each]] : [])))
+  const planLater: Plan['planLater'] = host => {
+    const server = later.get(host)
+    return server && planServer(server).map(service => completeService(service, site))
+  }
+
+  const services = [
+    ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site, isForRun)),
+    ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
+    ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
+    ...vips
+      .filter(({ address }) => vipSettings.get(address)?.ping !== false)
+      .map(each => pingVip(each, inner)),
+  ]
+  const unreachable = new Set(realServers.flatMap(each => (each.isUnreachable ? each.addresses : [])))
+  const unchecked: VirtualService[] = []
+  const incomplete: Advice[] = []
+  const notes: string[] = []
+  for (const virtualService of virtualServices) {
+    const { key, block } = virtualService
+    const isCutOff: boolean = block.realServers.some(({ address }) => unreachable.has(address))
+    const given = isCutOff ? { 'ask-real-servers': false, ...site.services[key] } : site.services[key]
+    if (given?.check === 'none') continue
+    const endpoint = endpointOf(virtualService, given)
+    const host = endpoint === undefined ? undefined : vipNames.get(endpoint.vip)
+    const call = endpoint && callService(virtualService, endpoint, given, site.options.check_vip_service)
+    if (endpoint === undefined || host === undefined || call === undefined) unchecked.push(virtualService)
+    else {
+      const chosen = { ...site.options.check_vip_service, ...given?.options }
+      const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
+      const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
+      const query =
+        isCut && given?.check !== 'kubernetes' && (chosen.url ?? chosen['query-file']) === undefined
+      if (name && chosen['verify-cert'] === true)
+        notes.push(
+          `services: ${key}: verify-cert has no effect until hostname names the host that clients ask for`,
+        )
+      incomplete.push(...adviseOptions(key, given, { name, query }))
+      services.push({ host, name: `${protocolOf(call)} ${endpoint.port}`, groups: [host], call })
+    }
+  }
+  refuseDuplicates(services)
+  const complete = services.map(service => completeService(service, site))
+  const serving = addLocalCalls(hosts, directors, { local, balanced }, site)
+  const whole = files && planWhole(files, hosts, site)
+  const failover = files && planFailover(files, hosts, site)
+  const isUdp = ({ service }: VirtualService) => service.kind === 'address' && service.protocol === 'UDP'
+  return {
+    cluster: site.cluster,
+    hosts: serving,
+    groups: listGroups(hosts, complete, realServers, vips, site),
+    services: complete,
+    ...(mayWait && { planLater }),
+    advice: [
+      ...adviseNames(sources, directors),
+      ...adviseServices(unchecked, virtualServices, directors, site),
+      ...adviseJoins(virtualServices, realServers),
+      ...incomplete,
+    ],
+    unasked: Object.fromEntries(unchecked.filter(isUdp).map(each => [each.key, findWhyUnasked(each)])),
+    whole,
+    standby: whole && planStandby(whole, serving, site),
+    failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
+    ...planAlarms(whole, complete, site),
+    mismatches,
+    notes: [
+      ...(site.notes ?? []),
+      ...describeSkippedOptions(site),
+      ...notes.slice(0, 1),
+      ...findOverridden(services, site),
+    ],
+  }
+}
+
+function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
+  const host = `${site.cluster}-cluster`
+  if (hosts.some(({ name }) => name === host))
+    throw new Refusal(`the name ${host} is reserved for the whole cluster`, [
+      fix('Use another name in the site file'),
+    ])
+  const call = { check: 'check_lvs_cluster', options }
+  return completeService({ host, name: 'Cluster', groups: [], call }, site)
+}
+
+/** Adds what the site file has for all services, or for every call of a check. */
+function completeService({ call, ...service }: PlanService, site: Site): PlanService {
+  const groups = [site.cluster, ...service.groups]
+  const { attempts } = site.check
+  // Nagios and Icinga must know that an agent is down before they are certain about any service that needs it.
+  if (call === undefined)
+    return { ...service, name: agentServices[site.transport], groups, attempts: Math.max(1, attempts - 1) }
+  // docs/rules.md has a heading for each check.
+  const url = site['notes-url']?.replace(/[\s"<>`]/g, encodeURIComponent)
+  const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(
+    // The call of a service has chosen those that fit its mode, and that it has not switched off.
+    ([name]) => call.check !== 'check_vip_service' || (!isQuestion(call) && name in call.options),
+  )
+  const complete: Call = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
+  return {
+    ...service,
+    groups,
+    call: service.command === undefined ? complete : withFirewall(complete, site),
+    attempts: service.command === undefined ? undefined : attempts + 1,
+    notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
+    notesUrl: url === undefined ? undefined : `${url}#${call.check}`,
+  }
+}
+
+/** Many hosts have a service SSH already. */
+const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
+
+const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
+  host,
+  name: agentServices.nrpe,
+  groups,
+})
+
+/** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
+function servicesOfDirector(
+  director: Director,
+  hasVirtualServers: boolean,
+  site: Site,
+  isForRun: boolean,
+): PlanService[] {
+  const { name: host } = director
+  const service = (name: string, check: string, more?: Call['options']): PlanService => ({
+    host,
+    name,
+    groups: [],
+    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
+    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
+  })
+  return [
+    checkAgent(host),
+    service('Director', 'check_lvs_director', optionsOfLeader(director, site, isForRun)),
+    ...(hasVirtualServers ? [service('IPVS table', 'check_ipvs_drift')] : []),
+    service('keepalived.conf', 'check_keepalived_config'),
+    service('VIP holders', 'check_vip_conflict'),
+  ]
+}
+
+/** Compares the copies on the monitoring host: each director with each later one. */
+function compareCopies(
+  { name: host, given, copy }: Director,
+  later: readonly Director[],
+  { preferences }: Site,
+): PlanService[] {
+  const [config, configId] = [given.copy, copy?.id ?? given['config-id']]
+  if (config === undefined) return []
+  return later.flatMap(({ name, ...other }) => {
+    const [peer, peerId] = [other.given.copy, other.copy?.id ?? other.given['config-id']]
+    if (peer === undefined) return []
+    const ids = {
+      ...(configId === undefined ? {} : { 'config-id': configId }),
+      ...(peerId === undefined ? {} : { 'peer-id': peerId }),
+    }
+    const preferred = preferences.length > 0 && { preference: preferences }
+    const options = { config, copy: true as const, ...ids, peer, ...preferred }
+    const call = { check: 'check_keepalived_config', options }
+    return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
+  })
+}
+
+function servicesOfRealServer(
+  { name: host, addresses, isDirector, isUnreachable }: RealServerHost,
+  models: readonly DescribedModel[],
+  vipNames: ReadonlyMap<string, string>,
+  site: Site,
+): PlanService[] {
+  if (isUnreachable && !isDirector) return []
+  const groups = [`${site.cluster}-real-servers`, ...(isDirector ? [] : [host])]
+  const markVips = Object.entries(site.services).flatMap(([key, { address }]) =>
+    key.startsWith('fwmark') ? (address ?? []) : [],
+  )
+  return [
+    ...(isDirector ? [] : [checkAgent(host, groups)]),
+    ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({
+      host,
+      name: `Real server ${subject}`,
+      groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
+      call,
+      command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
+    })),
+  ]
+}
+
+/**
+ * A director that serves only its own clients has the VIP only as MASTER. The check sees that in its
+ * keepalived.conf, but older agents also need the state.
+ */
+function allowStandby(service: PlanService, director: Director, site: Site): PlanService {
+  const { call } = service
+  if (call === undefined) return service
+  const hasMarks = Object.keys(site.services).some(key => key.startsWith('fwmark'))
+  const options = { ...(hasMarks && call.options), ...readOwnFile(director, 'vip-not-bound', site) }
+  return { ...service, call: { ...call, options } }
+}
+
+/** A director that is a real server too may find the VIPs of its firewall marks itself. */
+function checkMarks(director: Director, site: Site): PlanService {
+  const call = { check: 'check_lvs_realserver', options: readOwnFile(director, 'mark-without-vip', site) }
+  return { host: director.name, name: 'Real server', groups: [], call, command: 'lvs_realserver' }
+}
+
+/** The options with which check_lvs_realserver reads the file of a director, and does not report this rule. */
+function readOwnFile(director: Director, rule: string, site: Site): Call['options'] {
+  const check = 'check_lvs_realserver'
+  return { config: defaultConfigs[0], ...optionsOfFile(check, director, site), ...excuse(check, rule, site) }
+}
+
+function pingVip({ name: host, address }: PlanHost, inner: ReadonlySet<string>): PlanService {
+  const call = { check: 'check_vip_ping', options: { hostname: [address] } }
+  return { host, name: 'Ping', groups: [host], call: inner.has(address) ? acceptUnreached(call) : call }
+}
+
+/**
+ * Host groups by kind. Service groups for the cluster, for all real servers, for each real server, and for each VIP with
+ * the real servers behind it.
+ */
+function listGroups(
+  hosts: readonly PlanHost[],
+  services: readonly PlanService[],
+  realServers: readonly RealServerHost[],
+  vips: readonly PlanHost[],
+  { cluster }: Site,
+): PlanGroup[] {
+  const group = (kind: PlanGroup['kind'], name: string, members = ''): PlanGroup => ({
+    kind,
+    name,
+    alias: `LVS ${cluster}${members === '' ? '' : `: ${members}`}`,
+  })
+  const hostGroups = new Set(hosts.flatMap(({ groups }) => groups))
+  const used = new Set(services.flatMap(({ groups }) => groups))
+  return [
+    ...[...hostGroups].map(name => group('hosts', name, name.slice(cluster.length + 1).replaceAll('-', ' '))),
+    ...[
+      group('services', cluster),
+      group('services', `${cluster}-real-servers`, 'real servers'),
+      ...realServers.map(({ name, addresses }) =>
+        group('services', name, `real server ${addresses.join(', ')}`),
+      ),
+      ...vips.map(({ name, address }) => group('services', name, `VIP ${address}`)),
+    ].filter(({ name }) => used.has(name)),
+  ]
+}
+
+function refuseDuplicates(services: readonly PlanService[]): void {
+  for (const [host, own] of Map.groupBy(services, service => service.host)) {
+    const names = own.map(({ name }) => name)
+    const duplicate = names.find((name, at) => names.indexOf(name) < at)
+    if (duplicate !== undefined)
+      throw new Refusal(`two services of ${host} have the same name, ${duplicate}`, [
+        fix('Give one of them another address in the site file, or use check: none'),
+      ])
+  }
+}

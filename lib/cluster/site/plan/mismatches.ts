@@ -1,0 +1,180 @@
+import { fix, type Hint } from '../../../core/action.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { advise } from '../../../core/nearest.ts'
+import { quote } from '../../../core/text.ts'
+import { dropSwitchedOff } from '../options/call.ts'
+import {
+  type Director,
+  listFloating,
+  listMoving,
+  serversOf,
+  type VirtualService,
+  vipsOf,
+} from '../file/directors.ts'
+import type { ClusterOptions } from '../options/options.ts'
+import type { Mismatch, PlanHost, PlanService } from './plan.ts'
+import { Refusal, refuseUnknown } from '../options/refusal.ts'
+import { parseSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+
+/**
+ * Finds what the site file names, but the cluster does not have.
+ * @param services those that the directors have
+ */
+export function findMismatches(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  lostServices: readonly VirtualService[],
+  hosts: readonly PlanHost[],
+  site: Site,
+): Mismatch[] {
+  const toAddresses = (texts: readonly string[]) => texts.map(text => parseAddress(text)?.text ?? text)
+  const blocks = directors.flatMap(({ model }) => model.virtualServers)
+  const servers = blocks.flatMap(serversOf).map(({ address }) => address)
+  const vips = new Set([
+    ...listMoving(directors, site),
+    ...services.flatMap(({ key, service }) =>
+      service.kind === 'address' ? service.address : (site.services[key]?.address ?? []),
+    ),
+  ])
+  const lost = lostServices.flatMap(({ key }) => parseSiteKey(key) ?? [])
+  const named = toAddresses(Object.keys(site.vips))
+  const lostVips = named.flatMap(host =>
+    vips.has(host) || parseAddress(host) === undefined ? [] : { host, port: undefined },
+  )
+  const hint = adviseFloating([...lost, ...lostVips].find(({ host }) => !vips.has(host))?.host, directors)
+  const addHint = (mismatch: Mismatch): Mismatch =>
+    hint === undefined
+      ? mismatch
+      : { ...mismatch, refusal: new Refusal(mismatch.refusal.message, hint), mayFloat: true }
+  const namedServers = toAddresses(Object.values(site['real-servers']).flat())
+  const hostNames = hosts.map(({ name }) => name)
+  const serverNames = hosts.flatMap(each =>
+    each.kind === 'real server' ? [each.name, ...each.addresses] : [],
+  )
+  const aboutNames = { isAboutNames: true } as const
+  return [
+    ...attempt(() => refuseUnknownServices(services, directors, site), { lost }).map(addHint),
+    ...attempt(() => refuseUnknown('real-servers', namedServers, servers), aboutNames),
+    ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(addHint),
+    ...attempt(() => refuseUnclearFloating(directors, site)),
+    ...attempt(() => refuseUnknownPreferences(directors, site.preferences, 'preferences')),
+    ...attempt(() => refuseUnknownScripts(directors, site['leader-scripts'], 'leader-scripts')),
+    ...attempt(() => refuseUnknown('existing-hosts', site['existing-hosts'], hostNames), aboutNames),
+    ...attempt(() => refuseUnknown('unreachable-hosts', site['unreachable-hosts'], serverNames), aboutNames),
+  ]
+}
+
+function refuseUnknownServices(
+  known: readonly VirtualService[],
+  directors: readonly Director[],
+  site: Site,
+): void {
+  const { services } = site
+  const vips = listMoving(directors, site)
+  const names = Object.keys(services)
+  const bare = names.find(name => vips.includes(name))
+  if (bare !== undefined)
+    throw new Refusal(`services: ${bare} has no port`, [
+      fix(`Write "${formatEndpoint(bare, 80)}", for example`),
+    ])
+  const keys = known.map(({ key }) => key)
+  const local = names.find(name => !keys.includes(name) && vips.includes(parseSiteKey(name)?.host ?? ''))
+  const check = local?.endsWith(':53/udp') ? 'dns' : local?.endsWith('/udp') ? 'udp' : 'tcp'
+  const offered: string[] = keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80))
+  const hint = [fix(`If a program on the directors answers there, say how to check it: { check: ${check} }`)]
+  refuseUnknown('services', names, offered, local === undefined ? undefined : hint)
+}
+
+/** Refuses a floating address that keepalived moves itself, or whose instance is not clear. */
+function refuseUnclearFloating(directors: readonly Director[], site: Site): void {
+  const instances = directors.flatMap(({ model }) => model.instances)
+  const names = instances.map(({ name }) => name)
+  for (const { address, instance } of listFloating(site)) {
+    const owner = instances.find(each => vipsOf(each).includes(address))
+    if (owner !== undefined)
+      throw new Refusal(`vips: ${address} is not floating, but a VIP of ${owner.name}`, [
+        fix('Remove floating: true'),
+      ])
+    if (instance !== undefined) refuseUnknown(`vips: ${address}: instance`, [instance], names)
+    else if (directors.some(({ model }) => model.instances.length > 1))
+      throw new Refusal(`vips: the floating address ${address} may follow any of several instances`, [
+        fix(`Name one, for example instance: ${names[0]}`),
+      ])
+  }
+}
+
+/** For an unknown address of the site file. An instance without VIPs only exists to run a script that moves one. */
+function adviseFloating(address: string | undefined, directors: readonly Director[]): Hint | undefined {
+  const isScripted = directors.some(({ model }) => model.instances.some(each => each.vips.length === 0))
+  if (address === undefined || !isScripted) return undefined
+  return [
+    fix(`If a script moves this address, write in the site file: vips: { "${address}": { floating: true } }`),
+  ]
+}
+
+/** For the trackers that the command line names. */
+export function refuseUnknownTrackers(directors: readonly Director[], options: ClusterOptions): void {
+  refuseUnknownPreferences(directors, options.preference, '--preference')
+  refuseUnknownScripts(directors, options['leader-script'], '--leader-script')
+}
+
+function refuseUnknownPreferences(
+  directors: readonly Director[],
+  names: readonly string[],
+  setting: string,
+): void {
+  const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
+  // A silent director may have the tracker, and an agent before 0.9.0 does not describe its trackers.
+  if (directors.some(each => !each.description && !each.copy) || candidates.includes(undefined)) return
+  const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
+  const unknown = names.find(each => !trackers.some(({ name }) => name === each))
+  if (unknown === undefined) return
+  const weighted = [...new Set(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))]
+  const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
+  throw new Refusal(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
+    fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
+  ])
+}
+
+function refuseUnknownScripts(
+  directors: readonly Director[],
+  scripts: readonly string[],
+  setting: string,
+): void {
+  if (scripts.length === 0 || directors.some(each => !each.description && !each.copy)) return
+  const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
+  const tracked = [...new Set(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))]
+  const unknown = scripts.find(each => !tracked.includes(each))
+  if (unknown === undefined) return
+  const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`
+  throw new Refusal(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [
+    fix('Use the name of its vrrp_script in keepalived.conf'),
+  ])
+}
+
+/** Finds options for every call of a check that a service must set itself, such as the VIP of a real server. */
+export function findOverridden(services: readonly PlanService[], { options }: Site): string[] {
+  for (const { name, host, call } of services) {
+    if (call?.check !== 'check_lvs_realserver' && call?.check !== 'check_vip_ping') continue
+    const { check, options: own } = call
+    const [option] =
+      Object.entries(dropSwitchedOff(options[check])).find(
+        ([key, value]) => Object.hasOwn(own, key) && `${own[key]}` !== `${value}`,
+      ) ?? []
+    if (option === undefined) continue
+    return [`options: ${check}: ${option} has no effect, because the service ${name} of ${host} has its own`]
+  }
+  return []
+}
+
+function attempt(refuse: () => void, about?: Omit<Mismatch, 'refusal'>): Mismatch[] {
+  try {
+    refuse()
+    return []
+  } catch (error) {
+    if (error instanceof Refusal) return [{ ...about, refusal: error }]
+    throw error
+  }
+}

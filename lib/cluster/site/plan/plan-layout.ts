@@ -1,0 +1,162 @@
+import { proxyOptions } from '../../../checks/vip-service/options.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { formatService } from '../../../core/service.ts'
+import type {
+  DescribedChecker,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '../../../parsers/keepalived/configuration.ts'
+import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { hideInChecker } from '../../../parsers/keepalived/without-secrets.ts'
+import { findInstance } from '../../wire/floating.ts'
+import type {
+  ConfiguredInstance,
+  FloatingAddress,
+  HealthCheck,
+  Layout,
+  PageRequest,
+  VirtualService,
+} from '../../wire/layout.ts'
+import { keyForClients } from './address-index.ts'
+import type { Call } from '../options/call.ts'
+import { type DirectorSource, listFloating, vipsOf } from '../file/directors.ts'
+import { listConfiguredInstances, listServices } from './layout.ts'
+import type { Plan, PlanHost } from './plan.ts'
+import { isQuestion, keyOfCall, usesUdp } from './questions.ts'
+import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+import { findHostName } from './virtual-services.ts'
+
+/** People know a VIP by its address, and also a real server that has no name in the site file. */
+export function nameOf({ kind, name, address }: PlanHost): string {
+  return kind === 'VIP' || name.endsWith(`-rs-${address}`) ? address : name
+}
+
+export function describeCluster(plan: Plan, sources: readonly DirectorSource[], site: Site): Layout {
+  const {
+    director = [],
+    'real server': realServers = [],
+    VIP: vips = [],
+  } = Object.groupBy(plan.hosts, ({ kind }) => kind)
+  const models = sources.map(({ model }) => model)
+  const balanced = listServices(models).map(service => {
+    const given = service.vip === undefined ? site.services[toSiteKey(service.key)] : undefined
+    if (given === undefined) return service
+    const mark = { ...service, vip: given.address, port: given.port }
+    return usesUdp(given) ? { ...mark, isUdpMark: true as const } : mark
+  })
+  const configured = new Set(models.flatMap(model => model.instances.flatMap(vipsOf)))
+  const floating = listFloating(site).filter(({ address }) => !configured.has(address))
+  return {
+    name: plan.cluster,
+    directors: director.map(({ name, addresses }) => ({ name, addresses })),
+    realServers: realServers.map(host => ({
+      name: nameOf(host),
+      addresses: host.addresses,
+      isBehindNat: host.parents.length > 0 || undefined,
+      ...(host.isRedundant && { isUnreachable: true as const }),
+    })),
+    vips: vips.map(({ address }) => address),
+    services: addRequests([...balanced, ...listPrograms(plan, balanced)], models, plan),
+    instances: models.flatMap(model => addFloating(listConfiguredInstances(model), floating)),
+    ...(floating.length > 0 && { floating }),
+  }
+}
+
+/** A floating address depends on all that its instance depends on. */
+function addFloating(
+  instances: readonly ConfiguredInstance[],
+  floating: readonly FloatingAddress[],
+): ConfiguredInstance[] {
+  return instances.map(instance => {
+    const own = floating.filter(each => findInstance(each, instances) === instance)
+    return { ...instance, vips: [...instance.vips, ...own.map(({ address }) => address)] }
+  })
+}
+
+/** Services without a virtual server, such as HAProxy on the directors. */
+function listPrograms(plan: Plan, balanced: readonly VirtualService[]): VirtualService[] {
+  const known = new Set(balanced.map(keyForClients))
+  return [...indexCalls(plan).keys().map(toSiteKey), ...Object.keys(plan.unasked)].flatMap(name => {
+    const { host: vip = '', port, protocol = 'TCP' } = parseSiteKey(name) ?? {}
+    const key = `${protocol} ${formatEndpoint(vip, port)}`
+    return port === undefined || known.has(key) ? [] : { key, vip, port, servers: [] }
+  })
+}
+
+/** The call that asks each service through its VIP, by the key that clients know. */
+export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
+  const addresses = new Map(hosts.map(({ name, address }) => [name, address]))
+  return new Map(
+    services.flatMap(({ host, call }) =>
+      call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
+    ),
+  )
+}
+
+/** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
+function addRequests(
+  services: readonly VirtualService[],
+  models: readonly DescribedModel[],
+  plan: Plan,
+): VirtualService[] {
+  const [blocks, calls] = [indexBlocks(models), indexCalls(plan)]
+  const described = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
+  return services.map(service => {
+    const call = calls.get(keyForClients(service))
+    const unasked = plan.unasked[toSiteKey(service.key)]
+    if (call === undefined) return unasked === undefined ? service : { ...service, unasked }
+    const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
+    const servers = service.servers.map(server => {
+      const [checks, ...others] = all.map(each => each.get(server.address))
+      const isCommon = others.every(each => JSON.stringify(each) === JSON.stringify(checks))
+      return isCommon ? { ...server, checks } : server
+    })
+    if (isQuestion(call)) return { ...service, servers, question: describeQuestion(call) }
+    const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
+    const request = service.scheduler === undefined ? undefined : describeCall(call)
+    const onlyConnects = (call.mode === 'tcp' && !(call.options.expect ?? call.options.protocol)) || undefined
+    return { ...service, servers, request, sendsProxyHeader, ...(onlyConnects && { onlyConnects }) }
+  })
+}
+
+/** The plan has refused a cluster with too many services. */
+function indexBlocks(models: readonly DescribedModel[]): Map<string, DescribedVirtualServer[]> {
+  const blocks = new Map<string, DescribedVirtualServer[]>()
+  for (const block of models.flatMap(({ virtualServers }) => virtualServers))
+    for (const service of servicesOf(block)) blocks.getOrInsert(formatService(service), []).push(block)
+  return blocks
+}
+
+/** By address. A host that a virtual server uses on two ports has no entry. */
+function listChecks({ realServers }: DescribedVirtualServer): Map<string, readonly HealthCheck[]> {
+  const hosts = [...Map.groupBy(realServers, ({ address }) => address)]
+  return new Map(
+    hosts.flatMap(([address, [only, ...others]]) =>
+      only === undefined || others.length > 0 ? [] : [[address, only.checkers.map(describeCheck)]],
+    ),
+  )
+}
+
+function describeCheck(checker: DescribedChecker): HealthCheck {
+  const { type, address, port, timeout, subject, virtualHost, pageCount, comparesPage } =
+    hideInChecker(checker)
+  const check = { type, address, port, timeout }
+  if (subject === undefined || pageCount !== 1) return check
+  const path: string = subject.replace(/\?$/, '')
+  const page = { isTls: type === 'SSL_GET', path, host: findHostName(virtualHost) }
+  return { ...check, page, comparesPage }
+}
+
+function describeQuestion({ mode, options }: Call): VirtualService['question'] {
+  if (mode === 'dns') return 'dns'
+  return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
+}
+
+/** The query may contain a token. */
+function describeCall({ mode, options: { url = '/', hostname, ssl } }: Call): PageRequest | undefined {
+  if (mode === 'tcp') return undefined
+  const path = String(url).replace(/[?#;&\s\\].*/s, '')
+  const host = typeof hostname === 'string' ? findHostName(hostname) : undefined
+  return { isTls: ssl !== undefined, path, host }
+}

@@ -1,0 +1,176 @@
+/** What to ask a name server or another UDP service. A connection alone shows nothing about them. */
+
+import { queryName, recordType } from '../../../checks/vip-service/dns/option-types.ts'
+import { httpOptions } from '../../../checks/vip-service/http/options.ts'
+import { serviceOptions } from '../../../checks/vip-service/options.ts'
+import { tcpOptions } from '../../../checks/vip-service/tcp/options.ts'
+import { hexBytes, hexPattern } from '../../../checks/vip-service/udp/option-types.ts'
+import { fix } from '../../../core/action.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import type { PublicQuestion } from '../../../parsers/keepalived/configuration.ts'
+import { findPublicQuestion } from '../../../parsers/keepalived/public-question.ts'
+import type { KnownChecker } from '../../../parsers/keepalived/without-secrets.ts'
+import type { WhyUnasked } from '../../wire/layout.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { lacksQuestions, type VirtualService } from '../file/directors.ts'
+import { Refusal } from '../options/refusal.ts'
+import { parseSiteKey } from '../file/service-key.ts'
+import type { Site, SiteOptions, SiteService } from '../file/site.ts'
+
+type Options = Call['options']
+
+export const whyUnasked: Readonly<Record<WhyUnasked, string>> = {
+  'no question': 'no DNS_CHECK or UDP_CHECK shows what to ask',
+  secret: 'the payload of the UDP_CHECK may contain a password',
+  'older agent': 'the agents of the directors are too old to describe the health check',
+}
+
+/**
+ * The call with --dns or --udp, without its port and its real servers. The site file comes before the health checks.
+ * @param general the options of the site file for every call of this check
+ * @returns undefined if another mode fits, or if the question is unknown
+ */
+export function callQuestion(
+  virtual: VirtualService,
+  { vip, port }: { readonly vip: string; readonly port: number },
+  given: SiteService,
+  general: SiteOptions,
+): Call | undefined {
+  const { service } = virtual
+  if (service.kind === 'address' && service.protocol === 'SCTP') return undefined
+  const isUdp: boolean = service.kind === 'fwmark' ? usesUdp(given) : service.protocol === 'UDP'
+  // If the site file names the mode, a health check on another port helps too.
+  const known: PublicQuestion[] = listQuestions(virtual, given.check === undefined ? port : undefined)
+  const dns = known.find(each => each.kind === 'dns')
+  const udp = known.find(each => each.kind === 'udp')
+  const own: Options = dropSwitchedOff({
+    ...Object.fromEntries(Object.entries(general).filter(([name]) => !needsTcp(name))),
+    hostname: vip,
+    ...given.options,
+  })
+  const check = 'check_vip_service'
+  const mode =
+    given.check ??
+    chooseMode(dropSwitchedOff(given.options), dropSwitchedOff(general), isUdp, dns !== undefined)
+  if (mode === 'dns')
+    return { check, mode, options: { ...spellQuery(dns, own), transport: isUdp ? 'udp' : 'tcp', ...own } }
+  if (mode !== 'udp' || !isUdp) return undefined
+  if (hasPayload(own)) return { check, mode, options: own }
+  return udp && { check, mode, options: { ...spellDatagram(udp, own), ...own } }
+}
+
+/** A TCP service keeps its plain connection if the site file has options for that. */
+function chooseMode(
+  own: Options,
+  general: Options,
+  isUdp: boolean,
+  hasDnsCheck: boolean,
+): SiteService['check'] {
+  if (own.query !== undefined) return 'dns'
+  if (isUdp) return hasDnsCheck && !hasPayload(own) ? 'dns' : 'udp'
+  return hasDnsCheck && !Object.keys({ ...general, ...own }).some(needsTcp) ? 'dns' : undefined
+}
+
+function hasPayload(options: Options): boolean {
+  return (options.send ?? options['send-hex']) !== undefined
+}
+
+/** The option belongs to HTTP or to a plain connection. */
+function needsTcp(name: string): boolean {
+  return (
+    !Object.hasOwn(serviceOptions, name) &&
+    [httpOptions, tcpOptions].some(table => Object.hasOwn(table, name))
+  )
+}
+
+/** @param port that of the VIP. With it, only health checks at the port of the service count */
+function listQuestions({ block }: VirtualService, port?: number): PublicQuestion[] {
+  return block.realServers.flatMap(server =>
+    server.checkers.flatMap((checker: KnownChecker) => {
+      const isElsewhere = port !== undefined && checker.port && checker.port !== (server.port || port)
+      const question = checker.publicQuestion ?? findPublicQuestion(checker.question)
+      return question === undefined || isElsewhere || !isValid(question) ? [] : question
+    }),
+  )
+}
+
+/** keepalived accepts more than the options of the check do. Such a line must not end the monitoring of the cluster. */
+function isValid(question: PublicQuestion): boolean {
+  if (question.kind === 'dns')
+    return queryName.parse(question.name) !== undefined && recordType.parse(question.type) !== undefined
+  if (question.kind === 'secret') return true
+  const { bytes = '', min = 0, max = 0 } = question.reply ?? {}
+  return (
+    hexBytes.parse(question.payload) !== undefined &&
+    (bytes === '' || hexPattern.parse(bytes) !== undefined) &&
+    min <= max
+  )
+}
+
+/** Each name server answers a question about the root, if only with a refusal. */
+function spellQuery(dns: Extract<PublicQuestion, { kind: 'dns' }> | undefined, own: Options): Options {
+  if (own.query !== undefined) return {}
+  const asked: Options = { query: dns?.name ?? '.', type: dns?.type ?? 'SOA' }
+  if ((own.answer ?? own.rcode ?? own['any-answer'] ?? own['expect-nxdomain']) !== undefined) return asked
+  // keepalived accepts each answer without an error, also one without records.
+  return dns === undefined ? { ...asked, 'any-answer': true } : { ...asked, rcode: ['NOERROR'] }
+}
+
+function spellDatagram({ payload, reply }: Extract<PublicQuestion, { kind: 'udp' }>, own: Options): Options {
+  const sent: Options = { 'send-hex': payload }
+  if ((own.expect ?? own['expect-hex'] ?? own.size ?? own['no-reply-needed']) !== undefined) return sent
+  if (reply === undefined) return { ...sent, 'no-reply-needed': true }
+  const { bytes, min, max } = reply
+  return {
+    ...sent,
+    ...(bytes !== '' && { 'expect-hex': bytes }),
+    ...(max > 0 && { size: `${min}:${max}` }),
+  }
+}
+
+/** For a firewall mark, only the site file knows the protocol. */
+export function usesUdp({ check, options }: SiteService): boolean {
+  return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
+}
+
+export function isQuestion({ check, mode }: Call): boolean {
+  return check === 'check_vip_service' && (mode === 'dns' || mode === 'udp')
+}
+
+export function protocolOf(call: Call): 'TCP' | 'UDP' {
+  return isQuestion(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
+}
+
+/** The service that a call asks, as formatService() writes it. */
+export function keyOfCall(vip: string, call: Call): string {
+  return `${protocolOf(call)} ${formatEndpoint(vip, Number(call.options.port))}`
+}
+
+export function findWhyUnasked(virtual: VirtualService): WhyUnasked {
+  if (lacksQuestions(virtual.block)) return 'older agent'
+  return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
+}
+
+/** A line for the section `services` of the site file. */
+export function suggestQuestion(key: string): string {
+  const settings: string = /:(?:53|0)\/udp$/.test(key)
+    ? 'check: dns, options: { query: example.com }'
+    : 'check: udp, options: { send: ping, expect: pong }'
+  return `${JSON.stringify(key)}: { ${key.endsWith(':0/udp') ? 'port: 53, ' : ''}${settings} }`
+}
+
+/** TCP and UDP on one port are two services, so only the key selects the protocol. */
+export function refuseOtherProtocol({ services }: Site): void {
+  for (const [key, { check, options }] of Object.entries(services)) {
+    const parts = parseSiteKey(key)
+    if (parts?.port === undefined) continue
+    const endpoint: string = formatEndpoint(parts.host, parts.port)
+    const own: string = parts.protocol === undefined ? 'tcp' : 'udp'
+    const asked: string = String(options?.transport ?? (check === 'udp' ? check : own))
+    if (asked !== own)
+      throw new Refusal(
+        `services: ${key} is a ${own.toUpperCase()} service, but its settings ask for ${asked}`,
+        [fix(`Use the key "${endpoint}" for TCP, and "${endpoint}/udp" for UDP`)],
+      )
+  }
+}

@@ -1,0 +1,86 @@
+import { targetsOfModel } from '../../../checks/lvs-realserver/expected/targets.ts'
+import type { Target } from '../../../checks/lvs-realserver/facts.ts'
+import { familyOf } from '../../../core/address.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import { findPrefix } from '../../../simulation/ipvs/gateways.ts'
+import type { Call } from '../options/call.ts'
+import { type Director, serversOf } from '../file/directors.ts'
+
+/** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
+interface RealServerCall {
+  /** `DR 192.0.2.10`, `NAT`: part of the name of the service. */
+  readonly subject: string
+  readonly vips: readonly string[]
+  readonly call: Call
+}
+
+/** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
+export function indexModels(
+  directors: readonly Director[],
+): (addresses: readonly string[]) => DescribedModel[] {
+  const indexes = directors.map(({ model }) => {
+    const places = model.virtualServers.flatMap((block, at) =>
+      serversOf(block).map(({ address }) => ({ address, at })),
+    )
+    return { model, places: Map.groupBy(places, ({ address }) => address) }
+  })
+  return addresses =>
+    indexes.map(({ model, places }) => {
+      const own = new Set(addresses.flatMap(address => places.get(address) ?? []).map(({ at }) => at))
+      const sorted = [...own].toSorted((one, other) => one - other)
+      return { ...model, virtualServers: sorted.flatMap(at => model.virtualServers[at] ?? []) }
+    })
+}
+
+/**
+ * What to check on a real server. Each VIP has a call of its own, because it may serve other ports than the next one.
+ * @param markVips the VIPs that firewall marks stand for
+ */
+export function callsOf(
+  addresses: readonly string[],
+  models: readonly DescribedModel[],
+  markVips: readonly string[],
+): RealServerCall[] {
+  const check = 'check_lvs_realserver'
+  const named = { vips: markVips, ports: [], method: 'DR' } as const
+  const expected = models.map(model => targetsOfModel({ ...model, instances: [] }, new Set(addresses), named))
+  const targets = expected.flatMap(each => each.targets).filter(({ rip }) => rip !== undefined)
+  const vipPorts = new Map(expected.flatMap(each => Object.entries(each.vipPorts ?? {})))
+  const bySubject = Map.groupBy(targets, ({ method, vip }) => (method === 'NAT' ? 'NAT' : `${method} ${vip}`))
+  return [...bySubject].flatMap(([subject, own]) => {
+    const method = own[0]?.method ?? 'DR'
+    const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
+    const vips = unique(own.flatMap(({ vip }) => vip ?? []))
+    const plan = (options: Call['options']): RealServerCall => ({ subject, vips, call: { check, options } })
+    if (method !== 'NAT') return plan({ method, vip: vips, port })
+    // With NAT, the VIPs are not on the real server.
+    if (port.length === 0) return []
+    const gateways = gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models)
+    // A VIP of clients need not be the gateway. The check rules out SNAT by a connection, but only knows its own port.
+    const tcpPort = port.find(each => !each.includes('/'))
+    const isUnprovable = (vip: string) => vipPorts.has(vip) && `${vipPorts.get(vip)}` !== tcpPort
+    const gateway = gateways.every(isUnprovable) ? [] : gateways
+    return plan({ method, vip: firstOfEachFamily(vips), port, gateway })
+  })
+}
+
+/** They stand for the clients, whose answers must find their way back. */
+function firstOfEachFamily(vips: readonly string[]): string[] {
+  return [4, 6].flatMap(family => vips.find(vip => familyOf(vip) === family) ?? [])
+}
+
+/** The VIPs in the network of a real server behind NAT: its default route must lead to one of them. */
+function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]): string[] {
+  const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
+  const near = vips.filter(vip => rips.some(rip => isInSubnet(rip, vip.address, findPrefix(vip))))
+  return unique(near.map(({ address }) => address))
+}
+
+function formatPort({ protocol, port }: NonNullable<Target['service']>): string {
+  return protocol === 'TCP' ? `${port}` : `${port}/${protocol.toLowerCase()}`
+}
+
+function unique(items: readonly string[]): string[] {
+  return [...new Set(items)]
+}

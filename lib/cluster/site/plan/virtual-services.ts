@@ -1,0 +1,180 @@
+import { isOfLoopback, parseAddress } from '../../../core/address.ts'
+import { formatEndpoint, parseEndpoint } from '../../../core/endpoint.ts'
+import { protocols } from '../../../parsers/exchange/standing.ts'
+import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
+import { hideInChecker, type KnownChecker } from '../../../parsers/keepalived/without-secrets.ts'
+import { mayBePlainHttp } from '../../../probe/net/usual-ports.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import type { VirtualService } from '../file/directors.ts'
+import { callQuestion } from './questions.ts'
+import type { SiteOptions, SiteService } from '../file/site.ts'
+
+/** `expect` replaces the rule that each status below 400 is valid. */
+const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]
+
+export interface VipEndpoint {
+  readonly vip: string
+  readonly port: number
+}
+
+/** Where clients connect to. undefined if only the directors know: for a firewall mark, or a VIP with every port. */
+export function endpointOf({ service }: VirtualService, given: SiteService = {}): VipEndpoint | undefined {
+  const vip = service.kind === 'address' ? service.address : given.address
+  const port = service.kind === 'address' && service.port > 0 ? service.port : given.port
+  return vip === undefined || port === undefined ? undefined : { vip, port }
+}
+
+/**
+ * The call of check_vip_service that does what the health checks of the directors do, but from outside.
+ * @param general the options of the site file for every call of this check
+ * @returns undefined if the service does not use TCP, and nobody knows what to ask it
+ */
+export function callService(
+  service: VirtualService,
+  endpoint: VipEndpoint,
+  given: SiteService = {},
+  general: SiteOptions = {},
+): Call | undefined {
+  const asking = callQuestion(service, endpoint, given, general)
+  if (asking !== undefined)
+    return { ...asking, options: { ...chooseTargets(service, endpoint, given), ...asking.options } }
+  const isTcp: boolean = service.service.kind === 'fwmark' || service.block.protocol === 'TCP'
+  return isTcp && given.check !== 'udp' ? callOverTcp(service, endpoint, given, general) : undefined
+}
+
+/** The options for the VIP and its real servers, whatever the protocol is. */
+function chooseTargets(
+  { block, isLocal }: VirtualService,
+  { vip, port }: VipEndpoint,
+  given: SiteService,
+): Call['options'] {
+  const { realServers, persistence } = block
+  // Only a director reaches a real server on its own loopback. With a VIP there, this host is that director.
+  const others = realServers.filter(({ address }) => isOfLoopback(vip) || !isOfLoopback(address))
+  const asksDirectly = given['ask-real-servers'] ?? areReachable(others)
+  return {
+    port: `${port}`,
+    // Two for each real server. With persistence, all connections of a client lead to the same one.
+    connections: `${persistence === undefined ? Math.min(20, Math.max(1, 2 * realServers.length)) : 1}`,
+    ...(asksDirectly && others.length > 0
+      ? { realserver: others.map(server => formatEndpoint(server.address, server.port ?? port)) }
+      : {}),
+    ...(isLocal && { 'on-directors': true as const }),
+  }
+}
+
+/** The call that asks for a page, begins a session, or only connects. */
+export function callOverTcp(
+  service: VirtualService,
+  endpoint: VipEndpoint,
+  given: SiteService = {},
+  general: SiteOptions = {},
+): Call {
+  const { block } = service
+  const { vip, port } = endpoint
+  const { realServers } = block
+  const checkers = realServers.flatMap(server => server.checkers)
+  const has = (type: string) => checkers.some(checker => checker.type === type)
+  const usual = realServers.length > 0 ? 'tcp' : port === 80 ? 'http' : port === 443 ? 'https' : 'tcp'
+  // A database or a service with TLS may have a page for its health check on another port.
+  const isPlainWeb: boolean = has('HTTP_GET') && (mayBePlainHttp(port) || asksForPage(service, port))
+  const how = given.check ?? (has('SSL_GET') ? 'https' : isPlainWeb ? 'http' : usual)
+  const options = chooseTargets(service, endpoint, given)
+  const check = 'check_vip_service'
+  const protocol = protocols.find(each => each === how)
+  // With TCP alone, hostname is the address, and not a name that the request contains.
+  if (how === 'tcp' || protocol !== undefined)
+    return {
+      check,
+      mode: 'tcp',
+      options: dropSwitchedOff({
+        ...options,
+        ...general,
+        hostname: vip,
+        ...(protocol && { protocol }),
+        ...given.options,
+      }),
+    }
+  // The query may contain a token, and everybody can read the generated files and the command lines.
+  const url = findPath(block)?.replace(/[?#;].*/s, '')
+  const hostname = checkers.map(each => each.virtualHost).find(each => findHostName(each) !== undefined)
+  const own: SiteOptions = {
+    ...(hostname === undefined ? {} : { hostname }),
+    ...general,
+    ...given.options,
+  }
+  const isNamed = own.hostname !== undefined || own['server-name'] !== undefined
+  return {
+    check,
+    options: dropSwitchedOff({
+      'IP-address': vip,
+      ...options,
+      ...((how === 'https' || how === 'kubernetes') && own.ssl !== false ? tlsOptions(isNamed) : {}),
+      ...(url === undefined ? {} : { url }),
+      ...acceptErrors(block, own),
+      ...(how === 'kubernetes' && askForReadiness(own)),
+      ...own,
+    }),
+  }
+}
+
+/** An API server may refuse all strangers. Without credentials, its 401 is not a fault. */
+function askForReadiness(own: SiteOptions): Call['options'] {
+  const hasLogin: boolean = ['bearer-file', 'bearer-env', 'client-cert'].some(name => name in own)
+  return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
+}
+
+/** A status that the health check expects for the same page is not an error. */
+function acceptErrors(block: VirtualService['block'], own: SiteOptions): Call['options'] {
+  const checker: KnownChecker | undefined = findPageCheck(block)
+  const errors: readonly number[] = (checker && hideInChecker(checker).acceptedErrors) ?? []
+  if (errors.length === 0 || own.url !== undefined || own.onredirect !== undefined) return {}
+  return { expect: [...errors, ...usualStatuses].join() }
+}
+
+/** Whether a health check asks the port of the service for a page. A database may have its page on another port. */
+export function asksForPage({ block }: VirtualService, usual: number): boolean {
+  return block.realServers.some(({ port = usual, checkers }) =>
+    checkers.some(each => /^(?:HTTP|SSL)_GET$/.test(each.type) && (each.port ?? port) === port),
+  )
+}
+
+/** The first page that the health checks ask for. */
+export function findPath(block: VirtualService['block']): string | undefined {
+  return findPageCheck(block)?.subject
+}
+
+function findPageCheck({ realServers }: VirtualService['block']): KnownChecker | undefined {
+  const checkers = realServers.flatMap(server => server.checkers)
+  return checkers.find(({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'))
+}
+
+/** The name in a Host header. undefined if it is not a name that a certificate can have. */
+export function findHostName(header: string | undefined): string | undefined {
+  const host = header === undefined ? undefined : parseEndpoint(header)?.host
+  return host === undefined || parseAddress(host) !== undefined ? undefined : host.toLowerCase()
+}
+
+/**
+ * Watches the certificates of the VIP and of each real server. Their issuers renew them a month before they expire, or
+ * when a third of their time is left. Health checks accept every certificate: without a name, this check does so too.
+ */
+function tlsOptions(isNamed: boolean): Call['options'] {
+  const watch = { ssl: true, certificate: '14,7', 'continue-after-certificate': true } as const
+  return isNamed ? watch : { ...watch, 'no-verify': true }
+}
+
+/**
+ * Whether the monitoring host can check each real server directly. With NAT, they are in a network behind the directors.
+ * If a health check uses another address or port, the service may not be available at its own.
+ */
+function areReachable(servers: readonly DescribedRealServer[]): boolean {
+  return (
+    servers.length <= 32 &&
+    servers.every(
+      ({ method, address, port, checkers }) =>
+        method !== 'NAT' &&
+        checkers.every(each => (each.address ?? address) === address && (each.port ?? port) === port),
+    )
+  )
+}
