@@ -139,6 +139,16 @@ test.each([
   expect(entrance?.gaps[0]?.reason).toMatch(reason)
 })
 
+test('a port that only a condition opens is named, and the others are known', () => {
+  const { entrances } = parseHaproxyConfig(
+    'listen f\n bind :80\n.if defined(TLS)\n bind :443\n.endif\n server a x:1',
+  )
+  expect(entrances.map(({ ports, websites, gaps }) => [ports[0], websites.length, gaps[0]?.reason])).toEqual([
+    [80, 1, undefined],
+    [443, 0, expect.stringContaining('environment')],
+  ])
+})
+
 test('nginx keeps pools with the same name apart, and an error_page only helps its own location', () => {
   const text = `http { upstream app { server a:80; } server {
     location / { proxy_pass http://app; error_page 502 = @other; }

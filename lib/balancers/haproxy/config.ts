@@ -178,11 +178,24 @@ function toTarget(written: string): string {
 
 function readEntrances(section: Section, targets: Targets): Entrance[] {
   const ways = new Map<string, Way>()
-  return listBinds(section).flatMap(({ address, options }) => {
+  const doubtful: Way = {
+    websites: [],
+    forAcme: [],
+    gaps: [
+      {
+        subject: `the websites of ${section.name}`,
+        reason: 'the environment of HAProxy decides about its ports',
+      },
+    ],
+  }
+  const conditional = listBinds({ ...section, lines: select(section.lines, '.if') })
+  return [...listBinds(section), ...conditional].flatMap(line => {
+    const { address, options } = line
     const listening = /^(?:quic|udp|abns|fd|sockpair|unix)|^\//.test(address)
       ? undefined
       : parseListening(address.replace(/^\w+@/, ''))
     if (listening === undefined) return []
+    if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
     const way: Way = ways.getOrInsertComputed(JSON.stringify(bind), () => followRules(section, bind, targets))
     return { name: section.name, ...listening, ...way }

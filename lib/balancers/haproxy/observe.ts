@@ -1,8 +1,8 @@
 /** Finds the state of each server of HAProxy. The first source that shows it counts: the statistics, the log, a connection. */
 import { fix, look } from '../../core/action.ts'
+import { isOfLoopback } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { limits } from '../../core/limits.ts'
-import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
@@ -84,7 +84,7 @@ async function readStatistics(
 ): Promise<HaproxyState | undefined> {
   const places = [
     ...statistics.filter(({ address }) => address.startsWith('/')),
-    ...statistics.filter(({ address }) => isLoopbackAddress(parseEndpoint(address)?.host ?? '')),
+    ...statistics.filter(({ address }) => isOfLoopback(parseEndpoint(address)?.host ?? '')),
   ]
   for (const place of places.slice(0, 4)) {
     const text = await probes.statistics(place, withinSeconds(1.5, deadline))

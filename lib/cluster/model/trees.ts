@@ -10,9 +10,8 @@ import {
   splitAddress,
   type Tree,
 } from '../../balancers/tree.ts'
-import { parseAddress } from '../../core/address.ts'
+import { isOfLoopback, parseAddress } from '../../core/address.ts'
 import type { Observed } from '../../core/observed.ts'
-import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report, View } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
@@ -62,7 +61,7 @@ function indexHosts(
   const owners = Map.groupBy(claims, ({ address }) => address)
   return (address, director) => {
     const { host } = splitAddress(address)
-    if (host === undefined || host === 'localhost' || isLoopbackAddress(host)) return director
+    if (host === undefined || host === 'localhost' || isOfLoopback(host)) return director
     const same =
       owners.get(host) ?? (parseAddress(host) === undefined ? owners.get(host.split('.')[0]) : undefined)
     return (same?.find(({ name }) => name === director) ?? same?.[0])?.name ?? hosts.get(host) ?? host

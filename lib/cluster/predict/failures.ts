@@ -1,9 +1,8 @@
 /** Unplanned failures. */
 
 import { elsewhere } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
+import { familyOf, isOfLoopback } from '../../core/address.ts'
 import { joinWords } from '../../core/text.ts'
-import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -95,7 +94,7 @@ function judgeLostLink({ host, tracker }: Failure, rest: Cluster): Problem[] {
   if (subject === undefined) return []
   const own = rest
     .findDirector(host)
-    ?.description?.addresses.filter(each => familyOf(each) === 4 && !isLoopbackAddress(each))
+    ?.description?.addresses.filter(each => familyOf(each) === 4 && !isOfLoopback(each))
   const concerns = predictServerFailure(rest, subject).concerns.filter(({ rule }) => rule !== 'table-unknown')
   if (own?.length === 1) return concerns
   return concerns.flatMap(({ state, text, because, about }) =>

@@ -19,10 +19,6 @@ export function isWildcard({ address }: Pick<Socket, 'address'>): boolean {
   return address === '0.0.0.0' || address === '::'
 }
 
-export function isLoopbackAddress(address: string): boolean {
-  return address === '::1' || address.startsWith('127.')
-}
-
 /** Does the socket accept packets for this address and port? `perhaps`: an IPv6 socket may accept IPv4. */
 export function servesAddress(
   socket: Socket,

@@ -7,7 +7,11 @@ import { softerCases } from '../softer-cases.ts'
 export const daemonRules = {
   'keepalived-not-running': {
     state: 'CRITICAL',
-    values: declareValues<{ ending?: 'stopped' | 'unclean'; seconds?: number; pidFile?: string }>(),
+    values: declareValues<{
+      ending?: 'stopped' | 'unclean' | 'unknown'
+      seconds?: number
+      pidFile?: string
+    }>(),
     shows: 'keepalived',
     traits: ['absence', 'cannot take over'],
     when: 'keepalived is not running: neither its pid files nor the processes of this host show it',

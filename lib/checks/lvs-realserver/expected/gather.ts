@@ -2,7 +2,6 @@ import { fix } from '../../../core/action.ts'
 import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
-import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../../parsers/keepalived/services.ts'
@@ -97,7 +96,7 @@ export function findMarkVips(
     .flatMap(each => (isLoopback(each) || each.flags.includes('NOARP') ? each.addresses : []))
     .some(
       ({ address, scope }) =>
-        scope !== 'link' && !isLoopbackAddress(address) && !targets.some(({ vip }) => vip === address),
+        scope !== 'link' && !isOfLoopback(address) && !targets.some(({ vip }) => vip === address),
     )
   return candidates.length === 1 && !hasOtherVip ? { vips: candidates, others: [] } : undefined
 }

@@ -1,4 +1,5 @@
-import { isLoopbackAddress, isWildcard } from '../../../parsers/host/socket.ts'
+import { isOfLoopback } from '../../../core/address.ts'
+import { isWildcard } from '../../../parsers/host/socket.ts'
 import { findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import type { LocalFacts, OwnVip, Target } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
@@ -64,7 +65,7 @@ function findState(
   if (forwarded.has(target)) return 'forwarded'
   if (isOpen) return 'hidden'
   if (role === 'unknown') return 'unknown'
-  if (role !== 'holder' && port.port === 53 && !openOn.every(isLoopbackAddress)) return 'name server'
+  if (role !== 'holder' && port.port === 53 && !openOn.every(isOfLoopback)) return 'name server'
   return role === 'standby with a script' ? 'not started' : 'closed'
 }
 

@@ -1,6 +1,7 @@
+import { isOfLoopback } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import { isLoopbackAddress, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
+import { type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { noteGap } from '../../../probe/gaps.ts'
 import { findIdleUnits } from '../../../probe/host/idle-units.ts'
@@ -142,7 +143,7 @@ function findInvisible(
   const { method, vip, rip, redirect } = target
   const { service } = socketPlaceOf(target)
   const host = redirect?.address ?? (method !== 'NAT' && vip !== undefined && isLocal(vip) ? vip : rip)
-  if (service?.protocol !== 'TCP' || host === undefined || isLoopbackAddress(host)) return undefined
+  if (service?.protocol !== 'TCP' || host === undefined || isOfLoopback(host)) return undefined
   const isVisible = sockets.some(each => servesAddress(each, { ...service, address: host }) === 'yes')
   return isVisible && !redirect?.isElsewhere ? undefined : { host, port: service.port }
 }

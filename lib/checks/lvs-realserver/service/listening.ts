@@ -1,5 +1,6 @@
+import { isOfLoopback } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import { isLoopbackAddress, isWildcard, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
+import { isWildcard, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
 
@@ -48,7 +49,7 @@ function findPort(
     return { target, port, isOpen, checksPass: false, openOn: [] }
   }
   const sockets = facts.sockets.filter(each => each.protocol === port.protocol && each.port === port.port)
-  const outward = sockets.filter(each => !isLoopbackAddress(each.address))
+  const outward = sockets.filter(each => !isOfLoopback(each.address))
   const isOpenAt = (at: string) => {
     const answer = facts.asked[formatEndpoint(at, port.port)]
     if (answer === 'answers') return true

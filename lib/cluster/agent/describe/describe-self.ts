@@ -4,9 +4,9 @@ import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-direct
 import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
 import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
 import { fix, look } from '../../../core/action.ts'
+import { isOfLoopback } from '../../../core/address.ts'
 import { quoteWord, splitWords } from '../../../core/shell-word.ts'
 import { networkOf } from '../../../core/subnet.ts'
-import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
 import { filesOf, readFiles } from '../../../parsers/keepalived/read-config.ts'
@@ -82,7 +82,7 @@ export async function describeSelf(
   const interfaces =
     devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
   const proxied: number[] = await listProxiedPorts(probes, deadline)
-  const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
+  const isPublic = (address: string) => !isOfLoopback(address) && !address.startsWith('fe80:')
   return success({
     file,
     configId: location.value.configId,

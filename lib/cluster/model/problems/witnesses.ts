@@ -2,11 +2,11 @@
 
 import { isUsable, type Server } from '../../../balancers/tree.ts'
 import { type Action, look } from '../../../core/action.ts'
+import { isOfLoopback } from '../../../core/address.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
 
@@ -62,7 +62,7 @@ function compareDirectors(statement: Statement, { directors, trees, findDirector
   const there: Server | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
   const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
   // Each director has its own loopback.
-  if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))
+  if (here === undefined || there === undefined || target === 'localhost' || isOfLoopback(target))
     return {
       ...statement,
       text: say`${statement.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,

@@ -1,6 +1,6 @@
-import { familyOf } from '../../../core/address.ts'
+import { familyOf, isOfLoopback } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import { isLoopbackAddress, isWildcard } from '../../../parsers/host/socket.ts'
+import { isWildcard } from '../../../parsers/host/socket.ts'
 
 /** A TCP socket of a director. */
 interface Listener {
@@ -65,7 +65,7 @@ export function listBoundServices(
   proxied: readonly number[] = [],
 ): string[] {
   const isOwn = ({ address }: Listener): boolean =>
-    !vips.includes(address) && !isWildcard({ address }) && !isLoopbackAddress(address)
+    !vips.includes(address) && !isWildcard({ address }) && !isOfLoopback(address)
   const unsure: ReadonlySet<number> = new Set([53, ...listeners.filter(isOwn).map(({ port }) => port)])
   return listLocalPorts(vips, new Set(), listeners).flatMap(({ vip, port, isBound }) =>
     (isBound ? mayServeClients(port) && !unsure.has(port) : proxied.includes(port))

@@ -41,8 +41,10 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
     }
     const names: string = listTargets(targets)
     if (pools.length > 0) {
-      const brief: string = `${effect} the ${plural(pools.length, 'pool', 'pools')} ${joinWords(pools, 2)}`
-      return { state, text: `${brief} of ${names}`, brief }
+      const part: string = `the ${plural(pools.length, 'pool', 'pools')} ${joinWords(pools, 2)}`
+      // The sentence about the cause names the pools.
+      const brief: string = effect.replace(/^Clients/, 'Some clients').replace(/ \w+$/, '')
+      return { state, text: `${effect} ${part} of ${names}`, brief }
     }
     const isLong: boolean = targets.length > 1 && names.length > shortList
     return {

@@ -5,7 +5,7 @@ import type { Failure, FailureKind } from '../../outcome.ts'
  * Failures that their kind does not describe well enough. `silent`: the server does not react at all. `closed-port`: it refuses
  * the connection. `page`: the text begins with the path of a page. `no-host`, `several-hosts`, `misdelivered`: according to ARP.
  */
-export type Cause =
+export type FailureCause =
   | NonNullable<Failure['cause']>
   | 'silent'
   | 'no-ping'
@@ -27,7 +27,7 @@ export type Verdict =
       readonly result: 'failed'
       /** `answer`: the server answers, but not as expected. */
       readonly kind: FailureKind | 'answer'
-      readonly cause?: Cause
+      readonly cause?: FailureCause
       /** `/health answers 404`, `connection refused` */
       readonly text: string
       readonly expected?: string

@@ -3,7 +3,7 @@ import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { formatService } from '../../../../core/service.ts'
 import { count, plural } from '../../../../core/text.ts'
-import { type Cause, type FailedVerdict, isProven } from '../../../../probe/host/health/verdict.ts'
+import { type FailedVerdict, type FailureCause, isProven } from '../../../../probe/host/health/verdict.ts'
 import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import { type HealthFact, hasOtherRole } from '../../facts.ts'
 import { nameServers } from '../../names.ts'
@@ -98,7 +98,7 @@ export function findCommonReason(pairs: readonly ServerPair[]): FailureReason | 
   return same?.length === pairs.length ? reason : undefined
 }
 
-const prepositions: Readonly<Partial<Record<Cause, string>>> = {
+const prepositions: Readonly<Partial<Record<FailureCause, string>>> = {
   silent: 'from',
   'no-ping': 'from',
   'closed-port': 'by',

@@ -1,13 +1,13 @@
 import { describeDefect, locateDefect } from '../../../../balancers/defect.ts'
 import { isUsable, type Pool, type Server } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
+import { isOfLoopback } from '../../../../core/address.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import type { About } from '../../../../core/finding.ts'
 import { shortenKey } from '../../../../core/service.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural } from '../../../../core/text.ts'
-import { isLoopbackAddress } from '../../../../parsers/host/socket.ts'
 import { isBlocked, unblock } from '../../../blocked-host.ts'
 
 export function listNames(servers: readonly Server[]): string[] {
@@ -50,7 +50,7 @@ export function adviseOnDefect(
   const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
   const hosts: string[] = [...new Set(alike.flatMap(each => (each.port === port && each.host) || []))]
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
-  const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
+  const isHere: boolean = host === '' || host === 'localhost' || isOfLoopback(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
   const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
   const failure = locateDefect(defect?.kind ?? 'check fails')

@@ -1,9 +1,8 @@
-import { familyOf, parseAddress } from '../../../../core/address.ts'
+import { familyOf, isOfLoopback, parseAddress } from '../../../../core/address.ts'
 import { findDoubt } from '../../../../parsers/firewall/doubt.ts'
 import { findTranslation, follow, followMark, type Stop } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { isLoopbackAddress } from '../../../../parsers/host/socket.ts'
 import { type Noting, noteGap } from '../../../../probe/gaps.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import { nameChain, nameRule } from '../../../packet-filter/words.ts'
@@ -77,8 +76,7 @@ function readDestination(stop: Stop, packet: Packet, host: Links): Redirect {
     /^(?:\[(.+)\]|([\d.]*)(?:-[\d.]+)?)(?::(\d+)(?:-\d+)?)?$/.exec(to) ?? []
   const named = six ?? four ?? to
   const address = named === '' ? packet.address : parseAddress(named)?.text
-  const isOwn =
-    address === undefined || isLoopbackAddress(address) || all.some(each => hasAddress(each, address))
+  const isOwn = address === undefined || isOfLoopback(address) || all.some(each => hasAddress(each, address))
   return {
     chain,
     address,

@@ -1,4 +1,5 @@
-import { isLoopbackAddress, type Socket, servesAddress } from '../../../../parsers/host/socket.ts'
+import { isOfLoopback } from '../../../../core/address.ts'
+import { type Socket, servesAddress } from '../../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteGap } from '../../../../probe/gaps.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
@@ -131,7 +132,7 @@ function guessSocket(
   sockets: readonly Socket[],
   targets: readonly Target[],
 ): { readonly socket?: Socket; readonly isUsual: boolean } {
-  const open = sockets.filter(each => each.protocol === service?.protocol && !isLoopbackAddress(each.address))
+  const open = sockets.filter(each => each.protocol === service?.protocol && !isOfLoopback(each.address))
   const named = open.find(({ port }) => port === service?.port) ?? open.find(({ port }) => port === checkPort)
   // A health check on another port shows where the service is, even if it has stopped.
   if (named !== undefined || checkPort !== undefined) return { socket: named, isUsual: named !== undefined }
