@@ -1,6 +1,10 @@
 import { makeCluster } from '../lib/cluster/model/cluster.ts'
 import { failoverRules } from '../lib/cluster/rules/failover.ts'
-import { failoverIdle, failoverOptions, validateFailover } from '../lib/cluster/site/options/failover-options.ts'
+import {
+  failoverIdle,
+  failoverOptions,
+  validateFailover,
+} from '../lib/cluster/site/options/failover-options.ts'
 import { judgeFailover } from '../lib/cluster/tell/failover-check.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'

@@ -6,8 +6,8 @@ import { defaultsOf } from '../runtime/cli/parse.ts'
 import type { Context, Loaders } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
-import { emptyLayout } from './site/plan/layout.ts'
 import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
+import { emptyLayout } from './site/plan/layout.ts'
 import type { Look } from './wire/look.ts'
 
 /** Runs all checks of a cluster, or those of this host. */

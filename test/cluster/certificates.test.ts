@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { recallCertificates } from '../../lib/cluster/recall-certificates.ts'
-import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { ClusterOptions } from '../../lib/cluster/site/options/options.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'

@@ -1,7 +1,7 @@
 import { chmodSync, writeFileSync } from 'node:fs'
+import type { Site } from '../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Plan } from '../../lib/cluster/site/plan/plan.ts'
-import type { Site } from '../../lib/cluster/site/file/site.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import type { Host } from '../support/hosts/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../support/lan.ts'

@@ -2,13 +2,18 @@ import { resolve } from 'node:path'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { override } from '../../core/finding.ts'
 import { summarize } from '../agent/summarize.ts'
-import { type Director, type DirectorSource, hasOnlyCopies, listVirtualServices } from '../site/file/directors.ts'
-import { listBoundPorts } from '../site/plan/local-calls.ts'
-import type { Plan } from '../site/plan/plan.ts'
+import {
+  type Director,
+  type DirectorSource,
+  hasOnlyCopies,
+  listVirtualServices,
+} from '../site/file/directors.ts'
 import { findOutdated } from '../site/file/read-copy.ts'
 import { formatSiteKey } from '../site/file/service-key.ts'
 import type { Site } from '../site/file/site.ts'
 import { listStates } from '../site/file/site-options.ts'
+import { listBoundPorts } from '../site/plan/local-calls.ts'
+import type { Plan } from '../site/plan/plan.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Lapse } from '../wire/lapse.ts'
 import type { AskedCluster, Asking } from './agents.ts'

@@ -5,9 +5,9 @@ import { pause, waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { CommandOutcome } from '../../probe/programs/command.ts'
 import { Turns } from '../../probe/turns.ts'
-import { joinCall } from '../site/options/agent-commands.ts'
 import type { Site } from '../site/file/site.ts'
 import { acceptsSetup, findSshUser, locateHostKeys, setupKey, setupUser } from '../site/file/ssh-login.ts'
+import { joinCall } from '../site/options/agent-commands.ts'
 import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
 /** How this user logs in to one host. */

@@ -1,10 +1,10 @@
 /** The entries for name servers and other UDP services. */
 
 import { type Context, runCheck } from '../../cluster/agent/run-check.ts'
-import { type Call, wordsOf } from '../../cluster/site/options/call.ts'
 import type { VirtualService } from '../../cluster/site/file/directors.ts'
-import { findWhyUnasked, isQuestion, whyUnasked } from '../../cluster/site/plan/questions.ts'
 import type { SiteService } from '../../cluster/site/file/site.ts'
+import { type Call, wordsOf } from '../../cluster/site/options/call.ts'
+import { findWhyUnasked, isQuestion, whyUnasked } from '../../cluster/site/plan/questions.ts'
 import { callService, endpointOf } from '../../cluster/site/plan/virtual-services.ts'
 import type { SentProblem } from '../../cluster/wire/answer.ts'
 import type { FoundService } from './entry.ts'

@@ -1,7 +1,7 @@
 /** Settings that releases have read differently. The files that exist decide. Otherwise a note shows what applies. */
 
-import type { Plan } from '../../cluster/site/plan/plan.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
+import type { Plan } from '../../cluster/site/plan/plan.ts'
 import type { Format } from './files.ts'
 import type { Earlier } from './publish/earlier.ts'
 

@@ -1,6 +1,6 @@
 import { findCalls, readNrpe } from '../../cluster/agent/nrpe-calls.ts'
-import { firewallReaders } from '../../cluster/site/plan/firewall.ts'
 import { setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { firewallReaders } from '../../cluster/site/plan/firewall.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'

@@ -2,10 +2,10 @@
 
 import { chooseSource } from '../../../lib/cluster/look/choose-source.ts'
 import { undescribed } from '../../../lib/cluster/site/file/directors.ts'
+import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
-import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import type { DirectorSource } from '../../../lib/cluster/site/file/directors.ts'
+import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import type { Plan } from '../../../lib/cluster/site/plan/plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'

@@ -7,15 +7,15 @@ import { joinWords, quote } from '../../../core/text.ts'
 import { guessHost, hidePassword, parseTypedHost, type TypedHost } from '../../../core/typed-host.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import type { DirectorsOptions } from '../options/directors-options.ts'
+import { quotePath, Refusal } from '../options/refusal.ts'
+import { isFile, isKeepalivedConfig, isSiteFile, locateCopy, siteEnding } from '../options/typed-words.ts'
+import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
-import { quotePath, Refusal } from '../options/refusal.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
 import { siteFolder } from './site-folder.ts'
 import { addSiteOptions } from './site-options.ts'
-import { isFile, isKeepalivedConfig, isSiteFile, locateCopy, siteEnding } from '../options/typed-words.ts'
 
 const siteLimit = 4_000_000
 

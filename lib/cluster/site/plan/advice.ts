@@ -8,11 +8,11 @@ import {
   type VirtualService,
   vipsOf,
 } from '../file/directors.ts'
+import type { Site, SiteService } from '../file/site.ts'
 import { guessAddresses } from './dual-stack.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { Advice } from './plan.ts'
 import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
-import type { Site, SiteService } from '../file/site.ts'
 
 /**
  * Asks for what the site file must say so that the monitoring host can check each service.

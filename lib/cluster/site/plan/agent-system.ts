@@ -1,7 +1,7 @@
 import { type Family, listSystems } from '../../../core/systems.ts'
-import type { Plan } from './plan.ts'
 import type { Site } from '../file/site.ts'
 import { findSshUser, setupUser } from '../file/ssh-login.ts'
+import type { Plan } from './plan.ts'
 
 /** The family of a director or a real server; undefined if the site file does not name it. */
 export function systemOf(host: string, { system, systems }: Site): Family | undefined {

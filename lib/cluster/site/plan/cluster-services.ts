@@ -1,7 +1,7 @@
 import { alarmCount } from '../../wire/memory.ts'
+import type { Site } from '../file/site.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
 import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from './plan.ts'
-import type { Site } from '../file/site.ts'
 
 const names = { clients: 'Clients', redundancy: 'Redundancy' } as const
 

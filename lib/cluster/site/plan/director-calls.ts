@@ -1,8 +1,8 @@
 import type { directorOptions } from '../../../checks/lvs-director/options.ts'
 import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
-import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
 import type { Director } from '../file/directors.ts'
 import type { Site, SiteDirector } from '../file/site.ts'
+import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
 
 const [usualFile] = defaultConfigs
 

@@ -1,5 +1,5 @@
-import { type Call, valuesOf } from '../options/call.ts'
 import type { Site } from '../file/site.ts'
+import { type Call, valuesOf } from '../options/call.ts'
 
 /** The checks with the option --firewall. */
 export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_lvs_realserver']

@@ -1,6 +1,4 @@
 import { familyOf } from '../../../core/address.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { optionsOfFile } from './director-calls.ts'
 import {
   type Director,
   type DirectorSource,
@@ -9,12 +7,14 @@ import {
   type VirtualService,
   vipsOf,
 } from '../file/directors.ts'
+import { toSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { optionsOfFile } from './director-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
 import { isQuestion, keyOfCall } from './questions.ts'
-import { toSiteKey } from '../file/service-key.ts'
-import type { Site } from '../file/site.ts'
 import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
 
 /** A director is its own real server for each service without a virtual server. */

@@ -2,10 +2,6 @@ import { fix } from '../../../core/action.ts'
 import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
-import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { planAlarms, planFailover } from './cluster-services.ts'
-import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import {
   type Director,
   type DirectorSource,
@@ -14,6 +10,13 @@ import {
   nameDirectors,
   type VirtualService,
 } from '../file/directors.ts'
+import type { Site } from '../file/site.ts'
+import { describeSkippedOptions } from '../file/site-options.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { Refusal } from '../options/refusal.ts'
+import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
+import { planAlarms, planFailover } from './cluster-services.ts'
+import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import { withFirewall } from './firewall.ts'
 import {
   acceptUnreached,
@@ -29,9 +32,6 @@ import { findMismatches, findOverridden } from './mismatches.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
 import { callsOf, indexModels } from './real-server-calls.ts'
-import { Refusal } from '../options/refusal.ts'
-import type { Site } from '../file/site.ts'
-import { describeSkippedOptions } from '../file/site-options.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**

@@ -3,7 +3,6 @@ import { parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { advise } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
-import { dropSwitchedOff } from '../options/call.ts'
 import {
   type Director,
   listFloating,
@@ -12,11 +11,12 @@ import {
   type VirtualService,
   vipsOf,
 } from '../file/directors.ts'
-import type { ClusterOptions } from '../options/options.ts'
-import type { Mismatch, PlanHost, PlanService } from './plan.ts'
-import { Refusal, refuseUnknown } from '../options/refusal.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
+import { dropSwitchedOff } from '../options/call.ts'
+import type { ClusterOptions } from '../options/options.ts'
+import { Refusal, refuseUnknown } from '../options/refusal.ts'
+import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 
 /**
  * Finds what the site file names, but the cluster does not have.

@@ -17,14 +17,14 @@ import type {
   PageRequest,
   VirtualService,
 } from '../../wire/layout.ts'
-import { keyForClients } from './address-index.ts'
-import type { Call } from '../options/call.ts'
 import { type DirectorSource, listFloating, vipsOf } from '../file/directors.ts'
+import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+import type { Call } from '../options/call.ts'
+import { keyForClients } from './address-index.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import type { Plan, PlanHost } from './plan.ts'
 import { isQuestion, keyOfCall, usesUdp } from './questions.ts'
-import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
-import type { Site } from '../file/site.ts'
 import { findHostName } from './virtual-services.ts'
 
 /** People know a VIP by its address, and also a real server that has no name in the site file. */

@@ -1,9 +1,9 @@
 import type { WhyUnasked } from '../../wire/layout.ts'
+import type { KeyParts } from '../file/service-key.ts'
+import type { SiteQuestion } from '../file/site.ts'
 import type { Call } from '../options/call.ts'
 import type { Refusal } from '../options/refusal.ts'
-import type { KeyParts } from '../file/service-key.ts'
 import type { Sharing } from '../options/sharing.ts'
-import type { SiteQuestion } from '../file/site.ts'
 
 /** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
 export interface Plan {

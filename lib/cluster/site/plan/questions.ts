@@ -11,11 +11,11 @@ import type { PublicQuestion } from '../../../parsers/keepalived/configuration.t
 import { findPublicQuestion } from '../../../parsers/keepalived/public-question.ts'
 import type { KnownChecker } from '../../../parsers/keepalived/without-secrets.ts'
 import type { WhyUnasked } from '../../wire/layout.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
 import { lacksQuestions, type VirtualService } from '../file/directors.ts'
-import { Refusal } from '../options/refusal.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site, SiteOptions, SiteService } from '../file/site.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { Refusal } from '../options/refusal.ts'
 
 type Options = Call['options']
 

@@ -4,8 +4,8 @@ import { familyOf } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { findPrefix } from '../../../simulation/ipvs/gateways.ts'
-import type { Call } from '../options/call.ts'
 import { type Director, serversOf } from '../file/directors.ts'
+import type { Call } from '../options/call.ts'
 
 /** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
 interface RealServerCall {

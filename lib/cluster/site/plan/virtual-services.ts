@@ -4,10 +4,10 @@ import { protocols } from '../../../parsers/exchange/standing.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
 import { hideInChecker, type KnownChecker } from '../../../parsers/keepalived/without-secrets.ts'
 import { mayBePlainHttp } from '../../../probe/net/usual-ports.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
 import type { VirtualService } from '../file/directors.ts'
-import { callQuestion } from './questions.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
+import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { callQuestion } from './questions.ts'
 
 /** `expect` replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]

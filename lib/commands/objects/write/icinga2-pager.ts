@@ -1,5 +1,5 @@
-import type { Plan, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan/plan.ts'
 import type { Site } from '../../../cluster/site/file/site.ts'
+import type { Plan, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { memoryLabel } from '../../../cluster/wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 

@@ -1,8 +1,14 @@
-import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/options/call.ts'
-import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan/plan.ts'
-import { writeSharing } from '../../../cluster/site/options/sharing.ts'
 import type { Site } from '../../../cluster/site/file/site.ts'
 import { narrowToHost } from '../../../cluster/site/file/ssh-login.ts'
+import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/options/call.ts'
+import { writeSharing } from '../../../cluster/site/options/sharing.ts'
+import type {
+  Plan,
+  PlanHost,
+  PlanQuestion,
+  PlanReminder,
+  PlanService,
+} from '../../../cluster/site/plan/plan.ts'
 import { noNews } from '../../../cluster/tell/pager/numbered.ts'
 import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'

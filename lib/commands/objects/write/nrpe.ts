@@ -1,10 +1,15 @@
-import { agentCommands, agentWords, bootWords, describeWords } from '../../../cluster/site/options/agent-commands.ts'
-import { systemOf } from '../../../cluster/site/plan/agent-system.ts'
+import type { Site } from '../../../cluster/site/file/site.ts'
+import {
+  agentCommands,
+  agentWords,
+  bootWords,
+  describeWords,
+} from '../../../cluster/site/options/agent-commands.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/options/call.ts'
+import { Refusal } from '../../../cluster/site/options/refusal.ts'
+import { systemOf } from '../../../cluster/site/plan/agent-system.ts'
 import { withoutFirewall } from '../../../cluster/site/plan/firewall.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan/plan.ts'
-import { Refusal } from '../../../cluster/site/options/refusal.ts'
-import type { Site } from '../../../cluster/site/file/site.ts'
 import { fix } from '../../../core/action.ts'
 import { type Family, systems } from '../../../core/systems.ts'
 import { nrpeLineBytes } from './escape.ts'

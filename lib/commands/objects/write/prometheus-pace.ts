@@ -1,6 +1,6 @@
+import type { Site } from '../../../cluster/site/file/site.ts'
 import { clusterOptions } from '../../../cluster/site/options/options.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
-import type { Site } from '../../../cluster/site/file/site.ts'
 import { parseOptions } from '../../../runtime/cli/parse.ts'
 
 /** The times that the timer, the alerts and the dashboard must agree on, in seconds. */

@@ -1,7 +1,7 @@
-import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/options/call.ts'
-import type { Plan, PlanService } from '../../../cluster/site/plan/plan.ts'
 import type { Site } from '../../../cluster/site/file/site.ts'
 import { findOwnPort, findSshPort } from '../../../cluster/site/file/ssh-login.ts'
+import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/options/call.ts'
+import type { Plan, PlanService } from '../../../cluster/site/plan/plan.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 

@@ -1,5 +1,5 @@
-import type { Plan, PlanService } from '../../../cluster/site/plan/plan.ts'
 import type { Site } from '../../../cluster/site/file/site.ts'
+import type { Plan, PlanService } from '../../../cluster/site/plan/plan.ts'
 
 type CheckPace = Site['check']
 
