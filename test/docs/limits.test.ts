@@ -80,7 +80,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-look mostPairs',
   ],
   ['the history', 'cluster/wire/history historyLimits', 'commands/status/history/find mostHistories'],
-  ['the site file', 'cluster/site/read-cluster siteLimit', 'cluster/site/read-site limits'],
+  ['the site file', 'cluster/site/file/read-cluster siteLimit', 'cluster/site/file/read-site limits'],
   [
     'the file of `--extra-opts`',
     'runtime/extra-opts/section sizeLimit',

@@ -3,6 +3,7 @@ import { stopKeepalived } from '../changes.ts'
 import { type Cluster, reloadKeepalived, settle, startKeepalived } from '../cluster.ts'
 import type { Fault, Step } from '../fault.ts'
 import { type Followed, follow, type Stage } from '../follow.ts'
+import { plugins } from '../machine/guest.ts'
 import { markPort, vips } from '../network.ts'
 import { pause, perform } from '../play.ts'
 import { pages } from './site.ts'
@@ -11,7 +12,8 @@ import { pages } from './site.ts'
  * The guest has no systemd, no journal and no tools for users. A call that these functions do not know fails.
  * Its find and sed are those of BusyBox, so the printed commands get those of this machine.
  */
-export const standIns = `[ -d /etc/modules-load.d ] || mkdir /etc/modules-load.d
+export const standIns = `PATH=$PATH:${plugins}
+[ -d /etc/modules-load.d ] || mkdir /etc/modules-load.d
 unknown() { echo "unknown argument for the stand-in: $*" >&2; return 2; }
 start_keepalived() {
   [ -e /proc/$(cat /run/keepalived.pid 2>/dev/null || echo 0)/exe ] || ${startKeepalived}}

@@ -96,7 +96,7 @@ test('each phrase is known in any case, also if V8 does not optimize the express
     each.toLowerCase(),
     each.replace(/^./, first => first.toUpperCase()),
   ])
-  const script = `import { admit } from '${import.meta.dirname}/../../../lib/parsers/foreign/door.ts'
+  const script = `import { admit } from '${import.meta.dirname}/../../../lib/parsers/foreign/admit.ts'
     console.log(JSON.stringify(${JSON.stringify(all)}.filter(each => !admit(each).includes(each))))`
   const lost = execFileSync(process.execPath, ['--no-regexp-optimization'], {
     input: script,
