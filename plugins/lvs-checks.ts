@@ -15,6 +15,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
     explain,
     objects,
     permissions,
+    door,
     'try-script': tryScript,
     'ssh-setup': sshSetup,
     'ssh-command': sshCommand,
@@ -79,7 +80,12 @@ async function objects(words: readonly string[], signal: AbortSignal): Promise<R
 
 async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runPermissions } = await import('../lib/commands/permissions/permissions.ts')
-  return runPermissions(words, signal, { checks: Object.keys(registry), runCheck, probes: world })
+  return runPermissions(words, signal, registry, world)
+}
+
+async function door(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runDoor } = await import('../lib/commands/door/command.ts')
+  return runDoor(words, signal, world)
 }
 
 async function tryScript(words: readonly string[], signal: AbortSignal): Promise<Result> {
@@ -95,7 +101,7 @@ async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<
 
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshCommand } = await import('../lib/commands/ssh/command.ts')
-  return runSshCommand(words, signal, { ...ownProcess(), checks: registry })
+  return runSshCommand(words, signal, ownProcess(), registry)
 }
 
 async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {

@@ -9,6 +9,7 @@ import { registry } from '../plugins/index.ts'
 import {
   bundleAgent,
   bundleCheck,
+  bundleKeeper,
   bundleLazyParts,
   bundleProgram,
   bundleQuick,
@@ -123,6 +124,7 @@ async function bundleParts(names: readonly string[]): Promise<Parts> {
     scripts.set(name, await bundleCheck(name, other))
   }
   scripts.set('ssh-command', await bundleAgent())
+  scripts.set('keeper', await bundleKeeper())
   for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
   return { scripts, seaMain: await bundleSeaMain() }
 }

@@ -191,7 +191,7 @@ export const sources = {
     what: 'the statistics of HAProxy, or else its log; the error log of nginx; the journal of any other program; a connection to each other back end',
     everybody: false,
     why: 'the health checks, queues and errors of a proxy',
-    who: 'The statistics: only root, unless you add a page for the agent. The logs: as for the journal.',
+    who: 'The statistics: only root, unless HAProxy has a stats page without a login. The logs: as for the journal.',
   },
   'proxy test': { what: 'haproxy -c or nginx -t, if a file is newer than the proxy', everybody: true },
   load: { what: '/proc/loadavg, /sys/devices/system/cpu/online', everybody: true },

@@ -7,5 +7,21 @@ export const sshVariable = 'LVS_CHECKS_SSH'
 /** The word before the state, if the restricted key refuses a call. */
 export const sshService = 'LVS SSH'
 
+/** The checks that the restricted key and the door run. */
+const agentChecks = [
+  'check_lvs_cluster',
+  'check_lvs_director',
+  'check_ipvs_drift',
+  'check_keepalived_config',
+  'check_vip_conflict',
+  'check_lvs_realserver',
+] as const
+
+export type AgentCheck = (typeof agentChecks)[number]
+
+export function isAgentCheck(name: string): name is AgentCheck {
+  return agentChecks.some(each => each === name)
+}
+
 /** Further options of a call by ssh. An older agent ignores this variable, but it would refuse them on its command line. */
 export const newerOptionsVariable = 'LVS_CHECKS_OPTIONS'

@@ -18,7 +18,6 @@ export type Tool =
   | 'setfacl'
   | 'ss'
   | 'tcpdump'
-  | 'visudo'
 
 /** Everything that differs between the families. No other file of the program contains these values. */
 export interface System {
@@ -57,7 +56,6 @@ const sameNames = {
   nft: 'nftables',
   setfacl: 'acl',
   tcpdump: 'tcpdump',
-  visudo: 'sudo',
 } as const
 
 export const systems: Readonly<Record<Family, System>> = {

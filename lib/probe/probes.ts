@@ -58,8 +58,8 @@ export interface Probes {
     owner?: Owner,
     kept?: KeptConfigs,
   ): Promise<Outcome<ConfigFiles>>
-  /** Type, permissions and age of a file. `lvs-checks permissions` grants nothing for one that is `optional`. */
-  describeFile(path: string, need?: 'optional'): Promise<Outcome<FileFacts>>
+  /** Type, permissions and age of a file. */
+  describeFile(path: string): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or folder. */
   describeSpace(path: string): Promise<Outcome<Space>>
   /** Whether a program reads from a local socket such as /dev/log. Sends nothing. */
@@ -80,6 +80,13 @@ export interface Probes {
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
+  /** Only behind the door, where a check sees what root sees (ADR 0008). */
+  readonly door?: {
+    /** Call it after reading a file that names other sources. If another user than root may change it, the door closes. */
+    demandRoot(path: string): void
+    /** Whether the program of a process is set-user-ID, or may be. */
+    isSetUserId(pid: number): Promise<boolean>
+  }
   /** Checks that run together get the same result for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /**

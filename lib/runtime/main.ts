@@ -1,9 +1,10 @@
-import { fstatSync } from 'node:fs'
+import { existsSync, fstatSync } from 'node:fs'
+import { locateDoor } from '../core/door.ts'
 import { splitWords } from '../core/shell-word.ts'
 import { newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
-import { Switch } from '../probe/signal.ts'
+import { type Signal, Switch } from '../probe/signal.ts'
 import type { Check } from './check.ts'
 import { printResult, stopSignals } from './print.ts'
 import { world } from './real-probes.ts'
@@ -55,12 +56,26 @@ export function mainOf(check: Check): Promise<never> {
   const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
   // Node would have to load AbortController first.
   const signal = new Switch()
-  const runHere = () => run(check, words, signal, ownProcess())
+  const runHere = () => runWithBestSight(check, words, signal, ownProcess())
   if (process.env[sshVariable] !== 'sudo') return runProcess(signal, runHere)
   return runProcess(
     signal,
     async () => (await (await import('./as-root.ts')).runAsRoot(check.name, words, signal)) ?? runHere(),
   )
+}
+
+/** Runs a check behind the door if this user has one, and otherwise in this process. */
+export async function runWithBestSight(
+  check: Check,
+  words: readonly string[],
+  signal: Signal,
+  surroundings: Surroundings,
+): Promise<Result> {
+  const hasDoor: boolean = existsSync(locateDoor(process.getuid?.() ?? 0))
+  const result = hasDoor
+    ? await (await import('./door.ts')).runBehindDoor(check, words, signal, surroundings)
+    : undefined
+  return result ?? run(check, words, signal, surroundings)
 }
 
 /** The surroundings of a check that has this process for itself. */

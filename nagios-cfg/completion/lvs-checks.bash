@@ -188,6 +188,13 @@ _lvs_checks_about() {
         rules=''
         operands=
         ;;
+    'door')
+        options='--open --close -u --user --allow -h --help'
+        valued=' -u --user --allow '
+        files='  '
+        rules=''
+        operands=
+        ;;
     'try-script')
         options='--script -f --config -i --config-id --may-stop-keepalived -h --help'
         valued=' --script -f --config -i --config-id '
@@ -196,7 +203,7 @@ _lvs_checks_about() {
         operands=
         ;;
     'ssh-setup')
-        options='--site --run --undo --login --owner -h --help'
+        options='--site --run --undo --no-door --login --owner -h --help'
         valued=' --site --login --owner '
         files=' --site '
         rules=''
@@ -249,7 +256,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'status what-if init explain objects permissions try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'status what-if init explain objects permissions door try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi

@@ -123,6 +123,10 @@ export function bundleAgent(): Promise<string> {
   })
 }
 
+export function bundleKeeper(): Promise<string> {
+  return bundle({ ...asFunction, entryPoints: [join(root, 'scripts/build/keeper-main.ts')] })
+}
+
 /** What a quick script has of check_lvs_cluster. quick-main.ts explains these scripts, and sea-main.ts chooses one. */
 interface Quick {
   /** Of all files behind import(), it contains only these. */

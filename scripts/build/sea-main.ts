@@ -30,6 +30,13 @@ function chooseQuick(): string | undefined {
   return words.includes('--relay') ? 'quick-result' : 'quick-look'
 }
 
+/** The agent and the keeper of the door have scripts of their own. */
+function chooseCommand(): string {
+  const start: string = process.argv.slice(2, 4).join(' ')
+  if (start === 'door --keep') return 'keeper'
+  return start === 'door --read' || process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
+}
+
 /** Icinga shows stderr before the first line of a check. Commands keep it, for their advice and their log. */
 function silenceStderr(): void {
   const stream = { write: () => true, fd: 2 }
@@ -89,5 +96,4 @@ const check: string | undefined = takeCheck()
 if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
-const command: string = process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
-runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? findScript(check ?? command))
+runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? findScript(check ?? chooseCommand()))

@@ -1,4 +1,5 @@
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
+import { doorOptions } from '../../lib/commands/door/options.ts'
 import { ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
@@ -51,6 +52,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
     { key: 'init', table: initOptions, rules: [], takesFiles: false },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
+    { key: 'door', table: doorOptions, rules: [], takesFiles: false },
     { key: 'try-script', table: tryScriptOptions, rules: [], takesFiles: false },
     { key: 'ssh-setup', table: sshSetupOptions, rules: [], takesFiles: false },
     { key: 'serve', table: serveOptions, rules: [], takesFiles: false },
@@ -70,6 +72,7 @@ export function programWords(checks: readonly Check[]) {
       'explain',
       'objects',
       'permissions',
+      'door',
       'try-script',
       'ssh-setup',
       'serve',

@@ -1,4 +1,5 @@
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
+import { doorOptions } from '../../lib/commands/door/options.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
@@ -83,6 +84,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ['explain', '[CHECK]', '[RULE]'],
     ['objects', 'FORMAT', '[OPTIONS]', '[FILE ...]'],
     ['permissions', '[OPTIONS]', '[CHECK ...]'],
+    ['door', '[OPTIONS]'],
     ['try-script', '[OPTIONS]', '[NAME]'],
     ['ssh-setup', '[OPTIONS]'],
     ['ssh-command', '[OPTIONS]'],
@@ -130,6 +132,10 @@ function renderProgramPage(checks: readonly Check[]): string {
       'Shows what the user of the monitoring agent cannot read on this host, and the commands that grant it. Run it as root. It changes nothing, but a shell can run its output.',
     ),
     ...tagged(
+      bold('door'),
+      'Opens or closes the door for the user of the monitoring agent. Through it, the checks of this host see what root sees, but change nothing. Run it as root.',
+    ),
+    ...tagged(
       `${bold('try-script')} ${italic('[NAME]')}`,
       'Runs a vrrp_script or a MISC_CHECK once, as keepalived does. Shows the result, and what differs from your shell. Run it as root on a director. Without NAME, it lists the scripts.',
     ),
@@ -162,6 +168,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...renderOptions(whatIfOptions, ' of what-if'),
     ...renderOptions(initOptions, ' of init'),
     ...renderOptions(permissionsOptions, ' of permissions'),
+    ...renderOptions(doorOptions, ' of door'),
     ...renderOptions(tryScriptOptions, ' of try-script'),
     ...renderOptions(sshSetupOptions, ' of ssh-setup'),
     ...renderOptions(sshCommandOptions, ' of ssh-command'),

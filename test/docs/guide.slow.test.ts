@@ -71,7 +71,7 @@ echo 'const NodeName = "monitor"' >>/etc/icinga2/constants.conf`
 /** Everything that ssh-setup changes on a director. */
 const describeHost = `cat /etc/passwd /etc/group; dpkg --get-selections
 find /etc/keepalived -printf '%p %u:%g %m\\n' | sort
-find /home /etc/sudoers.d /var/lib/lvs-checks* /var/lib/systemd/linger/* /var/tmp/lvs-checks* 2>/dev/null | sort`
+find /home /etc/sudoers.d /etc/lvs-checks-door /etc/systemd/system/*door* /var/cache/lvs-checks-reader /var/lib/lvs-checks* /var/lib/systemd/linger/* /var/tmp/lvs-checks* 2>/dev/null | sort`
 const describeDirectors = ({ directors }: StockCluster) =>
   Promise.all(directors.map(host => host.shell(describeHost)))
 
@@ -88,16 +88,16 @@ async function untilAnswers(monitor: BootedHost, vip: string): Promise<void> {
 
 const addVip = `sed -i '/virtual_router_id/a virtual_ipaddress_excluded {\\n192.0.2.11/24\\n}' /etc/keepalived/conf.d/shop.conf`
 
-/** ssh-setup fails if it cannot install sudo, and names the host and the step. Returns how the directors were before. */
+/** ssh-setup fails if it cannot install arping, and names the host and the step. Returns how the directors were before. */
 async function failToSetUpSsh(cluster: StockCluster): Promise<string[]> {
   const { monitor, directors } = cluster
   await monitor.shell(step(3, 'icinga2'), stepSeconds)
   await monitor.shell(icinga.connect)
-  await directors[1]?.shell(`SUDO_FORCE_REMOVE=yes dpkg --purge sudo
+  await directors[1]?.shell(`dpkg --purge iputils-arping
       echo 'DPkg::Pre-Invoke { "false"; };' >${failingInstaller}`)
   const beforeSetup: string[] = await describeDirectors(cluster)
   await expect(monitor.shell(step(4, 'ssh-setup'), stepSeconds)).rejects.toThrow(
-    /messages above\.\nOn lvs2, this step failed: apt-get install -y sudo\n\(exit 3\)$/,
+    /messages above\.\nOn lvs2, this step failed: apt-get install -y iputils-arping\n\(exit 3\)$/,
   )
   await directors[1]?.shell(`rm ${failingInstaller}`)
   return beforeSetup
@@ -134,13 +134,14 @@ async function alarmInIcinga(cluster: StockCluster): Promise<void> {
   await untilDowntime(monitor, icinga, 0)
 }
 
-/** A login starts no systemd manager, and the journal has each call of sudo in one line. */
+/** A login starts no systemd manager, and neither sudo nor the door logs a call. */
 async function expectQuietLogins(cluster: StockCluster): Promise<void> {
   for (const host of cluster.directors) {
     await host.shell('test -e /var/lib/systemd/linger/lvs-checks')
-    const journal: string = await host.shell('journalctl -b -t sudo -o cat')
-    expect(journal).toMatch(/^lvs-checks : .*COMMAND=.*nft/m)
-    expect(journal).not.toContain('sudo:session')
+    expect(await host.shell('journalctl -q -b -t sudo -o cat')).toBe('')
+    expect(await host.shell('journalctl -q -b -u lvs-checks-door@lvs-checks -o cat')).toMatch(
+      /^Started .*\n$/,
+    )
   }
 }
 

@@ -25,7 +25,7 @@ async function recordPair(): Promise<void> {
   await monitor.shell('lvs-checks init lvs1 lvs2 --ssh --cluster shop')
   await save('healthy', monitor)
 
-  // With this socket, the later answers have no line about a stats page.
+  // With this socket, the later answers have no line about the statistics.
   const addSocket = 'sed -i "1i global\\n  stats socket /run/haproxy.sock" /etc/haproxy/haproxy.cfg'
   for (const host of ['lvs1', 'lvs2']) await run(host, `${addSocket}; systemctl reload haproxy`)
 

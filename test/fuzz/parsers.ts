@@ -15,6 +15,8 @@ import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { memoryLabel } from '../../lib/cluster/wire/memory.ts'
 import { admitOlder } from '../../lib/cluster/wire/older-text.ts'
+import { findRights } from '../../lib/commands/door/fixed-commands.ts'
+import { parseRequest } from '../../lib/commands/door/reader.ts'
 import { decodeSavedText } from '../../lib/core/saved-text.ts'
 import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../lib/parsers/foreign/admit.ts'
 import { nameError } from '../../lib/parsers/foreign/errors.ts'
@@ -89,6 +91,7 @@ export async function listParsers(): Promise<Target[]> {
     foreignText,
     websites,
     journaldConfig,
+    doorTexts,
     httpAnswer,
     dnsAnswer,
     greeting,
@@ -142,6 +145,20 @@ const foreignText: Target = {
     [nameError, admitMessage, admitCommand, admitUrl, admitStatus, admitOfKeepalived].map(door => door(text)),
     admitOlder({ text }),
   ],
+}
+
+const doorTexts: Target = {
+  name: 'requests and orders of the door',
+  group: 'host',
+  seeds: ['{"words":["check_lvs_director","-t","5"],"colour":false}', 'ping -n -c 1 -I eth0 -- 192.0.2.1'],
+  run(text) {
+    try {
+      return [findRights(text), parseRequest(text)]
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      return []
+    }
+  },
 }
 
 const journaldConfig: Target = {

@@ -14,6 +14,7 @@ const subcommands: string[] = [
   'explain',
   'objects',
   'permissions',
+  'door',
   'try-script',
   'ssh-setup',
   'serve',

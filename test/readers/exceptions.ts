@@ -49,6 +49,7 @@ export const directReaders: readonly string[] = [
   'cluster/look/ssh.ts',
   'cluster/look/transport.ts',
   'cluster/site/file/read-cluster.ts',
+  'probe/distrust.ts',
   'cluster/site/options/typed-words.ts',
   'probe/host/adverts.ts',
   'probe/host/arp.ts',

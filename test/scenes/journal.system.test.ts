@@ -111,13 +111,13 @@ need(...bootNeeds)('a director whose only log is the journal', () => {
     await expectPlainOk('agent')
   })
 
-  test('reads the namespace of keepalived, which needs the group', async () => {
+  test('reads the namespace of keepalived, which needs the group or the door', async () => {
     await restart('LogNamespace=lb')
     // The running keepalived keeps its namespace.
     await shell(`rm ${ofUnit}; systemctl daemon-reload; touch /run/broken; logged "to 130"; rotate; vacuum`)
     await expectFailedScript('agent')
     await expectRule('nagios', 'log-unreadable', 'permission denied')
-    await shell('lvs-checks permissions --user nagios | grep ^usermod | sh')
+    await shell('lvs-checks permissions --user nagios | grep " door --open " | sh')
     await expectFailedScript('nagios')
   })
 

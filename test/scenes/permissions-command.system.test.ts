@@ -1,7 +1,6 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { nftShortcuts } from '../../lib/core/permissions.ts'
 import type { Host } from '../support/hosts/host.ts'
 import { writeJournal } from '../support/journald.ts'
 import { makeLan, vips } from '../support/lan.ts'
@@ -24,10 +23,12 @@ interface Scene {
   readonly nrpe?: readonly string[]
 }
 
+const openDoor = /^\/\S+\/lvs-checks door --open --user nagios$/
+
 const scenes: Readonly<Record<string, Scene>> = {
   'keepalived.conf and a file of syslog': {
     close: `chmod 600 ${config}; chgrp adm /var/log/messages; chmod 640 /var/log/messages`,
-    commands: [`chgrp nagios ${config}`, `chmod g+r ${config}`, 'usermod -aG adm nagios'],
+    commands: [openDoor],
     check: 'check_lvs_director',
   },
   'included files in a closed folder, which other people use': {
@@ -36,12 +37,7 @@ const scenes: Readonly<Record<string, Scene>> = {
       echo '! empty' >'/etc/keepalived/conf.d/a b.conf'
       chmod -R go= /etc/keepalived/conf.d
       chgrp users /etc/keepalived; chmod 750 /etc/keepalived`,
-    commands: [
-      "chgrp nagios /etc/keepalived/conf.d '/etc/keepalived/conf.d/a b.conf'",
-      'chmod g+rx /etc/keepalived/conf.d',
-      "chmod g+r '/etc/keepalived/conf.d/a b.conf'",
-      'setfacl -m u:nagios:x /etc/keepalived',
-    ],
+    commands: [openDoor],
     check: 'check_keepalived_config',
   },
   'arping and ndisc6 without their capability': {
@@ -49,7 +45,7 @@ const scenes: Readonly<Record<string, Scene>> = {
         path=$(command -v $each)
         cp $path /run/$each; chmod 755 /run/$each; mount --bind /run/$each $path
       done`,
-    commands: [/^setcap cap_net_raw\+ep \S+ cap_net_raw\+ep \S+$/],
+    commands: [openDoor],
     check: `check_vip_conflict --config ${config}`,
   },
   'processes, because of hidepid': {
@@ -58,29 +54,26 @@ const scenes: Readonly<Record<string, Scene>> = {
       'groupadd -f procview',
       'mount -o remount,gid=procview /proc',
       /^sed -i .* \/etc\/fstab$/,
-      'usermod -aG procview nagios',
+      openDoor,
     ],
     check: 'check_lvs_director --no-log',
   },
-  'the packet filter, and a password': {
-    close: `nft add table inet wall; echo user:password >/run/secret; chmod 600 /run/secret`,
-    nrpe: [
-      `check_lvs_realserver --vip ${vips[4]} -p 80 --firewall`,
-      `check_vip_service -H ${vips[4]} --auth-file /run/secret`,
-    ],
-    commands: [
-      'chgrp nagios /run/secret',
-      'chmod g+r /run/secret',
-      /^cat >\S+ <<'END' \|\| rm -f \S+$/,
-      /^nagios ALL=\(root\) NOPASSWD: \S+timeout -k 0.1 60 \S+nft -j list ruleset$/,
-      ...nftShortcuts.map(each => new RegExp(`/nft ${each}$`)),
-      ...['ip', 'ip6']
-        .filter(family => existsSync(`/proc/net/${family}_tables_names`))
-        .map(family => new RegExp(`/${family}tables-save$`)),
-      'END',
-      /^chmod 0440 \S+$/,
-      /^visudo -cf \S+ && mv \S+ \/etc\/sudoers.d\/lvs-checks$/,
-    ],
+  'the packet filter': {
+    close: 'nft add table inet wall',
+    nrpe: [`check_lvs_realserver --vip ${vips[4]} -p 80 --firewall`],
+    commands: [openDoor],
+    check: 'check_lvs_director --no-log --firewall',
+  },
+  'a log that an option names': {
+    close: 'install -m 600 /var/log/messages /run/vrrp.log',
+    nrpe: ['check_lvs_director --log /run/vrrp.log'],
+    commands: [/ door --open --user nagios --allow log=\/run\/vrrp.log$/],
+    check: 'check_lvs_director --log /run/vrrp.log',
+  },
+  'a password of a check that does not pass the door': {
+    close: 'echo user:password >/run/secret; chmod 600 /run/secret',
+    nrpe: [`check_vip_service -H ${vips[4]} --auth-file /run/secret`],
+    commands: ['chgrp nagios /run/secret', 'chmod g+r /run/secret'],
     check: `check_vip_service -H ${vips[4]} --auth-file /run/secret`,
   },
 }
@@ -112,9 +105,6 @@ need(
   ...sceneNeeds,
   'nrpe',
   'reachable',
-  'setcap',
-  'setfacl',
-  'sudo',
   'journald',
 )('lvs-checks permissions', () => {
   test.concurrent.each(Object.entries(scenes))(
@@ -139,28 +129,19 @@ need(
     },
   )
 
-  test.concurrent('a closed journal, and an agent that started before its user joined the group', async () => {
+  test.concurrent('a closed journal, for an agent that already runs', async () => {
     using journal = writeJournal([{ identifier: 'Keepalived_vrrp', text: '(VI_1) Entering MASTER STATE' }])
     await using lan = await makeLan()
     const { d1 } = lan
     await startPair(lan)
     await copyEtc(d1)
     await d1.shell(`folder=/var/log/journal/$(cat /etc/machine-id)
-      mkdir -p $folder /run/nagios
+      mkdir -p $folder
       cp ${journal.path}/system.journal $folder
-      chgrp -R systemd-journal /var/log/journal
-      chown nagios /run/nagios
-      chmod 600 /var/log/messages
-      service nagios-nrpe-server start`)
-    const { stdout } = await findMissing(d1)
-    expect(stdout.split('\n').filter(isCommand)).toEqual([
-      'usermod -aG systemd-journal nagios',
-      'service nagios-nrpe-server restart',
-    ])
-    await d1.shell('usermod -aG systemd-journal nagios')
-    const second = await findMissing(d1)
-    expect(second.stdout.split('\n').filter(isCommand)).toEqual(['service nagios-nrpe-server restart'])
-    await grantAll(d1, second.stdout)
+      chmod -R o= /var/log/journal /var/log/messages`)
+    expect(await askAsAgent(d1, 'check_lvs_director')).toBe(3)
+    await grantAll(d1, (await findMissing(d1)).stdout)
+    expect(await askAsAgent(d1, 'check_lvs_director')).not.toBe(3)
   })
 
   test.concurrent('the user of the agent can run it too', async () => {
@@ -169,9 +150,9 @@ need(
     await startPair(lan)
     await copyEtc(d1)
     const words = 'lvs-checks permissions'
-    expect(await askAsAgent(d1, words)).toBe(0)
-    await d1.shell(`chmod 600 ${config}`)
     expect(await askAsAgent(d1, words)).toBe(1)
+    await grantAll(d1, (await findMissing(d1)).stdout)
+    expect(await askAsAgent(d1, words)).toBe(0)
     expect(await askAsAgent(d1, `${words} --user root`)).toBe(3)
   })
 })

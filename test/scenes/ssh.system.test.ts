@@ -264,7 +264,7 @@ need(
     expect([lan.d1, lan.r1].map(countMails)).toEqual([0, 0])
   })
 
-  test('the rules of sudo for the first user have stayed', async () => {
+  test('the door of the first user has stayed', async () => {
     expect((await relay('r1', [...as('bob'), '--call', realServer])).stdout).toMatch(
       /^LVS REALSERVER OK(?![\s\S]*not checked)/,
     )

@@ -3,6 +3,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { showDocs } from '../../lib/commands/docs/docs.ts'
+import { doorHelp } from '../../lib/commands/door/options.ts'
 import { explain } from '../../lib/commands/explain/explain.ts'
 import { describeProgram } from '../../lib/commands/help/program.ts'
 import { initHelp } from '../../lib/commands/init/help.ts'
@@ -30,6 +31,7 @@ const ofVerbs: Readonly<Record<string, string>> = {
   explain: (await explain(['--help'], checks)).stdout,
   objects: objectsHelp(undefined),
   permissions: permissionsHelp(),
+  door: doorHelp(),
   'try-script': tryScriptHelp(),
   'ssh-setup': sshSetupHelp(),
   'ssh-command': sshCommandHelp(),

@@ -25,6 +25,7 @@ const longest: readonly string[] = [
     'daemons/cluster',
     // These compute more.
     'scenes/ssh',
+    'commands/door/door',
     'scenes/harmless',
     'packages/deb',
     'peers/peers',

@@ -23,7 +23,7 @@ export const sshNeeds = [
  */
 export async function prepareForSsh(host: Host): Promise<void> {
   await copyEtc(host)
-  await host.shell(`for each in /home /usr/sbin /var/cache /var/lib; do
+  await host.shell(`for each in /home /usr/sbin /var/lib; do
       mkdir -p /run/layers$each/upper /run/layers$each/work
       chmod --reference=$each /run/layers$each/upper
       mount -t overlay overlay -o lowerdir=$each,upperdir=/run/layers$each/upper,workdir=/run/layers$each/work $each

@@ -7,7 +7,7 @@ import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
 import { readUnitLog, type UnitLine } from '../../probe/host/unit-log.ts'
-import { failure } from '../../probe/outcome.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
@@ -38,14 +38,16 @@ export async function observeHaproxy(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Watched> {
-  const first = await readStatistics(request.config, probes, deadline)
+  const { state: first, refusal } = await readStatistics(request.config, probes, deadline)
   if (first === undefined) {
-    const pools = await readLog(request, probes, deadline)
-    return { pools: await connectToUnknown({ ...request, pools }, probes, deadline), lacksStatistics: true }
+    if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)
+    const pools = await readLog(request, refusal, probes, deadline)
+    const lacksStatistics = refusal === undefined || undefined
+    return { pools: await connectToUnknown({ ...request, pools }, probes, deadline), lacksStatistics }
   }
   const isBusy: boolean = first.full.size > 0 || first.pools.values().some(({ queued }) => queued)
   if (isBusy) await pause(secondLookMs, deadline)
-  const second = isBusy ? await readStatistics(request.config, probes, deadline) : undefined
+  const second = isBusy ? (await readStatistics(request.config, probes, deadline)).state : undefined
   const age: number = (deadline.today() - request.proxy.loaded) / 1000
   const pools = request.pools.flatMap((pool): ConfiguredPool | [] => {
     const seen = (second ?? first).pools.get(pool.name)
@@ -81,17 +83,20 @@ async function readStatistics(
   { statistics }: ProxyConfig,
   probes: Probes,
   deadline: Deadline,
-): Promise<HaproxyState | undefined> {
+): Promise<{ readonly state?: HaproxyState; readonly refusal?: Failure | undefined }> {
   const places = [
     ...statistics.filter(({ address }) => address.startsWith('/')),
     ...statistics.filter(({ address }) => isOfLoopback(parseEndpoint(address)?.host ?? '')),
   ]
+  let refusal: Failure | undefined
   for (const place of places.slice(0, 4)) {
     const text = await probes.statistics(place, withinSeconds(1.5, deadline))
     const state = text.ok ? parseStatistics(text.value) : undefined
-    if (state !== undefined) return state
+    if (state !== undefined) return { state }
+    if (!text.ok && text.kind === 'denied')
+      refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
   }
-  return undefined
+  return { refusal }
 }
 
 interface Reported {
@@ -162,6 +167,7 @@ function mayHaveOtherRole({ defect, link }: ListedServer): boolean {
 /** A server begins as up, and HAProxy logs each change. So only a log that reaches back to its start shows that a silent one is in use. */
 async function readLog(
   { proxy, config, pools }: WatchRequest,
+  refusal: Failure | undefined,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
@@ -209,8 +215,10 @@ async function readLog(
     }
   })
   if (found.some(({ servers }) => servers.some(({ inUse }) => inUse === 'unknown'))) {
-    const grant = look('Give the agent a stats page', 'lvs-checks docs back-ends')
-    const hint = proxy.unit !== undefined && journal.length === 0 ? advisePermissions() : [grant]
+    const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.door === undefined
+    const hint =
+      refusal?.hint ??
+      (isClosed ? advisePermissions() : [look('Give it a stats socket', 'lvs-checks docs back-ends')])
     const text: string = 'this user gets neither its statistics, nor its log since its start'
     noteGap('the health checks of HAProxy', failure('denied', text, hint), probes)
   }

@@ -2,6 +2,8 @@
 import { limits } from '../../core/limits.ts'
 import { nameError } from '../../parsers/foreign/errors.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { advisePermissions } from '../../probe/files/grant-access.ts'
+import { noteGap } from '../../probe/gaps.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
 import {
@@ -23,8 +25,12 @@ export async function observeNginx(
 ): Promise<Watched> {
   const { errorLog = '' } = request.config
   const end = errorLog.startsWith('/') ? await probes.readFileEnd(errorLog, limits.proxyLog) : undefined
+  if (end?.ok === false && end.kind === 'denied')
+    noteGap('the error log of nginx', probes.door ? end : { ...end, hint: advisePermissions() }, probes)
   const now: number = deadline.today()
-  const all: NginxError[] = parseNginxErrors(end?.ok ? end.value.bytes.toString() : '')
+  const all: NginxError[] = parseNginxErrors(
+    end?.ok && !end.value.isOpenToAll ? end.value.bytes.toString() : '',
+  )
   const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
   const byServer = Map.groupBy(
     recent.filter(each => each.time > now - 60_000 && /while reading response header/.test(each.text)),

@@ -1,6 +1,6 @@
 /** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
 
-import { look } from '../../core/action.ts'
+import { type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { findConfigError } from '../../parsers/foreign/errors.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -27,7 +27,7 @@ export async function findEdit(
   probes: Probes,
 ): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
   const listTimes = async (paths: readonly string[]): Promise<number[]> =>
-    (await Promise.all(paths.map(each => probes.describeFile(each, 'optional')))).flatMap(each => {
+    (await Promise.all(paths.map(each => probes.describeFile(each)))).flatMap(each => {
       if (!each.ok) return each.kind === 'missing' ? 0 : []
       return each.value.modified > loaded + tolerance ? each.value.modified : []
     })
@@ -57,22 +57,32 @@ export async function testChange(
 
 /** A file of HAProxy can run code, so the check only tests those that root has chosen. */
 async function runTest(
-  { name, process: program, words: [path = ''], isStartedByRoot }: RunningProxy,
+  { name, process: program, words: [path = ''], isGenuine, runsCode }: RunningProxy,
   argv: readonly string[],
   test: string,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string | undefined> {
-  const file: string = path.startsWith('/') && isStartedByRoot ? path : program
+  const byHand: Hint = [look('Run as root', test)]
+  if (probes.door !== undefined && runsCode) {
+    noteGap(`the changed files of ${name}`, failure('denied', 'their test would run scripts', byHand), probes)
+    return undefined
+  }
+  const about =
+    path.startsWith('/') && !path.includes('/..') && isGenuine ? await probes.describeFile(path) : undefined
+  const file: string = about?.ok && about.value.changeable.length === 0 ? path : program
   const run = await probes.command(file, argv, withinSeconds(5, deadline))
   if (run.ok && run.value.exitCode === 0) return undefined
   const output: string = run.ok ? `${run.value.stderr}\n${run.value.stdout}` : ''
   // Only the pid file has failed, which belongs to root.
-  if (output.includes('syntax is ok') && output.includes('Permission denied')) return undefined
-  const error: string | undefined = findConfigError(output, process.getuid?.() === 0)
+  if (output.includes('syntax is ok') && /Permission denied|Read-only file system/.test(output))
+    return undefined
+  // Behind the door, the test reads all that root reads, but it cannot write.
+  const error: string | undefined = probes.door
+    ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true)
+    : findConfigError(output, process.getuid?.() === 0)
   const text: string = run.ok ? 'its test fails for this user' : run.text
-  if (error === undefined)
-    noteGap(`the changed files of ${name}`, failure('denied', text, [look('Run as root', test)]), probes)
+  if (error === undefined) noteGap(`the changed files of ${name}`, failure('denied', text, byHand), probes)
   return error
 }
 

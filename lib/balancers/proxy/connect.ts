@@ -68,6 +68,7 @@ async function tryServer(
   if (address.startsWith('/')) {
     // HAProxy may look for it below its chroot.
     const reads = await probes.hasReader(address, soon)
+    if (!reads.ok && reads.kind === 'denied') noteGap('some back ends', reads, probes)
     return !reads.ok ? undefined : reads.value ? 'answers' : { kind: 'refused' }
   }
   const { host, port } = parseEndpoint(address) ?? {}

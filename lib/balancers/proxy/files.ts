@@ -1,24 +1,37 @@
 import { formatCount, formatSize, limits } from '../../core/limits.ts'
+import { findDistrust, limitSight } from '../../probe/distrust.ts'
 import { matches } from '../../probe/files/glob.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+
+const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 
 /** Reads the files of one proxy within the limits, and keeps the first failure. */
 export class ProxyFiles {
   /** A change of one of them needs a reload. */
   readonly paths: string[] = []
   problem: Failure | undefined
-  readonly #probes: Probes
+  /** See RunningProxy. It applies to all files after the first one that another user may change. */
+  distrust: Failure | undefined
+  runsCode: boolean = false
+  readonly #own: Probes
   #left: number = limits.proxyConfig
 
-  constructor(probes: Probes) {
-    this.#probes = probes
+  constructor(probes: Probes, distrust?: Failure) {
+    this.#own = probes
+    this.distrust = distrust
+  }
+
+  get #probes(): Probes {
+    return limitSight(this.#own, this.distrust)
   }
 
   async read(path: string): Promise<string> {
     if (this.paths.push(path) > limits.proxyFiles) this.#exceed()
     const text = this.problem ?? (await readTextFile(path, limits.proxyConfig, this.#probes))
+    if (text.ok) this.distrust ??= await findDistrust(path, this.#own)
+    this.runsCode ||= text.ok && code.test(text.value)
     this.#left -= text.ok ? text.value.length : 0
     if (!text.ok) this.problem = text
     else if (this.#left < 0)
@@ -40,6 +53,7 @@ export class ProxyFiles {
       if (names.kind === 'denied') this.problem ??= names
       return undefined
     }
+    this.distrust ??= await findDistrust(folder || '/', this.#own)
     // Its time shows that a file was added or removed.
     if (this.paths.push(folder || '/') > limits.proxyFiles) this.#exceed()
     return names.value

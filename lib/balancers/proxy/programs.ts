@@ -3,6 +3,7 @@
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatCount, limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { limitSight } from '../../probe/distrust.ts'
 import { noteGap } from '../../probe/gaps.ts'
 import { listListeners } from '../../probe/host/listeners.ts'
 import { findLastError, readUnitLog } from '../../probe/host/unit-log.ts'
@@ -43,7 +44,8 @@ export async function gatherPrograms(
   const proxies: FoundProxy[] = await findProxies(probes, deadline)
   const owned = Map.groupBy(ports, port => findOwner(port, proxies))
   const found = [...owned].map(async ([proxy, own]) => {
-    if (proxy?.config.ok) return gatherProxy(proxy, proxy.config.value, own, probes, deadline)
+    if (proxy?.config.ok)
+      return gatherProxy(proxy, proxy.config.value, own, limitSight(probes, proxy.distrust), deadline)
     const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
     return [...others, ...proxies.flatMap(each => describeUnread(each, own, others, probes))]
   })
@@ -74,10 +76,11 @@ function findEntrances({ vip, port }: OwnPort, { entrances }: ProxyConfig): Entr
 }
 
 function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
-  const entrances = proxies.map(({ config }) =>
-    config.ok ? findEntrances(port, config.value)[0] : undefined,
-  )
-  return proxies.find((_, at) => entrances[at]?.address) ?? proxies.find((_, at) => entrances[at])
+  const findEntrance = ({ config }: FoundProxy) =>
+    config.ok ? findEntrances(port, config.value)[0] : undefined
+  const fitting: FoundProxy[] = proxies.filter(findEntrance)
+  const best: FoundProxy[] = fitting.filter(({ isGenuine }) => isGenuine === fitting[0]?.isGenuine)
+  return best.find(each => findEntrance(each)?.address) ?? best[0]
 }
 
 async function gatherProxy(

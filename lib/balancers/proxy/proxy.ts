@@ -5,6 +5,7 @@ import type { Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { LoggedError } from '../../probe/host/unit-log.ts'
 import type { Statistics } from '../../probe/net/statistics.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Pool, Server, Website } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
@@ -29,7 +30,12 @@ export interface RunningProxy {
   readonly unit: string | undefined
   readonly words: readonly string[]
   readonly paths: readonly string[]
-  readonly isStartedByRoot: boolean
+  /** Root has started it, or it is the main process of the unit with its name. Every user can start a process with that name. */
+  readonly isGenuine: boolean
+  /** Another user than root may have chosen its sources, so the door does not open them. */
+  readonly distrust: Failure | undefined
+  /** Its files load scripts, so their test would run code that the check has not read. */
+  readonly runsCode: boolean
   /** The process that serves the clients, or one of them. */
   readonly worker: number
   /** When that has started, in milliseconds since the epoch. */

@@ -4,6 +4,7 @@ import { limits } from '../../core/limits.ts'
 import { parseContainerName, parseStarter } from '../../parsers/host/cgroup.ts'
 import { isAlive, type Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { refuseSight } from '../../probe/distrust.ts'
 import {
   isStartedByRoot,
   listProcesses,
@@ -11,6 +12,7 @@ import {
   readNetwork,
   readUptime,
 } from '../../probe/host/processes.ts'
+import { readUnitProperties } from '../../probe/host/systemd.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -54,8 +56,13 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundPro
   if (!uptime?.ok) return []
   const boot: number = deadline.today() - uptime.value * 1000
   const pids = new Set(own.map(({ pid }) => pid))
+  const masters: Master[] = []
+  for (const each of own.filter(({ parent }) => !pids.has(parent)))
+    masters.push(await describeMaster(each, probes, deadline))
+  // Processes that only have the name of a proxy must not displace the real one.
+  masters.sort((one, other) => Number(other.isGenuine) - Number(one.isGenuine))
   const found = new Map<string, FoundProxy>()
-  for (const master of own.filter(({ parent }) => !pids.has(parent)).slice(0, mostProxies)) {
+  for (const master of masters.slice(0, mostProxies)) {
     const children: Process[] = own.filter(({ parent }) => parent === master.pid)
     const proxy = await readProxy(known.get(master.name), master, children, boot, probes)
     // After a reload, an older HAProxy finishes its connections.
@@ -64,39 +71,60 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundPro
   return [...found.values()]
 }
 
+/** The first process of a proxy. */
+interface Master extends Process, Pick<RunningProxy, 'unit' | 'isGenuine'> {
+  readonly isContained: boolean
+}
+
+async function describeMaster(process: Process, probes: Probes, deadline: Deadline): Promise<Master> {
+  const groups = await readTextFile(`/proc/${process.pid}/cgroup`, 65_536, probes)
+  const starter: string | undefined = groups.ok ? parseStarter(groups.value) : undefined
+  const unit = starter?.endsWith('.service') && !startsOthers.test(starter) ? starter : undefined
+  const isMain = async (name: string): Promise<boolean> =>
+    name.replace(/(?:@.*)?\.service$/, '') === process.name &&
+    (await readUnitProperties(name, ['MainPID'], probes, deadline)).get('MainPID') === `${process.pid}`
+  return {
+    ...process,
+    unit,
+    isGenuine: (await isStartedByRoot(process.pid, probes)) || (unit !== undefined && (await isMain(unit))),
+    isContained: Boolean(groups.ok && parseContainerName(groups.value) && starter?.endsWith('.scope')),
+  }
+}
+
 /** @param children the newest first */
 async function readProxy(
   balancer: Balancer | undefined,
-  master: Process,
+  master: Master,
   children: readonly Process[],
   boot: number,
   probes: Probes,
 ): Promise<FoundProxy | undefined> {
-  const { pid } = master
+  const { pid, unit, isGenuine } = master
   const reader: ProxyReader | undefined = await balancer?.proxy?.loadReader()
   const command = reader?.readCommand(await readCommandLine(pid, probes))
   if (balancer === undefined || reader === undefined || command === undefined) return undefined
   const { words, paths } = command
-  const byRoot: boolean = await isStartedByRoot(pid, probes)
-  if ((await readNetwork(pid, probes)) === 'other' || !(byRoot || (await belongToRoot(paths, probes))))
+  if ((await readNetwork(pid, probes)) === 'other' || !(isGenuine || (await belongToRoot(paths, probes))))
     return undefined
-  const groups = await readTextFile(`/proc/${pid}/cgroup`, 65_536, probes)
-  const starter: string | undefined = groups.ok ? parseStarter(groups.value) : undefined
-  const isContained = Boolean(groups.ok && parseContainerName(groups.value) && starter?.endsWith('.scope'))
   const worker: Process = (await reader.findWorker(children, probes)) ?? master
+  const reason: string = `process ${pid} is neither root nor the main process of ${master.name}.service`
+  const files = new ProxyFiles(probes, isGenuine ? undefined : refuseSight(reason))
+  const config = master.isContained
+    ? failure('missing', 'it runs in a container')
+    : await readConfig(reader, paths, files)
   return {
     name: balancer.name,
     process: master.name,
     reader,
-    unit: starter?.endsWith('.service') && !startsOthers.test(starter) ? starter : undefined,
+    unit,
     words,
-    isStartedByRoot: byRoot,
+    isGenuine,
+    distrust: files.distrust,
+    runsCode: files.runsCode,
     worker: worker.pid,
     loaded: boot + worker.started * 1000,
     paths,
-    config: isContained
-      ? failure('missing', 'it runs in a container')
-      : await readConfig(reader, paths, probes),
+    config,
   }
 }
 
@@ -114,13 +142,12 @@ function areAbsolute(paths: readonly string[]): boolean {
 async function readConfig(
   reader: ProxyReader,
   paths: readonly string[],
-  probes: Probes,
+  files: ProxyFiles,
 ): Promise<FoundProxy['config']> {
   if (!areAbsolute(paths))
     return failure('missing', 'it was started with a relative path', [
       fix('Start it with the whole path of its file'),
     ])
-  const files = new ProxyFiles(probes)
   const config: ProxyConfig = await reader.readConfig(paths, files)
   return files.problem ?? success({ ...config, files: files.paths })
 }

@@ -15,7 +15,11 @@ export interface Account {
 }
 
 /** Undefined if the user does not exist. id(1) also knows the users of a directory server. */
-async function findAccount(name: string, probes: Probes, deadline: Deadline): Promise<Account | undefined> {
+export async function findAccount(
+  name: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Account | undefined> {
   const [user, uid, gid, group, groups = ''] = await Promise.all(
     ['-un', '-u', '-g', '-gn', '-G'].map(async option => {
       const answer = await probes.command('id', [option, '--', name], deadline)
@@ -27,7 +31,7 @@ async function findAccount(name: string, probes: Probes, deadline: Deadline): Pr
 }
 
 /** Users of Icinga 2 and NRPE, on Debian and on Red Hat. */
-export const usualUsers = ['icinga', 'nagios', 'nrpe']
+const usualUsers = ['icinga', 'nagios', 'nrpe']
 
 /** The user to test, or the reason why that is impossible. Only root can test another user than itself. */
 export async function chooseAccount(

@@ -3,9 +3,7 @@ import { listParents } from '../../probe/files/folder.ts'
 import type { Use } from './record.ts'
 
 /** What a user needs to use a file or folder: nothing to see it, if the folders above it are open. */
-export const needed = { config: 'r', log: 'r', read: 'r', list: 'rx', see: '' } as const satisfies Readonly<
-  Record<Use, string>
->
+export const needed = { read: 'r', list: 'rx', see: '' } as const satisfies Readonly<Record<Use, string>>
 
 /** A file or folder that keeps a user out. */
 export interface Barrier {

@@ -1,167 +1,124 @@
-import { basename } from 'node:path'
-import { type Source, sources } from '../../core/permissions.ts'
-import { lacksPermission } from '../../parsers/arp/trouble.ts'
+import { findProxies } from '../../balancers/proxy/running.ts'
+import type { Tool } from '../../core/systems.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { readJournal } from '../../probe/host/journal.ts'
+import { locateConfig } from '../../probe/host/keepalived-config.ts'
 import { readLog } from '../../probe/host/log.ts'
-import { runPrivileged } from '../../probe/host/privileged.ts'
-import { explainHiding } from '../../probe/host/processes.ts'
+import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { CommandResult } from '../../probe/programs/command.ts'
-import { startDeadline } from '../../runtime/clock.ts'
-import { type Barrier, hasAccess, needed } from './barrier.ts'
-import { type Asked, nothingAsked, recordProbes, type Use } from './record.ts'
-
-/** A file or folder that the user cannot use, and what keeps it out. */
-export interface Closed {
-  readonly path: string
-  readonly use: Use
-  readonly barriers: readonly Barrier[]
-}
+import { askDoor } from '../../runtime/door.ts'
+import { findChangeable } from '../door/ownership.ts'
+import { readAllowed } from '../door/reader.ts'
+import { findRefusal, isUnitCurrent, nameDoor, tryDoor } from '../door/state.ts'
+import type { AgentCall } from '../ssh/allowed.ts'
+import type { Account } from './account.ts'
+import { type Barrier, hasAccess, listBarriers, needed } from './barrier.ts'
+import type { Asked } from './record.ts'
 
 /** What the user of the agent lacks on this host. Plain data. */
 export interface Lacks {
   /** Programs that are not installed. */
-  readonly programs: readonly string[]
+  readonly programs: readonly Tool[]
+  /** Absent if the door answers, and allows all calls. */
+  readonly door?: { readonly program: string; readonly allow: readonly string[] } | undefined
+  /** Why the door does not show everything. No command should change that unasked. */
+  readonly refusals: readonly string[]
+  /** The files that the user cannot read without the door. */
+  readonly unseen: readonly string[]
+  /** The files of the calls that do not pass the door. */
   readonly closed: readonly Closed[]
-  /** Files of the container of keepalived. A permission would end with the container, or open all others too. */
-  readonly ofContainer?: readonly ('config' | 'log')[]
-  readonly journal: boolean
-  /** This host has no log of keepalived, or none of the kernel, for any user. */
+  /** Such a call needs ping, which only root may run. This is its path. */
+  readonly ping?: string | undefined
+  /** This host has no log of keepalived, for any user. */
   readonly noLog: boolean
+  /** /proc hides processes, and has no group that sees them all. */
   readonly processes: boolean
-  /** Commands that it may run neither directly nor with sudo, each with the path of the program. */
-  readonly refused: readonly (readonly string[])[]
-  /** Commands that it may run only with sudo. */
-  readonly bySudo: readonly (readonly string[])[]
 }
 
-/** Programs that the checks run with sudo. The log has an easier way: a group. */
-const privileged = Object.entries<Source>(sources)
-  .filter(([id]) => id !== 'journal' && id !== 'kernel log')
-  .flatMap(([, { sudo = [] }]) => sudo.map(line => basename(line.split(' ')[0] ?? '')))
+/** A file or folder that the user cannot use, and what keeps it out. */
+export interface Closed {
+  readonly path: string
+  readonly barriers: readonly Barrier[]
+}
 
-const hour = 3_600_000
+/** The checks do without all other programs. */
+export const neededPrograms: readonly Tool[] = ['arping', 'ip', 'ipvsadm', 'ndisc6', 'ping', 'tcpdump']
 
-/** Asks this host again what checks have asked as root, this time as the user that this process runs as. */
-export async function findLacks(
-  asked: Asked,
-  barriers: ReadonlyMap<string, readonly Barrier[]>,
+const hour: number = 3_600_000
+
+/** Root looks at these files now. The result tells which of them are closed, after this process has become the user. */
+export function watchFiles({ paths }: Asked): () => Closed[] {
+  const all = [...paths].map(([path, use]) => ({ path, use, barriers: listBarriers(path, use) }))
+  return () =>
+    all.flatMap(({ path, use, barriers }) =>
+      hasAccess(path, needed[use])
+        ? []
+        : { path, barriers: barriers.filter(each => !hasAccess(each.path, each.lacks)) },
+    )
+}
+
+/** Sends each call through the door. */
+export async function testDoor(
+  calls: readonly AgentCall[],
+  account: Account,
   probes: Probes,
   deadline: Deadline,
-): Promise<Lacks> {
-  const commands = [...asked.commands.values()]
-  const ran = (name: string) => commands.some(({ program }) => basename(program) === name)
-  const [log, hiding, ping, sudo] = await Promise.all([
-    ran('journalctl') ? findLogLacks(findNamespace(commands), probes, deadline) : undefined,
-    [...asked.paths.keys()].some(path => /^\/proc\/\d/.test(path)) ? explainHiding(probes) : undefined,
-    ran('ping') ? findRefusedPing(probes, deadline) : [],
-    findRefused(
-      commands.filter(({ program }) => privileged.includes(basename(program))),
-      probes,
-      deadline,
-    ),
-  ])
-  const paths = [...asked.paths].filter(
-    ([path, use]) =>
-      !/^\/(?:proc|sys)\//.test(path) && !isOfContainer(path) && (use !== 'log' || log === undefined),
+): Promise<Pick<Lacks, 'door' | 'refusals'>> {
+  if (calls.length === 0 || account.uid === 0) return { refusals: [] }
+  const program: string = process.execPath
+  const isOpen: boolean = (await tryDoor(account, deadline)).ok
+  const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
+  if (refusal !== undefined) return { refusals: [refusal] }
+  const allowed: string[] = readAllowed(nameDoor(account))
+  const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
+    each => !allowed.includes(each),
   )
-  const closed = [...paths, ...(log?.files ?? []).map(path => [path, 'log'] as const)].flatMap(
-    ([path, use]) =>
-      hasAccess(path, needed[use]) ? [] : [{ path, use, barriers: findClosed(barriers.get(path) ?? []) }],
-  )
-  return {
-    programs: [...asked.missing],
-    closed,
-    ofContainer: (['config', 'log'] as const).filter(kind =>
-      [...asked.paths].some(([path, use]) => use === kind && isOfContainer(path) && !hasAccess(path, 'r')),
-    ),
-    journal: log?.journal === true,
-    noLog: log?.none === true && !commands.some(({ argv }) => argv.some(isMatchOfContainer)),
-    processes: hiding?.kind === 'denied',
-    refused: [...ping, ...sudo.refused],
-    bySudo: sudo.bySudo,
-  }
-}
-
-function isOfContainer(path: string): boolean {
-  return /^\/proc\/\d+\/(?:root|fd)\/|^\/var\/log\/(?:pods|containers)\b|containers\/[0-9a-f]{64}/.test(path)
-}
-
-/** The lines of a container have none of the usual tags in the journal. */
-function isMatchOfContainer(word: string): boolean {
-  return word.startsWith('CONTAINER_ID_FULL=')
-}
-
-/** The namespace of the journal that a check has read. */
-function findNamespace(commands: readonly { readonly argv: readonly string[] }[]): string | undefined {
-  const words = commands.flatMap(({ argv }) => argv)
-  return words.flatMap(word => /^--namespace=\+(.+)/.exec(word)?.[1] ?? [])[0]
-}
-
-function findClosed(barriers: readonly Barrier[]): Barrier[] {
-  return barriers.filter(({ path, lacks }) => !hasAccess(path, lacks))
-}
-
-interface LogLacks {
-  readonly journal: boolean
-  /** This host has no log that anybody could read. */
-  readonly none: boolean
-  /** Closed log files of which one has the messages. */
-  readonly files: readonly string[]
-}
-
-/** Reads the log as check_lvs_director does: a closed file does not matter if another one has the messages. */
-async function findLogLacks(
-  namespace: string | undefined,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<LogLacks> {
-  const asked = nothingAsked()
-  const request = { since: deadline.today() - hour, kernel: true, namespace }
-  const log = await readLog(request, recordProbes(probes, asked), deadline)
-  const problem = log.ok ? log.value.unread[0] : log
-  const isFileRead = log.ok && log.value.file !== undefined
-  const direct =
-    problem === undefined || isFileRead ? undefined : await readJournal(request, probes, deadline)
-  const journal = direct?.ok === false && direct.kind === 'denied'
-  const isClosed = (path: string) => !hasAccess(path, 'r')
-  const files = problem === undefined || journal ? [] : [...asked.paths.keys()].filter(isClosed)
-  return { journal, files, none: problem !== undefined && !journal && files.length === 0 }
-}
-
-async function findRefusedPing(probes: Probes, deadline: Deadline): Promise<Lacks['refused']> {
-  const request = { target: '127.0.0.1', packets: 1, interval: 1, seconds: 1, size: 56 }
-  const answer = await probes.ping(request, deadline)
-  const path = await probes.findProgram('ping')
-  return !answer.ok && answer.kind === 'denied' && path.ok ? [[path.value]] : []
-}
-
-/**
- * Runs each command as the checks do: directly, then with sudo. A refusal comes at once, so a command that is still running
- * after two seconds is allowed.
- */
-async function findRefused(
-  commands: readonly { readonly program: string; readonly argv: readonly string[] }[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Pick<Lacks, 'refused' | 'bySudo'>> {
-  const soon = startDeadline(2, deadline.signal)
-  const isRefusal = ({ stderr }: CommandResult) => lacksPermission(stderr)
+  if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
+    return { door: { program, allow }, refusals: [] }
   const answers = await Promise.all(
-    commands.map(async ({ program, argv }) => {
-      const asked = nothingAsked()
-      const answer = await runPrivileged(program, argv, recordProbes(probes, asked), soon, isRefusal)
-      const needsSudo = [...asked.commands.values()].some(each => each.program === 'sudo')
-      const path = await probes.findProgram(program)
-      return {
-        words: needsSudo && path.ok ? [path.value, ...argv] : undefined,
-        isRefused: !answer.ok && answer.kind === 'denied',
-      }
-    }),
+    calls.map(({ check, argv }) =>
+      askDoor(account.uid, { words: [check.name, ...argv], colour: false, isNrpe: false }, deadline),
+    ),
   )
-  soon.stop()
-  const wordsOf = (isRefused: boolean) =>
-    answers.flatMap(each => (each.isRefused === isRefused && each.words !== undefined ? [each.words] : []))
-  return { refused: wordsOf(true), bySudo: wordsOf(false) }
+  const reasons: string[] = [
+    ...answers.flatMap(each => (each.ok ? [] : `the door stays closed, because ${each.text}`)),
+    ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
+      if (!isGenuine)
+        return `the door stays closed for a process of ${name} that is neither root nor the main process of its unit`
+      const changeable = config.ok ? config.value.files.map(findChangeable).find(Boolean) : undefined
+      return changeable
+        ? `the door stays closed for ${name}, because another user than root may change ${changeable}`
+        : []
+    }),
+  ]
+  return { refusals: [...new Set(reasons)] }
+}
+
+export async function findRefusedPing(
+  { programs }: Asked,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  if (!programs.get('ping')) return undefined
+  const answer = await probes.ping(
+    { target: '127.0.0.1', packets: 1, interval: 1, seconds: 1, size: 56 },
+    deadline,
+  )
+  const path = await probes.findProgram('ping')
+  return !answer.ok && answer.kind === 'denied' && path.ok ? path.value : undefined
+}
+
+/** A container may have a log of its own. */
+export async function lacksLog({ programs }: Asked, probes: Probes, deadline: Deadline): Promise<boolean> {
+  if (!programs.has('journalctl')) return false
+  const located = await locateConfig({}, probes)
+  if (located.ok && located.value.manager?.isContainer) return false
+  const log = await readLog({ since: deadline.today() - hour, kernel: true }, probes, deadline)
+  return !log.ok && log.kind === 'missing'
+}
+
+export async function hidesProcesses(probes: Probes): Promise<boolean> {
+  const mounts = await readTextFile('/proc/mounts', 16_000_000, probes)
+  const options: string =
+    [...(mounts.ok ? mounts.value : '').matchAll(/^\S+ \/proc proc (\S+)/gm)].at(-1)?.[1] ?? ''
+  return options.includes('hidepid=') && !/\bgid=[1-9]/.test(options)
 }

@@ -4,29 +4,21 @@ import { firewallReaders } from '../../cluster/site/plan/firewall.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'
-import { logFiles } from '../../probe/host/log.ts'
+import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { findProgram } from '../../probe/programs/command.ts'
 import type { Signal } from '../../probe/signal.ts'
 import type { Values } from '../../runtime/cli/option.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { type RunningDeadline, startDeadline } from '../../runtime/clock.ts'
-import type { Result, Surroundings } from '../../runtime/run.ts'
-import { becomeUser, chooseAccount } from './account.ts'
-import { listBarriers } from './barrier.ts'
-import { describeHost } from './host.ts'
-import { findLacks } from './lacks.ts'
+import { type Result, run } from '../../runtime/run.ts'
+import { type AgentCall, type Loaders, readAgentCall } from '../ssh/allowed.ts'
+import { type Account, becomeUser, chooseAccount } from './account.ts'
+import type { Host } from './grants.ts'
+import { findRefusedPing, hidesProcesses, lacksLog, neededPrograms, testDoor, watchFiles } from './lacks.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
-import { nothingAsked, recordProbes } from './record.ts'
+import { type Asked, nothingAsked, recordProbes } from './record.ts'
 import { renderReport } from './report.ts'
-
-/** What the command needs from the program around it. */
-export interface Program {
-  /** Names of all checks. */
-  readonly checks: readonly string[]
-  readonly probes: Probes
-  /** Runs a check by name. */
-  runCheck(argv: readonly string[], signal: Signal, surroundings: Surroundings): Promise<Result>
-}
 
 type Calls = readonly (readonly string[])[]
 
@@ -36,30 +28,32 @@ const seconds = 60
 export async function runPermissions(
   words: readonly string[],
   signal: Signal,
-  program: Program,
+  checks: Loaders,
+  probes: Probes,
 ): Promise<Result> {
   if (asksFor(permissionsOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: permissionsHelp() }
-  const starts: number[] = words.flatMap((word, at) => (program.checks.includes(word) ? at : []))
+  const starts: number[] = words.flatMap((word, at) => (Object.hasOwn(checks, word) ? at : []))
   const parsed = parseOptions(permissionsOptions, words.slice(0, starts[0]))
   if (!parsed.ok) return refuse(parsed.problem)
   const calls: string[][] = starts.map((start, at) => words.slice(start, starts[at + 1]))
   const deadline = startDeadline(seconds, signal)
   try {
-    return await testHost(parsed.values, calls, program, deadline)
+    return await testHost(parsed.values, calls, checks, probes, deadline)
   } finally {
     deadline.stop()
   }
 }
 
 /**
- * Runs the checks of this host as root, and notes what they read. Then it becomes the user of the agent, and tries to read
- * the same: behind a closed file there may be more.
+ * Runs the checks of this host as root, and notes what they read. Then it tries the door. Finally it becomes the user of the agent,
+ * and tries to read the same.
  */
 async function testHost(
   { user, ssh }: Values<typeof permissionsOptions>,
   given: Calls,
-  { checks, probes, runCheck }: Program,
+  checks: Loaders,
+  probes: Probes,
   deadline: RunningDeadline,
 ): Promise<Result> {
   const nrpe = await readNrpe(probes)
@@ -69,20 +63,58 @@ async function testHost(
     given.length > 0
       ? given
       : ssh
-        ? await findSshCalls(checks, probes)
-        : await findCalls(nrpe.commands, checks, probes)
+        ? await findSshCalls(Object.keys(checks), probes)
+        : await findCalls(nrpe.commands, Object.keys(checks), probes)
   if (calls.length === 0) return refuse(noCalls)
   const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = takesAny ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
-  const asked = nothingAsked()
-  const surroundings = { probes: recordProbes(probes, asked), colour: false }
-  await Promise.all(calls.map(call => runCheck(call, deadline.signal, surroundings)))
-  const host = await describeHost(account, probes, deadline)
-  const paths = new Map([...logFiles.map(path => [path, 'log'] as const), ...asked.paths])
-  const barriers = new Map([...paths].map(([path, use]) => [path, listBarriers(path, use)]))
+  const behindDoor = await Promise.all(calls.map(words => readOwnCall(words, checks)))
+  const ofDoor: Asked = nothingAsked()
+  const ofUser: Asked = nothingAsked()
+  await Promise.all(
+    calls.map(async ([name = '', ...words], at) => {
+      const check = await checks[name]?.()
+      const surroundings = { probes: recordProbes(probes, behindDoor[at] ? ofDoor : ofUser), colour: false }
+      return check && run(check, words, deadline.signal, surroundings)
+    }),
+  )
+  const doorCalls: AgentCall[] = behindDoor.filter(each => each !== undefined)
+  const found = {
+    ...(await testDoor(doorCalls, account, probes, deadline)),
+    programs: neededPrograms.filter(each =>
+      [ofDoor, ofUser].some(({ programs }) => programs.get(each) === false),
+    ),
+    noLog: await lacksLog(ofDoor, probes, deadline),
+    processes: doorCalls.length > 0 && (await hidesProcesses(probes)),
+  }
+  const listUnseen = watchFiles(found.door || found.refusals.length > 0 ? ofDoor : nothingAsked())
+  const listClosed = watchFiles(ofUser)
+  const host: Host = await describeHost(account, probes)
   if (host.isRoot) becomeUser(account)
-  return renderReport(await findLacks(asked, barriers, probes, deadline), host, calls.length)
+  const ping = await findRefusedPing(ofUser, probes, deadline)
+  const unseen: string[] = listUnseen().map(({ path }) => path)
+  return renderReport({ ...found, unseen, closed: listClosed(), ping }, host, calls.length)
+}
+
+/** undefined unless it is a call of the agent, about this host. */
+async function readOwnCall(words: readonly string[], checks: Loaders): Promise<AgentCall | undefined> {
+  const call = await readAgentCall(words, 'the door', checks).catch(error => {
+    if (!(error instanceof RangeError)) throw error
+  })
+  const isRemote = words[0] !== 'check_vip_conflict' && call?.risky.some(each => each.startsWith('hostname='))
+  return isRemote ? undefined : (call ?? undefined)
+}
+
+async function describeHost(account: Account, probes: Probes): Promise<Host> {
+  const selinux = await readTextFile('/sys/fs/selinux/enforce', 100, probes)
+  return {
+    account,
+    isRoot: process.getuid?.() === 0,
+    family: (await probes.thisHost()).family,
+    missingTools: (['setcap', 'setfacl'] as const).filter(name => findProgram(name) === undefined),
+    enforcesSelinux: selinux.ok && selinux.value.trim() === '1',
+  }
 }
 
 /** Only the monitoring host knows them. A real server needs the same permissions for any VIP and port. */

@@ -1,4 +1,21 @@
-import type { Call } from '../../cluster/site/options/call.ts'
+/** Which calls the restricted key and the door allow. */
+import { type Call, readCall, wordsOf } from '../../cluster/site/options/call.ts'
+import { quoteWord, splitWords } from '../../core/shell-word.ts'
+import { type AgentCheck, isAgentCheck } from '../../core/ssh-call.ts'
+import { quote } from '../../core/text.ts'
+import { locateConfig } from '../../probe/host/keepalived-config.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Check } from '../../runtime/check.ts'
+
+export type Loaders = Readonly<Record<string, () => Promise<Check>>>
+
+export interface AgentCall {
+  readonly check: Check
+  /** Written again from the tested options, so that the check cannot read them in another way. */
+  readonly argv: readonly string[]
+  /** Those that need `--allow`, also in the calls that it contains. */
+  readonly risky: readonly string[]
+}
 
 const common: readonly string[] = [
   'timeout',
@@ -15,10 +32,10 @@ const limits = (...kinds: readonly string[]): string[] =>
   kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
 
 /**
- * The checks that the restricted key may run, with the options that may have any value. None of them names a file, a program
+ * The options that may have any value. None of them names a file, a program
  * or a host to ask. A new option is refused until it is listed here.
  */
-const harmless: Readonly<Record<string, readonly string[]>> = {
+const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
   check_lvs_cluster: ['agent', 'describe', 'boot', 'since', 'call', 'with'],
   check_lvs_director: [
     'role',
@@ -44,17 +61,65 @@ const harmless: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-export function isAgentCheck(name: string): boolean {
-  return Object.hasOwn(harmless, name)
+/**
+ * @param subject who refuses: `this key`
+ * @throws RangeError if the call is not allowed
+ */
+export async function admitCall(
+  words: readonly string[],
+  allowed: readonly string[],
+  subject: string,
+  checks: Loaders,
+  probes: Probes,
+): Promise<AgentCall> {
+  const call: AgentCall = await readAgentCall(words, subject, checks)
+  const open: string[] = call.risky.filter(option => !allowed.includes(option))
+  // Finding the file of keepalived costs time, and most calls do not name it.
+  const used = open.length === 0 ? undefined : await locateConfig({}, probes)
+  const refused = open.find(option => !used?.ok || option !== `config=${used.value.path}`)
+  if (refused !== undefined) throw new RangeError(`${subject} does not allow the option ${quote(refused)}`)
+  return call
+}
+
+/** @throws RangeError if no `--allow` would admit this call */
+export async function readAgentCall(
+  [name = '', ...words]: readonly string[],
+  subject: string,
+  checks: Loaders,
+  isNested: boolean = false,
+): Promise<AgentCall> {
+  const isCluster: boolean = name === 'check_lvs_cluster'
+  const check = isAgentCheck(name) && !(isCluster && isNested) ? await checks[name]?.() : undefined
+  if (check === undefined)
+    throw new RangeError(`${subject} only runs the agent${name === '' ? '' : `, not ${quote(name)}`}`)
+  const call: Call = readCall(check, words)
+  const options = { ...call.options }
+  if (call.mode !== undefined) throw new RangeError(`${subject} does not allow --${call.mode}`)
+  if (isCluster && options.agent === undefined && options.version === undefined)
+    throw new RangeError(`${subject} only runs ${name} with --agent`)
+  const risky: string[] = listRiskyOptions(call)
+  const readNested = async (line: string | true): Promise<string> => {
+    const inner: AgentCall = await readAgentCall(splitWords(`${line}`), subject, checks, true)
+    risky.push(...inner.risky)
+    return [inner.check.name, ...inner.argv].map(quoteWord).join(' ')
+  }
+  for (const name of ['call', 'with'])
+    if (options[name] !== undefined) options[name] = await Promise.all([options[name]].flat().map(readNested))
+  return { check, argv: wordsOf({ ...call, options }, check), risky }
 }
 
 /** The options of a call that need `--allow`, as `NAME=VALUE` or `NAME`. */
 export function listRiskyOptions({ check, options }: Call): string[] {
-  const free: readonly string[] = [...common, ...(harmless[check] ?? [])]
-  return Object.entries(options)
-    .filter(([name]) => !free.includes(name))
-    .flatMap(([name, given]) => [given].flat().map(value => nameOption(check, name, value)))
-    .filter(option => option !== 'config=/etc/keepalived/keepalived.conf')
+  const free: readonly string[] = [...common, ...(isAgentCheck(check) ? harmless[check] : [])]
+  return (
+    Object.entries(options)
+      // An id replaces ${_INSTANCE}, also in the path of an include.
+      .filter(
+        ([name, given]) => !free.includes(name) || (name.endsWith('-id') && /[/*?[{$]|\.\./.test(`${given}`)),
+      )
+      .flatMap(([name, given]) => [given].flat().map(value => nameOption(check, name, value)))
+      .filter(option => option !== 'config=/etc/keepalived/keepalived.conf')
+  )
 }
 
 /** These options of check_lvs_cluster would make it ask other hosts, so a value for the other checks must not allow them. */

@@ -1,5 +1,5 @@
 import { listSystems } from '../../core/systems.ts'
-import { neededPrograms } from '../permissions/packages.ts'
+import { neededPrograms } from '../permissions/lacks.ts'
 
 export const installers: readonly string[] = listSystems().map(({ installer }) => installer)
 
@@ -50,55 +50,30 @@ export const grantFunctions: string = String.raw`  list_packages() {
     for each in $(list_packages | grep -vxFf $record/packages); do note package "$each"; done
     return $result
   }
-  # sudo ignores a file with a dot in its name, so it never reads one that visudo has not verified.
-  write_sudoers() {
-    step="write $sudoers"
-    printf '%s' "$1" >$sudoers.new && chmod 440 $sudoers.new && visudo -cqf $sudoers.new >&2 || { rm -f $sudoers.new; exit 1; }
-    { echo "+ $step:"; grep -vxF "$(cat $sudoers 2>/dev/null)" $sudoers.new | sed 's/^/    /'; } >&2
-    mv $sudoers.new $sudoers
-  }
   refuse() { echo 'This script does not show this change, so it does not make it. Use the same version on all hosts.' >&2; exit 1; }
 
   # Makes one change that lvs-checks permissions has printed. It refuses all that are not listed here.
   grant() {
     step=$1
     case $1 in
-      # Install a missing program, such as sudo.
+      # Install a missing program, such as arping.
       ${installers.map(each => `'${each} install -y '*' </dev/null'`).join(' | ')})
         eval "set -- $1"; installer=$1; shift 3; install_packages "$installer" "$*" ;;
-      # Let the user read keepalived.conf, its included files, the log, and the files that the site file names.
-      'chgrp '*) eval "set -- $1"; group=$2; shift 2
-        for each; do note group "$(stat -Lc %g "$each")" "$each"; run chgrp "$group" "$each"; done ;;
-      'chmod g+r '* | 'chmod g+x '* | 'chmod g+rx '*) eval "set -- $1"; mode=$2; shift 2
-        for each; do note mode "$(stat -Lc %A "$each" | cut -c5-7)" "$each"; run chmod "$mode" "$each"; done ;;
-      "setfacl -m u:$user:"*) eval "set -- $1"; note acl - "$4"; run setfacl -m "$3" "$4" ;;
-      # Add the user to systemd-journal or adm for the log, and to the group that sees all processes.
-      'usermod -aG '*" $user") eval "set -- $1"
-        for each in $(echo "$3" | tr , ' '); do is_member "$each" || note member "$each"; done
-        run usermod -aG "$3" "$user" ;;
-      # Create that group, if /proc is mounted with hidepid.
+      # Let the user see what root sees. lvs-checks door --help explains it.
+      /*" door --open --user $user"*) eval "set -- $1"; shift 5
+        [ -e "/etc/lvs-checks-door/$user" ] || note door
+        run lvs-checks door --open --user "$user" "$@" ;;
+      # Create a group that sees all processes, if /proc is mounted with hidepid.
       'groupadd -f procview') getent group procview >/dev/null || note procview; run groupadd -f procview ;;
       'mount -o remount,gid=procview /proc') run mount -o remount,gid=procview /proc ;;
       'sed -i '*' /etc/fstab') run sed -i '/^[^#].*hidepid=/s/hidepid=[a-z0-9]*/&,gid=procview/' /etc/fstab ;;
-      # Let every user run arping, ndisc6 and ping.
-      'setcap cap_net_raw+ep '*) eval "set -- $1"; shift
-        while [ $# != 0 ]; do [ -n "$(getcap "$2")" ] || note capability - "$2"; run setcap cap_net_raw+ep "$2"; shift 2; done ;;
-      # Let the user run single commands with sudo. They only read: the packet filter, IPsec, IPVS, and packets of ARP and VRRP.
-      "cat >$sudoers.new "*) rules= ;;
-      "$user ALL=(root) NOPASSWD: "* | "Defaults:$user !requiretty") rules="$rules$1
-" ;;
-      END | "chmod 0440 $sudoers.new") ;;
-      "visudo -cf $sudoers.new "*) write_sudoers "$rules" ;;
-      # Restart NRPE or Icinga 2 for the new groups, if it runs as this user.
-      'systemctl restart '*) eval "set -- $1"; run systemctl restart "$3" ;;
-      'service '*' restart') eval "set -- $1"; run service "$2" restart ;;
       '# Install these programs: '*) echo 'This host has neither ${installers.join(' nor ')}.' >&2; exit 1 ;;
       '#'*) ;;
       *) refuse ;;
     esac
   }`
 
-/** Runs as root on a director or a real server, after `user`, `key` and `allow` are set. Its arguments are the checks. */
+/** Runs as root on a director or a real server, after `user`, `key`, `allow` and `door` are set. Its arguments are the checks. */
 export const setupSteps: string = String.raw`{
 ${hostStart}
 
@@ -106,7 +81,7 @@ ${grantFunctions}
 
   step='find lvs-checks'
   program=$(command -v lvs-checks) || { echo 'Install nagios-plugins-lvs on this host first.' >&2; exit 1; }
-  lvs-checks ssh-command --help | grep -q authorized_keys || { echo 'Upgrade nagios-plugins-lvs on this host first.' >&2; exit 1; }
+  lvs-checks door --help | grep -q -e --open || { echo 'Upgrade nagios-plugins-lvs on this host first.' >&2; exit 1; }
   start_record
   has_user || run useradd --system --create-home --shell /bin/sh --password '*' "$user"
 
@@ -120,6 +95,7 @@ ${grantFunctions}
   for round in 1 2 last; do
     step='lvs-checks permissions'
     report=$(lvs-checks permissions --user "$user" "$@") || [ $? = 1 ] || { printf '%s\n' "$report" >&2; exit 1; }
+    [ $door = yes ] || report=$(printf '%s\n' "$report" | sed '\|^/.* door --open |d; /procview/d')
     printf '%s\n' "$report" | grep -qE '^([^#]|# Install these programs)' || break
     [ $round != last ] || { step='grant the permissions'; printf '%s\n' "$report" >&2; exit 1; }
     while IFS= read -r line <&3; do grant "$line"; done 3<<REPORT
@@ -128,12 +104,6 @@ REPORT
   done
   printf '%s\n' "$report" >&2
 
-  # sudo logs each command, but need not open a session for it. sudo-rs does not know this setting.
-  setting="Defaults:$user !pam_session"
-  if [ -e $sudoers ] && ! grep -qxF "$setting" $sudoers && echo "$setting" | visudo -csqf - >/dev/null 2>&1; then
-    write_sudoers "$(echo "$setting"; cat $sudoers)
-"
-  fi
   # Otherwise systemd starts and stops a manager for this user at each login.
   if [ -S /run/dbus/system_bus_socket ] && systemctl -q is-active systemd-logind 2>/dev/null && [ ! -e "/var/lib/systemd/linger/$user" ]; then
     note linger; run loginctl enable-linger "$user"

@@ -19,6 +19,10 @@ export const sshSetupOptions = {
     help: 'Undo the setup on all hosts of the cluster, and on this host. Keep what another cluster needs.',
     since: '0.11.0',
   }),
+  'no-door': flag({
+    help: 'Do not open the door. Without it, the agent only sees what every user sees.',
+    since: '0.12.0',
+  }),
   login: single(user('root'), {
     help: 'Log in as this user for the setup: root, or a user with sudo. Default: ssh.user, otherwise as for ssh.',
   }),

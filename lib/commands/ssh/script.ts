@@ -27,6 +27,7 @@ interface Script {
 export interface Setup extends Script {
   /** The user of the monitoring system. */
   readonly owner: string
+  readonly opensDoor: boolean
 }
 
 export interface Undo extends Script {
@@ -42,14 +43,14 @@ export interface UndoneHost {
 }
 
 /** A shell script for the monitoring host. It can run again at any time. */
-export function renderSetup({ owner, login, targets, isIncomplete, hostList }: Setup): string {
+export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, hostList }: Setup): string {
   return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
 # On this host, it writes a key, the host keys and a list of hosts to ${setupFolder}.
 # It logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:
 # - It creates the user ${setupUser}, in which the key can only run the agent.
-# - It installs missing packages with ${installers.join(' or ')}, such as sudo. install_packages lists them all.
-# - It lets this user read keepalived.conf, the log and the packet filter. grant lists each kind of change.
-# - It keeps the systemd manager of this user running, and switches off its PAM sessions in sudo. That keeps the journal short.
+# - It installs missing packages with ${installers.join(' or ')}, such as arping. install_packages lists them all.
+# - It ${opensDoor ? 'opens the door, through which this user sees what root sees' : 'does not open the door'}. grant lists each kind of change.
+# - It keeps the systemd manager of this user running. That keeps the journal short.
 ${renderStart(login, targets, setupSteps)}
 step='write the key ${setupKey}'
 install -d -m 755 ${setupFolder}
@@ -69,7 +70,7 @@ set_up() {
   if run_steps "$1" "$2" '^host key: '; then write "$3" "$(printf '%s\\n' "$output" | sed -n 's/^host key: /* /p')"; fi
 }
 
-${targets.map(renderTarget).join('\n')}
+${targets.map(each => renderTarget(each, opensDoor)).join('\n')}
 ${renderEnd('The setup is incomplete', isIncomplete)}
 }
 `
@@ -168,7 +169,7 @@ function quoteSettings(settings: string): string {
   return `"${settings.replace(/["$`\\]/g, '\\$&')}"`
 }
 
-function renderTarget({ address, allowed, calls }: Target): string {
+function renderTarget({ address, allowed, calls }: Target, opensDoor: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
@@ -178,6 +179,6 @@ function renderTarget({ address, allowed, calls }: Target): string {
     .map(each => ` --allow ${quoteWord(each)}`)
     .join('')
     .replaceAll('"', '\\"')
-  const settings = `allow=${quoteWord(allow)}; set -- ${quoteWords(calls.flat())}`
+  const settings = `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(allow)}; set -- ${quoteWords(calls.flat())}`
   return `set_up ${quoteWord(address)} ${quoteSettings(settings)} ${quoteWord(locateHostKeys(address))}`
 }

@@ -29,7 +29,7 @@ import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
 import { renderSetup, renderUndo, type Target } from './script.ts'
 
 /** What the command needs from the program around it. */
-export interface Program {
+interface SetupSurroundings {
   readonly checks: readonly Check[]
   readonly probes: Probes
 }
@@ -41,7 +41,7 @@ const usualOwners: readonly string[] = ['icinga', 'nagios', 'naemon']
 export async function runSshSetup(
   words: readonly string[],
   signal: Signal,
-  program: Program,
+  program: SetupSurroundings,
 ): Promise<Result> {
   if (asksFor(sshSetupOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
   const deadline = startDeadline(seconds, signal)
@@ -79,7 +79,7 @@ function runScript(script: string, isUndo: boolean): Result {
 
 async function writeScript(
   given: Values<typeof sshSetupOptions>,
-  program: Program,
+  program: SetupSurroundings,
   deadline: Deadline,
 ): Promise<string> {
   if (given.site === undefined) throw new Refusal('the site file is missing: use --site FILE')
@@ -99,7 +99,8 @@ async function writeScript(
   const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
   const { targets, isIncomplete, files } = await ask(given.site)
   const common = { login: listLoginWords(site, given.login), targets, hostList: locateHostList(given.site) }
-  if (owner !== undefined) return renderSetup({ ...common, owner, isIncomplete })
+  if (owner !== undefined)
+    return renderSetup({ ...common, owner, opensDoor: !given['no-door'], isIncomplete })
   return renderUndo({
     ...common,
     ...(await planUndo(given.site, { targets, isIncomplete, files }, ask, probes)),
@@ -109,7 +110,7 @@ async function writeScript(
 async function askCluster(
   path: string,
   login: string | undefined,
-  { checks, probes }: Program,
+  { checks, probes }: SetupSurroundings,
   deadline: Deadline,
 ): Promise<AskedCluster> {
   const asLogin: string[] = login === undefined ? [] : [`User=${login}`]

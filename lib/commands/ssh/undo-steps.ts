@@ -54,7 +54,7 @@ ${files}
 
 ${packages}
 
-  # Undoes one line of the record.
+  # Undoes one line of the record. Only versions before 0.12.0 have changed files, groups and capabilities.
   restore() {
     case $1 in
       group) ! has_our_group "$3" || run chgrp "$2" "$3" ;;
@@ -101,6 +101,8 @@ ${packages}
   if [ -e $record/sudoers ]; then run cp -p $record/sudoers $sudoers
   elif [ -e $sudoers ]; then run rm $sudoers; fi
   if has_user; then
+    [ "$origin" = foreign ] && ! grep -qx door $record/changes || [ ! -e "/etc/lvs-checks-door/$user" ] ||
+      run lvs-checks door --close --user "$user"
     if [ "$origin" = foreign ]; then remove_caches; else close_files "$@"; remove_user; fi
   fi
   remove_packages

@@ -24,13 +24,12 @@ import {
   readVersion,
 } from '../programs/keepalived-version.ts'
 import { codeOf, explainSystemError } from '../system-error.ts'
-import { findSshUser } from '../this-host.ts'
 import { type Owner, placesOf, usualFolder } from './copied-include.ts'
 import { readFile } from './file.ts'
 import { Stamps, statOf } from './file-changes.ts'
 import { listParents } from './folder.ts'
 import { type GlobBudget, glob } from './glob.ts'
-import { adviseForFile, grantAccess } from './grant-access.ts'
+import { adviseForFile, grantAccess, isAgent } from './grant-access.ts'
 import { listMounted, nameOnHost, realPathOf, resolveInRoot, splitRoot } from './process-root.ts'
 
 /** Bytes of all files together. No configuration of keepalived is longer. */
@@ -333,7 +332,7 @@ function explainDenied(given: string): Failure {
         ),
   ]
   const text = `cannot read ${quote(path)} as user ${user}: permission denied`
-  return failure('denied', text, findSshUser() === undefined ? hint : adviseForFile(hint))
+  return failure('denied', text, isAgent() ? adviseForFile(hint) : hint)
 }
 
 /** Only root may look into a container. Its start script may have copied the file from a mount. */

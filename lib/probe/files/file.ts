@@ -6,6 +6,7 @@ import { quote } from '../../core/text.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { describeThisHost } from '../this-host.ts'
+import { refuseClosedFile } from './closed-files.ts'
 import { grantAccess } from './grant-access.ts'
 import { reach } from './process-root.ts'
 
@@ -44,9 +45,8 @@ export function withFile<T>(
   try {
     descriptor = openSync(reach(path), constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY)
     const about = fstatSync(descriptor)
-    return about.isFile()
-      ? read(descriptor, about)
-      : failure('malformed', `${quote(path)} is not a regular file`)
+    if (!about.isFile()) return failure('malformed', `${quote(path)} is not a regular file`)
+    return refuseClosedFile(path, descriptor, about) ?? read(descriptor, about)
   } catch (error) {
     const failed = explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
     return path.startsWith('~/')

@@ -3,7 +3,7 @@ import { fix, type Hint, orElse } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { findSshUser } from '../this-host.ts'
 
-/** What the agent cannot read on its own host often takes several steps to grant. This command shows them. */
+/** This command shows what the agent cannot read on its own host, and how to open the door for it. */
 export function advisePermissions(): Hint {
   const user: string | undefined = findSshUser()
   return [
@@ -14,12 +14,14 @@ export function advisePermissions(): Hint {
   ]
 }
 
+/** The monitoring host has started this process, by ssh or NRPE. */
+export function isAgent(): boolean {
+  return findSshUser() !== undefined || process.env.NRPE_PROGRAMVERSION !== undefined
+}
+
 /** Only the monitoring host knows the options of calls by ssh, so `lvs-checks permissions` may miss this file. */
 export function adviseForFile([grant]: Hint): Hint {
-  return [
-    ...advisePermissions(),
-    ...(grant === undefined || findSshUser() === undefined ? [] : [orElse(grant)]),
-  ]
+  return [...advisePermissions(), ...(grant === undefined || !isAgent() ? [] : [orElse(grant)])]
 }
 
 /** The command that lets a user read a file, or enter a folder with `x`. Debian does not install setfacl by default. */

@@ -26,7 +26,7 @@ export async function findRises(
   deadline: Deadline,
 ): Promise<Map<string, Rise>> {
   // Each network namespace has its own counters.
-  const namespace = await probes.describeFile('/proc/self/ns/net', 'optional')
+  const namespace = await probes.describeFile('/proc/self/ns/net')
   if (!namespace.ok) return new Map()
   const file = `counters-${namespace.value.inode}`
   const counters: ReadonlyMap<string, number> = await read()

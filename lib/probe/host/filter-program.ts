@@ -7,7 +7,7 @@ import type { CommandResult } from '../programs/command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 
-export type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap'>
+export type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'>
 
 /** The checks of an agent share the output of a program. With 50,000 rules, a second copy of its values needs 40 MB. */
 const parsed = new WeakMap<CommandResult, Map<string, unknown>>()

@@ -73,12 +73,13 @@ export async function readMounts(pid: number | 'self', probes: Asking): Promise<
  */
 export async function isStartedByRoot(
   pid: number,
-  probes: Pick<Probes, 'readFile' | 'describeFile'>,
+  probes: Pick<Probes, 'readFile' | 'describeFile' | 'door'>,
 ): Promise<boolean> {
   const { user, effectiveUser } = await readProcessStatus(pid, probes)
   if (user !== 0 || effectiveUser !== 0) return false
-  const program = await probes.describeFile(`/proc/${pid}/exe`)
   // A set-user-ID program such as sudo becomes root, but a user has chosen its arguments.
+  if (probes.door !== undefined) return !(await probes.door.isSetUserId(pid))
+  const program = await probes.describeFile(`/proc/${pid}/exe`)
   return !program.ok || (program.value.mode & 0o4000) === 0
 }
 

@@ -43,7 +43,7 @@ const quick =
 
 /**
  * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
- * deadline, it kills the whole group. A program that only asks this host gets half of the remaining time.
+ * deadline, it kills the whole group.
  * @param program a name in one of the system's folders, or an absolute path
  */
 export async function runCommand(
@@ -67,16 +67,16 @@ export async function runCommand(
     return explainSystemError(`cannot run ${program}`, error)
   }
   const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
-  const half = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
   const limit = findOutputLimit([program, ...argv].join(' '))
-  const outcome = await collect(
-    child,
-    program,
-    limit,
-    quick.test(runs) ? withinSeconds(half, deadline) : deadline,
-  )
+  const outcome = await collect(child, program, limit, limitTime(runs, deadline))
   if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
   return outcome
+}
+
+/** A program that only asks this host gets half of the remaining time. */
+export function limitTime(program: string, deadline: Deadline): Deadline {
+  const half: number = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
+  return quick.test(program) ? withinSeconds(half, deadline) : deadline
 }
 
 /** A program under sudo needs a moment to end. */

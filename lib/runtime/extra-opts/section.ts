@@ -82,7 +82,11 @@ function readVariable(name: string, probes: Probes): string {
 /** A rule of sudo may allow one fixed command line. Its user must not be able to add options through the file. */
 async function readTrusted(file: string, probes: Probes): Promise<Outcome<Buffer>> {
   const caller = Number(readVariable('SUDO_UID', probes))
-  if (caller === 0 || process.geteuid?.() !== 0) return probes.readFile(file, sizeLimit)
+  if (caller === 0 || process.geteuid?.() !== 0) {
+    const content = await probes.readFile(file, sizeLimit)
+    if (content.ok) probes.door?.demandRoot(file)
+    return content
+  }
   const { readOpenFile, withFile } = await import('../../probe/files/file.ts')
   return withFile(file, (descriptor, about) => {
     if (about.uid !== caller && (about.mode & 0o022) === 0)

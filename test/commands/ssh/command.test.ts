@@ -3,14 +3,12 @@ import { writeRemoteCommand } from '../../../lib/cluster/look/ssh.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { agentWords, describeWords } from '../../../lib/cluster/site/options/agent-commands.ts'
 import { checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
-import { admitCommand } from '../../../lib/commands/ssh/command.ts'
 import { loadCall } from '../../../lib/runtime/run.ts'
-import { registry } from '../../../plugins/index.ts'
 import { warmCalls } from '../../../scripts/build/warm-calls.ts'
 import { checks, pair, planOf } from '../../support/plan.ts'
 import { probesThat } from '../../support/probes.ts'
+import { askKey } from '../../support/restricted-key.ts'
 
-const admit = (line: string, ...allowed: string[]) => admitCommand(line, allowed, registry)
 const send = (...words: string[]): string => writeRemoteCommand(words, ['/usr/lib/nagios/plugins'], emptySite)
 
 test('the key allows each usual call of the monitoring host, unchanged', async () => {
@@ -24,7 +22,7 @@ test('the key allows each usual call of the monitoring host, unchanged', async (
     ['-V'],
   ]
   for (const words of [...calls, ...ofCluster.map(each => ['check_lvs_cluster', ...each])]) {
-    const { check, argv } = await admit(send(...words))
+    const { check, argv } = await askKey(send(...words))
     expect([check.name, ...argv]).toEqual(words)
   }
 })
@@ -33,7 +31,7 @@ test('the key allows the calls that fill its code cache, because a refused one c
   const calls: readonly string[] = warmCalls['ssh-command'] ?? []
   expect(calls).not.toEqual([])
   for (const [own = '', asked = ''] of calls.map(call => call.split(' < ')))
-    await admit(asked, ...own.split(' --allow ').slice(1))
+    await askKey(asked, ...own.split(' --allow ').slice(1))
 })
 
 test.each([
@@ -45,6 +43,7 @@ test.each([
   ['check_vip_service -H 192.0.2.1', "not 'check_vip_service'"],
   ['check_lvs_director && id', 'does not allow'],
   ['check_lvs_director --log /etc/shadow', 'log=/etc/shadow'],
+  ['check_keepalived_config --config-id ../shadow', 'config-id='],
   ['check_lvs_director -H 192.0.2.1', 'hostname='],
   ['check_lvs_realserver -H 192.0.2.1 -p 22', 'hostname='],
   ['check_keepalived_config /etc/shadow', 'config=/etc/shadow'],
@@ -72,29 +71,29 @@ test.each([
   ],
   ['env LVS_CHECKS_OPTIONS="--log /etc/shadow" check_lvs_director', 'log=/etc/shadow'],
 ])('it refuses %j', async (line, reason) => {
-  await expect(admit(line)).rejects.toThrow(reason)
+  await expect(askKey(line)).rejects.toThrow(reason)
 })
 
 test('options that an older agent must ignore join the command line', async () => {
   const newer = ['--with', "check_lvs_director -i 'd 1'"]
-  const { argv } = await admit(writeRemoteCommand(['check_lvs_cluster', '--agent'], [], emptySite, newer))
+  const { argv } = await askKey(writeRemoteCommand(['check_lvs_cluster', '--agent'], [], emptySite, newer))
   expect(argv).toEqual(['--agent', ...newer])
 })
 
 test('--allow permits exactly one value', async () => {
-  expect((await admit('check_lvs_director --log /var/log/a', 'log=/var/log/a')).argv).toEqual([
+  expect((await askKey('check_lvs_director --log /var/log/a', 'log=/var/log/a')).argv).toEqual([
     '--log',
     '/var/log/a',
   ])
-  await expect(admit('check_lvs_director --log /var/log/ab', 'log=/var/log/a')).rejects.toThrow(
+  await expect(askKey('check_lvs_director --log /var/log/ab', 'log=/var/log/a')).rejects.toThrow(
     'does not allow',
   )
 })
 
 test('a value that looks like --extra-opts stays a value', async () => {
-  const { check, argv } = await admit('check_lvs_director --config-id --extra-opts=@/tmp/a.ini')
+  const { check, argv } = await askKey('check_lvs_director --config-id --extra-opts=@a.ini')
   const probes = probesThat(() => Promise.reject(new Error('a file was read')))
   expect(await loadCall(check, argv, probes)).toMatchObject({
-    values: { 'config-id': '--extra-opts=@/tmp/a.ini', 'extra-opts': [] },
+    values: { 'config-id': '--extra-opts=@a.ini', 'extra-opts': [] },
   })
 })

@@ -1,9 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { admitCommand } from '../../../lib/commands/ssh/command.ts'
 import { mayStop } from '../../../lib/commands/try-script/command.ts'
-import { registry } from '../../../plugins/index.ts'
+import { askKey } from '../../support/restricted-key.ts'
 
 const root: string = join(import.meta.dirname, '../../..')
 
@@ -19,7 +18,7 @@ test.each([
   'lvs-checks try-script chk',
   "check_lvs_cluster --agent --call 'try-script chk'",
 ])('the restricted key refuses %s', line =>
-  expect(admitCommand(line, [], registry)).rejects.toThrow('this key only runs the agent'),
+  expect(askKey(line)).rejects.toThrow('this key only runs the agent'),
 )
 
 test.each([

@@ -1,3 +1,4 @@
+import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
 import { type Identity, makeIdentity } from '../../support/certificate.ts'
 import { hosts, vips } from '../../support/lan.ts'
 import type { Pair } from './pair.ts'
@@ -27,7 +28,7 @@ export interface Design {
   readonly startBackEnds?: (pair: Pair) => Promise<unknown>
   /** More lines for the site file. */
   readonly site?: string
-  /** The monitoring host logs in as a user who may read the journal, but may not use sudo. */
+  /** The monitoring host logs in as a user who may read the journal, but has neither sudo nor a door. */
   readonly isUnprivileged?: true
 }
 
@@ -157,6 +158,8 @@ ${directors.map(each => `  - { name: ${each}, address: ${addressOf(each)} }\n`).
 ${design.site ?? ''}`
 }
 
+/** The restricted agent, unless the scene has its own user. Older releases have no door. */
 export function loginOf({ isUnprivileged }: Design): string {
-  return isUnprivileged ? 'monitor' : 'root'
+  const usual: string = process.env.LAB_LOGIN ?? (process.env.LAB_PROGRAM === undefined ? setupUser : 'root')
+  return isUnprivileged ? 'monitor' : usual
 }

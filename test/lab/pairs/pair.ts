@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'n
 import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
@@ -40,6 +41,11 @@ export const program: string = resolve(
 
 /** A test reaches this limit only if something is wrong, however busy the machine is. */
 const patience = 120
+
+/** What ssh-setup does on a director. Root can still log in. */
+const restrictAgent = `install -D -m 600 ~${setupUser}/.ssh/authorized_keys ~root/.ssh/authorized_keys
+  sed -i 's|^|restrict,command="/usr/bin/lvs-checks ssh-command" |' ~${setupUser}/.ssh/authorized_keys
+  lvs-checks door --open --user ${setupUser}`
 
 type Hosts = Readonly<Record<Director | 'r1' | 'm', BootedHost>>
 
@@ -253,6 +259,7 @@ export class Pair implements AsyncDisposable {
         writeFileSync(host.path(certificateFile), certificate)
         if (!design.isStartedByNotify) await enable(host, design.proxy)
         if (design.isUnprivileged) await host.shell(`usermod -aG adm ${loginOf(design)}`)
+        if (loginOf(design) === setupUser) await host.shell(restrictAgent)
       }),
     )
   }

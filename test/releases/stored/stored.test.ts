@@ -9,7 +9,6 @@ import type { ClusterOptions } from '../../../lib/cluster/site/options/options.t
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
-import { admitCommand } from '../../../lib/commands/ssh/command.ts'
 import { sshCommandOptions } from '../../../lib/commands/ssh/options.ts'
 import { runStatus } from '../../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
@@ -23,13 +22,14 @@ import { world } from '../../../lib/runtime/real-probes.ts'
 import { readCall } from '../../../lib/runtime/run.ts'
 import { version } from '../../../lib/runtime/version.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
-import { registry, runCheck } from '../../../plugins/index.ts'
+import { runCheck } from '../../../plugins/index.ts'
 import { parts } from '../../../plugins/parts.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { openLook } from '../../lab/status/look-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
+import { askKey } from '../../support/restricted-key.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { compareVersions, readFiles, releases } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
@@ -140,8 +140,7 @@ describe.each(releasesWith('store'))('a monitoring host of %s', release => {
     if (verb !== 'ssh-command' || !parsed.ok) expect.fail(forced)
     const calls = [...read(release, 'nagios/lvs-shop.cfg').matchAll(/ --call (?:'(.*?)'|(\S+))/g)]
     expect(calls.length).toBeGreaterThan(5)
-    for (const [, quoted, bare = ''] of calls)
-      await admitCommand(quoted ?? bare, parsed.values.allow, registry)
+    for (const [, quoted, bare = ''] of calls) await askKey(quoted ?? bare, ...parsed.values.allow)
   })
 })
 

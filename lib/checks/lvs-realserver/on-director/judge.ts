@@ -1,3 +1,4 @@
+import { spellLog } from '../../../balancers/balancers.ts'
 import { describeSkipped } from '../../../balancers/program.ts'
 import { fix, look } from '../../../core/action.ts'
 import { type Finding, group, state } from '../../../core/finding.ts'
@@ -114,7 +115,9 @@ function judgeServices(
     ...serving,
     ...(serving.length > 0
       ? []
-      : judgeQueues(targets, { ...sockets.value, sockets: own }, path?.rises, false)),
+      : judgeQueues(targets, { ...sockets.value, sockets: own }, path?.rises, false).map(each =>
+          addLoggedError(each, facts),
+        )),
     ...way.leaving,
     ...(firewall !== 'not asked' && firewall.ok ? judgePacketFilter(targets, facts, options) : []),
   ]
@@ -125,6 +128,23 @@ function judgeServices(
       about: each.about?.vips === undefined ? { ...each.about, ...aboutTargets(targets) } : each.about,
     })),
   )
+}
+
+/** The log of a program may show why it accepts no connections, for example a limit of open files. */
+function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Finding {
+  const program = programs.find(({ services }) =>
+    services.some(key => finding.about?.services?.includes(key)),
+  )
+  if (program?.error === undefined) return finding
+  const log: string | undefined = spellLog(program)
+  return {
+    ...finding,
+    text: say`${finding.text}. ${program.name} has logged: ${program.error.text}`,
+    actions:
+      log === undefined
+        ? finding.actions
+        : [look('Read the whole error', `sudo ${log}`), ...(finding.actions ?? []).slice(0, 1)],
+  }
 }
 
 /** Clients of other networks may arrive on any interface of a director. Only its counter shows that rp_filter drops them. */

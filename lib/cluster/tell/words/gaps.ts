@@ -62,8 +62,8 @@ export function describeUnreadProxies(cluster: Cluster): string[] {
   const hosts: string[] = cluster.directors.flatMap(({ name, programs }) =>
     programs.some(({ lacksStatistics }) => lacksStatistics) && withPools.includes(name) ? name : [],
   )
-  const text: string = `HAProxy on ${joinWords(hosts, 3)} shows its queues and limits only on a stats page`
-  return hosts.length === 0 ? [] : [`${text}. To add one for the agent, see: lvs-checks docs back-ends`]
+  const text: string = `HAProxy on ${joinWords(hosts, 3)} shows its queues and limits only in its statistics`
+  return hosts.length === 0 ? [] : [`${text}. To let the agent read them, see: lvs-checks docs back-ends`]
 }
 
 /** One sentence for each reason why UDP services got no request, with the way out. */

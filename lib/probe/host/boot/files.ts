@@ -2,6 +2,7 @@ import { posix } from 'node:path'
 import { formatSize } from '../../../core/limits.ts'
 import { type Entry, listEntries, listLines } from '../../../parsers/host/boot/lines.ts'
 import type { Deadline } from '../../deadline.ts'
+import { findDistrust, limitSight } from '../../distrust.ts'
 import type { FileFacts } from '../../files/file-facts.ts'
 import { matches } from '../../files/glob.ts'
 import { type Failure, failure, type Outcome, success } from '../../outcome.ts'
@@ -29,10 +30,16 @@ export class BootFiles {
   readonly #texts = new Map<string, Promise<Outcome<string | undefined>>>()
   readonly #facts = new Map<string, Promise<Outcome<FileFacts>>>()
   #bytes = 0
+  #distrust: Failure | undefined
 
   constructor(probes: Probes, deadline: Deadline) {
     this.probes = probes
     this.deadline = deadline
+  }
+
+  /** For a path that a script names. Behind the door, closed files stay closed after one that a user may change. */
+  get limitedProbes(): Probes {
+    return limitSight(this.probes, this.#distrust)
   }
 
   /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
@@ -45,7 +52,8 @@ export class BootFiles {
       this.unread.set('', { topic: 'units', problem })
       return undefined
     }
-    const text = await this.#texts.getOrInsertComputed(path, () => readText(path, this.probes))
+    const text = await this.#texts.getOrInsertComputed(path, () => readText(path, this.limitedProbes))
+    if (text.ok && text.value !== undefined) this.#distrust ??= await findDistrust(path, this.probes)
     if (!text.ok) this.#note(path, topic, text)
     if (!text.ok || text.value === undefined) return undefined
     // Each use makes an object for each line.
@@ -77,7 +85,7 @@ export class BootFiles {
 
   async list(folder: string, topic?: Topic): Promise<readonly string[]> {
     const known = this.#folders.get(folder)
-    const names = known ?? (await this.probes.listFolder(folder, most.names))
+    const names = known ?? (await this.limitedProbes.listFolder(folder, most.names))
     this.#folders.set(folder, names)
     if (!names.ok) this.#note(folder, topic, names)
     return names.ok ? names.value : []

@@ -63,9 +63,9 @@ async function loadFile(
 }
 
 async function loadNft(path: string, origin: Origin, programs: Programs): Promise<Status> {
-  const { probes, deadline } = programs.files
   if ((await programs.testFile('-e', path)) === false) return false
   const text = await readWithIncludes(path, origin, programs, 0)
+  const { limitedProbes: probes, deadline } = programs.files
   // One mistake rejects the whole file. Without root, nft still finds those of the syntax.
   const tested =
     text === undefined ? undefined : await probes.command('nft', ['--check', '--file', path], deadline)

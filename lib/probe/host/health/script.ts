@@ -9,17 +9,19 @@ import { passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
  */
 export async function runScript(
   { words, account, dynamic }: Extract<Question, { kind: 'script' }>,
-  probes: Pick<Probes, 'command'>,
+  probes: Pick<Probes, 'command' | 'door'>,
   deadline: Deadline,
 ): Promise<Verdict> {
   const [program = '', ...argv] = words
   const isRoot = process.getuid?.() === 0
   const user = account?.user
   const asUser = ['--reuid', user ?? '', '--regid', account?.group ?? user ?? '', '--init-groups', '--']
-  const result =
-    isRoot && user !== undefined && user !== 'root'
-      ? await probes.command('setpriv', [...asUser, program, ...argv], deadline)
-      : await probes.command(program, argv, deadline)
+  // Behind the door, the script must not inherit the right to read each file.
+  const withoutRights = probes.door && ['--inh-caps=-dac_read_search', '--']
+  const change = isRoot && user !== undefined && user !== 'root' ? asUser : withoutRights
+  const result = await (change === undefined
+    ? probes.command(program, argv, deadline)
+    : probes.command('setpriv', [...change, program, ...argv], deadline))
   const name = program.replace(/^.*\//, '')
   const note = isRoot ? '' : ' when this user runs it'
   if (!result.ok) {
@@ -28,6 +30,7 @@ export async function runScript(
     return { result: 'failed', kind: result.kind, text: `${name} ${problem}${note}` }
   }
   const { exitCode, signal } = result.value
+  if (withoutRights && exitCode === 126) return unknown(`cannot run ${program}: permission denied`)
   if (exitCode === 0 || (dynamic && exitCode !== undefined && exitCode >= 2)) return passed
   return wrongAnswer(`${name} exits with ${exitCode ?? signal}${note}`, '0')
 }

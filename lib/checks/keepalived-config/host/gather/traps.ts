@@ -35,7 +35,7 @@ export async function lintTraps(
   const checking = model.scripts.filter(
     ({ keyword, name = '' }) => keyword === 'misc_path' || tracked.has(name),
   )
-  // A script may contain a password, so `lvs-checks permissions` must not open it to the agent.
+  // A script may contain a password, so the check only reads one that each user may read.
   const readPublic: ReadText = async (path, { mode }) => {
     const file = (mode & 0o004) === 0 ? undefined : await probes.readFile(path, textLimit)
     return file?.ok ? file.value.toString('latin1') : ''

@@ -1,0 +1,144 @@
+/** The probes of the reader. It reads files itself, and asks the keeper for all that needs more than that. */
+import { Socket } from 'node:net'
+import { createInterface } from 'node:readline'
+import { findOutputLimit, formatSize, limits } from '../../core/limits.ts'
+import { quote } from '../../core/text.ts'
+import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { explainForeignLink, followLinksOfRoot } from '../../probe/files/closed-files.ts'
+import type { Owner } from '../../probe/files/copied-include.ts'
+import { describeFile } from '../../probe/files/file-facts.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { askFairly, doubts } from '../../probe/overload.ts'
+import type { Probes } from '../../probe/probes.ts'
+import {
+  type CommandOutcome,
+  explainTimeout,
+  limitTime,
+  locateProgram,
+} from '../../probe/programs/command.ts'
+import type { Signal } from '../../probe/signal.ts'
+import { explainSystemError } from '../../probe/system-error.ts'
+import { findRights } from './fixed-commands.ts'
+import type { Reply } from './orders.ts'
+
+/** Gives an order to the keeper. The signal ends it, and the reply has its output until then. */
+type Ask = (order: string, signal?: Signal) => Promise<Reply>
+
+/** @param decline ends this process, so that the caller checks with its own rights */
+export function makeReaderProbes(own: Probes, decline: (reason: string) => never): Probes {
+  const ask: Ask = connectToKeeper(() => decline('its keeper has ended'))
+  const command: Probes['command'] = async (program, argv, deadline) => {
+    if (program === 'sudo') return failure('denied', 'the door does not use sudo')
+    const words: string[] = [program, ...argv]
+    const isFixed: boolean =
+      words.every(word => /^\S+$/.test(word)) && findRights(words.join(' ')) !== undefined
+    return isFixed ? runFixed(words, ask, deadline) : own.command(program, argv, deadline)
+  }
+  const demandRoot = (path: string): void => {
+    const about = describeFile(path)
+    const [changeable] = about.ok ? about.value.changeable : decline(`the owner of ${path} is unknown`)
+    if (changeable !== undefined) decline(`another user than root may change ${changeable.path}`)
+  }
+  return {
+    ...own,
+    door: {
+      demandRoot,
+      async isSetUserId(pid) {
+        const { code, stdout } = await ask(`mode ${pid}`)
+        return code !== 0 || (Number(stdout) & 0o4000) !== 0
+      },
+    },
+    command,
+    ping: (request, deadline) =>
+      askFairly(
+        deadline,
+        async () => (await import('../../probe/net/ping.ts')).ping(request, deadline, command),
+        doubts.ping,
+      ),
+    statistics: (place, deadline) =>
+      place.address.startsWith('/')
+        ? askStatistics(place.address, ask, deadline)
+        : own.statistics(place, deadline),
+    async configFiles(path, id, deadline, reader, owner, kept) {
+      const files = await own.configFiles(path, id, deadline, reader, owner, kept)
+      if (files.ok) listDeciding(files.value, owner).forEach(demandRoot)
+      return files
+    },
+  }
+}
+
+/** The files of keepalived name others. A copy from another host only does that by its includes. */
+function listDeciding({ sources: { main, includes } }: ConfigFiles, owner: Owner | undefined): string[] {
+  if (owner === 'another host' && includes.size === 0) return []
+  return [
+    ...new Set(
+      [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
+        status === 'read' ? path : [],
+      ),
+    ),
+  ]
+}
+
+function connectToKeeper(onEnd: () => void): Ask {
+  const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
+  const waiting = new Map<string, (reply: Reply) => void>()
+  createInterface(channel).on('line', line => {
+    const reply: Reply = JSON.parse(line)
+    waiting.get(reply.id)?.(reply)
+  })
+  let orders: number = 0
+  return async (order, signal) => {
+    const id: string = `${++orders}`
+    const end = (): void => void channel.write(`${id} end\n`)
+    channel.write(`${id} ${order}\n`)
+    signal?.addEventListener('abort', end)
+    if (signal?.aborted) end()
+    const reply: Reply = await new Promise(resolve => waiting.set(id, resolve))
+    signal?.removeEventListener('abort', end)
+    waiting.delete(id)
+    return reply
+  }
+}
+
+async function runFixed(words: readonly string[], ask: Ask, deadline: Deadline): Promise<CommandOutcome> {
+  const [program = ''] = words
+  const path = locateProgram(program)
+  if (!path.ok) return path
+  const own: Deadline = limitTime(program, deadline)
+  const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
+  if (code === 'ABORT_ERR')
+    return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
+  if (typeof code === 'string' && stdout === '')
+    return explainSystemError(`cannot run ${program}`, toError(code))
+  const limit: number = findOutputLimit(words.join(' '))
+  return success({
+    // An error beside some output means that this was too long.
+    exitCode: typeof code === 'string' ? 0 : (code ?? undefined),
+    signal: signal ?? undefined,
+    stdout: stdout.slice(0, limit),
+    stderr,
+    cut: stdout.length > limit || typeof code === 'string',
+  })
+}
+
+async function askStatistics(socket: string, ask: Ask, deadline: Deadline): Promise<Outcome<string>> {
+  const action: string = `cannot connect to ${quote(socket)}`
+  try {
+    const real: string | undefined = followLinksOfRoot(socket)?.real
+    if (real === undefined || real.includes('\n')) return explainForeignLink(socket)
+    const { code, stdout = '' } = await ask(`statistics ${real}`, deadline.signal)
+    if (code === 'ABORT_ERR')
+      return failure('timeout', `${quote(socket)} did not answer within ${deadline.seconds} s`)
+    if (code !== 0) return explainSystemError(action, toError(code))
+    return stdout.length > limits.statistics
+      ? failure('malformed', `its statistics exceed the limit of ${formatSize(limits.statistics)}`)
+      : success(stdout)
+  } catch (error) {
+    return explainSystemError(action, error)
+  }
+}
+
+function toError(code: Reply['code']): Error {
+  return Object.assign(new Error(`${code}`), { code })
+}

@@ -1,0 +1,74 @@
+/** The reader runs one check for a caller of the door. It allows the same calls as the restricted key for ssh. */
+import { readFileSync, readSync } from 'node:fs'
+import { type DoorRequest, doorService, doorSettings } from '../../core/door.ts'
+import { renderLine } from '../../core/render.ts'
+import { exitCodes } from '../../core/state.ts'
+import { guardClosedFiles } from '../../probe/files/closed-files.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Signal } from '../../probe/signal.ts'
+import { identifyNetwork } from '../../runtime/door.ts'
+import { type Result, run, type Surroundings } from '../../runtime/run.ts'
+import { admitCall, type Loaders } from '../ssh/allowed.ts'
+import { makeReaderProbes } from './probes.ts'
+
+/** Bytes. Linux allows an argument of 128 KiB. */
+const longestRequest: number = 1_000_000
+
+/** `lvs-checks door --read USER`: the keeper starts it, with the connection as stdin and stdout. */
+export async function runReader(
+  user: string,
+  signal: Signal,
+  surroundings: Surroundings,
+  checks: Loaders,
+): Promise<Result> {
+  guardClosedFiles()
+  const decline = (reason: string): never => (surroundings.exit ?? (() => process.exit(3)))(refuse(reason))
+  const probes: Probes = makeReaderProbes(surroundings.probes, decline)
+  try {
+    const { words, colour, isNrpe, network } = readRequest()
+    if (network !== undefined && network !== identifyNetwork())
+      return refuse('its caller is in another network namespace')
+    const allowed: string[] = readAllowed(user)
+    if (allowed.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
+    const { check, argv } = await admitCall(words, allowed, 'the door', checks, probes)
+    if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
+    return await run(check, argv, signal, { ...surroundings, probes, colour })
+  } catch (error) {
+    if (error instanceof RangeError) return refuse(error.message)
+    throw error
+  }
+}
+
+/** The options beside the usual ones that root has allowed for this user. */
+export function readAllowed(user: string): string[] {
+  try {
+    return readFileSync(`${doorSettings}/${user}`, 'utf8').match(/^[^#\n].*/gm) ?? []
+  } catch {
+    return []
+  }
+}
+
+/** @throws RangeError if it is invalid */
+function readRequest(): DoorRequest {
+  const bytes: Buffer = Buffer.allocUnsafe(longestRequest)
+  let size: number = 0
+  for (let read = 1; read > 0 && size < longestRequest; size += read)
+    read = readSync(0, bytes, size, longestRequest - size, null)
+  return parseRequest(bytes.toString('utf8', 0, size))
+}
+
+/** @throws RangeError if it is invalid */
+export function parseRequest(text: string): DoorRequest {
+  try {
+    const { words, colour, isNrpe, network } = JSON.parse(text)
+    if (Array.isArray(words) && words.every(word => typeof word === 'string'))
+      return { words, colour: colour === true, isNrpe: isNrpe === true, network }
+  } catch {
+    // The message would quote the request.
+  }
+  throw new RangeError('the request is invalid, or longer than the limit of 1 MB')
+}
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(doorService, 'UNKNOWN', text) }
+}

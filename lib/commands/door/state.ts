@@ -1,0 +1,38 @@
+/** What this host has of the door for one user. */
+import { existsSync, readFileSync } from 'node:fs'
+import { quote } from '../../core/text.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Outcome } from '../../probe/outcome.ts'
+import { askDoor } from '../../runtime/door.ts'
+import type { Result } from '../../runtime/run.ts'
+import type { Account } from '../permissions/account.ts'
+import { findChangeable } from './ownership.ts'
+import { renderUnit, unitFile } from './unit.ts'
+
+/** The instance of the unit, and the name of the file with the options. A directory server may have any name for a user. */
+export function nameDoor({ name, uid }: Account): string {
+  return /^[a-z_][\w.-]*$/i.test(name) ? name : `${uid}`
+}
+
+export function hasSystemd(): boolean {
+  return existsSync('/run/systemd/system')
+}
+
+/** Why root must not start this program, as a sentence. */
+export function findRefusal(program: string): string | undefined {
+  if (!process.getBuiltinModule('node:sea').isSea()) return 'the door needs the built program'
+  // systemd would read other characters in its own way.
+  if (!/^[\w/.@+-]+$/.test(program))
+    return `the door is refused, because the path ${quote(program)} has special characters`
+  const changeable: string | undefined = findChangeable(program)
+  return changeable && `the door is refused, because another user than root may change ${changeable}`
+}
+
+export function isUnitCurrent(program: string): boolean {
+  return !hasSystemd() || (existsSync(unitFile) && readFileSync(unitFile, 'utf8') === renderUnit(program))
+}
+
+/** A whole call through the door, which checks nothing. */
+export function tryDoor({ uid }: Account, deadline: Deadline): Promise<Outcome<Result>> {
+  return askDoor(uid, { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false }, deadline)
+}
