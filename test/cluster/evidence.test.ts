@@ -175,7 +175,13 @@ describe('a sign of life rules out the question whether a host is running', () =
     views: look.views.filter(({ host }) => host !== name),
     reports: look.reports
       .filter(({ host }) => host !== name)
-      .map(each => (each.check === 'check_vip_service' ? { ...each, metrics: [] } : each)),
+      .map(each => ({
+        ...each,
+        observed: {
+          ...each.observed,
+          requests: each.observed?.requests?.map(own => ({ ...own, servers: [] })),
+        },
+      })),
   })
   const silentFor = (values: Values): Report =>
     reportOf({ host: 'd1', check: 'check_ipvs_drift' }, 'real-server-missing', 'it is silent', {

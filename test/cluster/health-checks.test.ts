@@ -45,6 +45,11 @@ function changeProblems(facts: Look, check: string, change: (problem: SentProble
   return { ...facts, reports }
 }
 
+const withoutFacts = (look: Look): Look => ({
+  ...look,
+  reports: look.reports.map(({ observed: _, ...each }) => each),
+})
+
 const setValues = (values: SentProblem['values']) => (each: SentProblem) => ({
   ...each,
   values: { ...each.values, ...values },
@@ -123,8 +128,8 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
     ['the director has compared them', failing({ checkDiffers: 'path' })],
     ['no difference is known', moved, { config: askStartPage }],
     [
-      'the direct requests have doubtful answers',
-      changeProblems(moved, 'check_vip_service', setValues({ doubtful: 4 })),
+      'an older check has doubtful answers to its direct requests',
+      withoutFacts(changeProblems(moved, 'check_vip_service', setValues({ doubtful: 4 }))),
     ],
     ['the health page reports an error', failing({ httpStatus: '503' })],
     ['the direct requests fail too', recorded('quorum-lost')],

@@ -93,7 +93,10 @@ describe('connections', () => {
 
   test('are unknown in a table of ipvsadm -S', () => {
     const facts = change(healthy, 'd1', { table, kernel: { settings: {} } })
-    const reports = facts.reports.map(each => ({ ...each, metrics: [] }))
+    const reports = facts.reports.map(each => ({
+      ...each,
+      observed: { ...each.observed, countsConnections: false },
+    }))
     expect(list({ ...facts, reports })?.[1]).toEqual(['r2', true, undefined, undefined, undefined])
   })
 })
