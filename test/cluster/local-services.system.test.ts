@@ -88,7 +88,10 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     )
     writeFileSync(pair.hosts.m.path('/run/proxy.yaml'), withHeader)
     await editBoth(/(?<=bind .*)$/gm, ' accept-proxy')
-    const [named, unnamed] = await Promise.all([ask('m', '--site', '/run/proxy.yaml'), askByNrpe()])
+    const [named, unnamed] = await Promise.all([
+      ask('m', '--site', '/run/proxy.yaml', '--ssh-option', 'User=root'),
+      askByNrpe(),
+    ])
     await editBoth(' accept-proxy', '')
     expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run on 2 back ends\n/)
     expect(unnamed).toMatch(/^shop is CRITICAL: .*\nor: If its clients send the PROXY protocol/s)

@@ -91,7 +91,8 @@ function listTasks(steps: readonly NextStep[], names: Names): Task[] {
     .filter(({ label }) => !/^(or|for the next failover|if that does not help)\b/.test(label))
     .map(({ kind, label, lead, text, command }) => {
       hosts = findHosts(label, names) ?? findHosts(lead, names) ?? hosts
-      const needsHand = command === undefined || /, then\b/.test(lead)
+      // A back end has only its address.
+      const needsHand = command === undefined || /, then\b|^On [\d.]+,/.test(lead)
       return { kind, command: command && clean(command), line: `${label}: ${text}`, hosts, needsHand }
     })
 }

@@ -88,6 +88,11 @@ export async function readAgentCall(
   checks: Loaders,
   isNested: boolean = false,
 ): Promise<AgentCall> {
+  const request = isNested && name === 'check_vip_service' ? await checks[name]?.() : undefined
+  if (request !== undefined) {
+    const argv: string[] = wordsOf(readCall(request, words), request)
+    return { check: request, argv, risky: [nameRequest(argv)] }
+  }
   const isCluster: boolean = name === 'check_lvs_cluster'
   const check = isAgentCheck(name) && !(isCluster && isNested) ? await checks[name]?.() : undefined
   if (check === undefined)
@@ -106,6 +111,11 @@ export async function readAgentCall(
   for (const name of ['call', 'with'])
     if (options[name] !== undefined) options[name] = await Promise.all([options[name]].flat().map(readNested))
   return { check, argv: wordsOf({ ...call, options }, check), risky }
+}
+
+/** A request to a service of this host could change something. So `--allow` names all its words. */
+export function nameRequest(argv: readonly string[]): string {
+  return `request=${argv.map(quoteWord).join(' ')}`
 }
 
 /** The options of a call that need `--allow`, as `NAME=VALUE` or `NAME`. */

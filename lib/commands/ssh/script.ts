@@ -169,16 +169,20 @@ function quoteSettings(settings: string): string {
   return `"${settings.replace(/["$`\\]/g, '\\$&')}"`
 }
 
+/** For the command in authorized_keys. sshd reads \" as a quotation mark, and leaves all other backslashes to the shell. */
+export function spellAllowed(allowed: readonly string[]): string {
+  return allowed
+    .map(each => ` --allow ${quoteWord(each)}`)
+    .join('')
+    .replaceAll('"', '\\"')
+}
+
 function renderTarget({ address, allowed, calls }: Target, opensDoor: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
     )
-  // sshd reads \" as a quotation mark, and leaves all other backslashes to the shell.
-  const allow: string = allowed
-    .map(each => ` --allow ${quoteWord(each)}`)
-    .join('')
-    .replaceAll('"', '\\"')
+  const allow: string = spellAllowed(allowed)
   const settings = `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(allow)}; set -- ${quoteWords(calls.flat())}`
   return `set_up ${quoteWord(address)} ${quoteSettings(settings)} ${quoteWord(locateHostKeys(address))}`
 }

@@ -23,7 +23,7 @@ import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
-import { listRiskyOptions } from './allowed.ts'
+import { listRiskyOptions, nameRequest } from './allowed.ts'
 import { sshSetupHelp, sshSetupOptions } from './options.ts'
 import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
 import { renderSetup, renderUndo, type Target } from './script.ts'
@@ -147,17 +147,20 @@ async function chooseOwner(given: string | undefined, probes: Probes, deadline: 
   ])
 }
 
-function listTargets(sources: readonly DirectorSource[], site: Site, checks: Checks): Target[] {
+export function listTargets(sources: readonly DirectorSource[], site: Site, checks: Checks): Target[] {
   const plan = makePlan(sources, site)
   validateCalls(plan, checks)
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  return plan.hosts.flatMap(({ name, address }) => {
+  return plan.hosts.flatMap(({ name, address, local }) => {
     const calls = (servicesOf.get(name) ?? []).flatMap(({ call, command }) => (call && command ? call : []))
     if (calls.length === 0) return []
+    const requests = (local?.requests ?? []).flatMap(({ agentCall: call }) =>
+      call ? nameRequest(wordsOf(call, checkOf(call, checks))) : [],
+    )
     return {
       address,
       port: findOwnPort(name, site),
-      allowed: [...new Set(calls.flatMap(listRiskyOptions))],
+      allowed: [...new Set(calls.flatMap(listRiskyOptions)), ...requests],
       calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
     }
   })

@@ -90,6 +90,17 @@ test('--allow permits exactly one value', async () => {
   )
 })
 
+test('a request of the agent needs --allow with all its words', async () => {
+  const request = (url: string) =>
+    `check_lvs_cluster --agent --call 'check_vip_service -I 127.0.0.1 -p 80 -u ${url}'`
+  const allowed = 'request=-I 127.0.0.1 -p 80 -u /'
+  await askKey(request('/'), allowed)
+  await expect(askKey(request('/delete'), allowed)).rejects.toThrow('does not allow')
+  await expect(askKey('check_vip_service -I 127.0.0.1 -p 80 -u /', allowed)).rejects.toThrow(
+    'only runs the agent',
+  )
+})
+
 test('a value that looks like --extra-opts stays a value', async () => {
   const { check, argv } = await askKey('check_lvs_director --config-id --extra-opts=@a.ini')
   const probes = probesThat(() => Promise.reject(new Error('a file was read')))

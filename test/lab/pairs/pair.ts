@@ -4,12 +4,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { spellAllowed } from '../../../lib/commands/ssh/script.ts'
+import { listTargets } from '../../../lib/commands/ssh/setup.ts'
 import type { Run } from '../../support/binary.ts'
 import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
 import { hideLoad } from '../../support/hosts/host.ts'
 import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, type BootedNetwork, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { type HostName, isBound, hosts as lan } from '../../support/lan.ts'
+import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import type { NeedName } from '../../support/requirements.ts'
 import { until } from '../../support/until.ts'
 import { openLook } from '../status/look-files.ts'
@@ -43,9 +46,20 @@ export const program: string = resolve(
 const patience = 120
 
 /** What ssh-setup does on a director. Root can still log in. */
-const restrictAgent = `install -D -m 600 ~${setupUser}/.ssh/authorized_keys ~root/.ssh/authorized_keys
-  sed -i 's|^|restrict,command="/usr/bin/lvs-checks ssh-command" |' ~${setupUser}/.ssh/authorized_keys
-  lvs-checks door --open --user ${setupUser}`
+async function restrictAgent(host: BootedHost, design: Design): Promise<void> {
+  const sources = directors.map(name =>
+    sourceOf(keepalivedConfig(design, name), { name, address: addressOf(name) }),
+  )
+  const target = listTargets(sources, siteOf(siteFile(design)), checks).find(
+    each => each.address === host.address,
+  )
+  const keys: string = `/home/${setupUser}/.ssh/authorized_keys`
+  await host.shell(
+    `install -D -m 600 ${keys} ~root/.ssh/authorized_keys; lvs-checks door --open --user ${setupUser}`,
+  )
+  const command: string = `/usr/bin/lvs-checks ssh-command${spellAllowed(target?.allowed ?? [])}`
+  writeFileSync(host.path(keys), `restrict,command="${command}" ${readFileSync(host.path(keys), 'utf8')}`)
+}
 
 type Hosts = Readonly<Record<Director | 'r1' | 'm', BootedHost>>
 
@@ -259,7 +273,7 @@ export class Pair implements AsyncDisposable {
         writeFileSync(host.path(certificateFile), certificate)
         if (!design.isStartedByNotify) await enable(host, design.proxy)
         if (design.isUnprivileged) await host.shell(`usermod -aG adm ${loginOf(design)}`)
-        if (loginOf(design) === setupUser) await host.shell(restrictAgent)
+        if (loginOf(design) === setupUser) await restrictAgent(host, design)
       }),
     )
   }

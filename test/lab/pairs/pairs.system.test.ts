@@ -18,6 +18,7 @@ const played: readonly string[] = [
   'nonlocal-bind',
   'routed-vip',
   'vmac-not-in-filter',
+  'unicast-behind-iptables',
 ]
 
 /** The first line does not name these faults. They must still alarm, without a false statement. */
@@ -41,6 +42,6 @@ need(...pairNeeds)('status in a pair with a proxy', async () => {
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])
     const gaps = untestable.includes(scene.name) ? [expect.stringContaining('failover-tested: [')] : []
-    if (scene.cause === undefined) expect(output.match(/.*not checked.*/g) ?? []).toEqual(gaps)
+    if (scene.cause === undefined) expect(output.match(/.*not (?:checked|tested\n).*/g) ?? []).toEqual(gaps)
   })
 })
