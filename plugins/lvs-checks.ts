@@ -11,6 +11,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
   {
     status,
     'what-if': whatIf,
+    setup,
     init,
     explain,
     objects,
@@ -60,6 +61,12 @@ async function status(words: readonly string[], signal: AbortSignal): Promise<Re
 async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runWhatIf } = await import('../lib/commands/what-if/command.ts')
   return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+}
+
+async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runSetup } = await import('../lib/commands/setup/command.ts')
+  const checks = await Promise.all(Object.values(registry).map(load => load()))
+  return runSetup(words, signal, { checks, loaders: parts, probes: world })
 }
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {

@@ -87,6 +87,8 @@ export interface Probes {
     /** Whether the program of a process is set-user-ID, or may be. */
     isSetUserId(pid: number): Promise<boolean>
   }
+  /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
+  runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>
   /** Checks that run together get the same result for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /**

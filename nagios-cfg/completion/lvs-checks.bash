@@ -167,6 +167,16 @@ _lvs_checks_about() {
         --output) choices='text json' ;;
         esac
         ;;
+    'setup')
+        options='--director --cluster --real-servers --package --no-door --mail --monitoring -o --out --no-serve --dry-run -y --yes --undo -h --help'
+        valued=' --director --cluster --package --mail --monitoring -o --out '
+        files=' --package -o --out '
+        rules=''
+        operands=
+        case $2 in
+        --monitoring) choices='nagios icinga2' ;;
+        esac
+        ;;
     'init')
         options='--director --cluster --ssh --nrpe --ssh-option --check-nrpe -o --out --replace -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --director --cluster --ssh-option --check-nrpe -o --out -t --timeout '
@@ -175,7 +185,7 @@ _lvs_checks_about() {
         operands=
         ;;
     'objects')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --main --verify --replace --textfile-folder -t --timeout -h --help'
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --remove --main --verify --replace --textfile-folder -t --timeout -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe -o --out --main --textfile-folder -t --timeout '
         files=' --site --check-nrpe -o --out --main --textfile-folder '
         rules=''
@@ -256,7 +266,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'status what-if init explain objects permissions door try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'status what-if setup init explain objects permissions door try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi

@@ -5,6 +5,7 @@ import { initOptions } from '../../lib/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
+import { setupOptions } from '../../lib/commands/setup/options.ts'
 import { sshSetupOptions } from '../../lib/commands/ssh/options.ts'
 import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
@@ -49,6 +50,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
     ...ofChecks,
     { key: 'status', table: statusOptions, rules: [], takesFiles: true },
     { key: 'what-if', table: whatIfOptions, rules: [], takesFiles: true },
+    { key: 'setup', table: setupOptions, rules: [], takesFiles: false },
     { key: 'init', table: initOptions, rules: [], takesFiles: false },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
@@ -68,6 +70,7 @@ export function programWords(checks: readonly Check[]) {
     subcommands: [
       'status',
       'what-if',
+      'setup',
       'init',
       'explain',
       'objects',

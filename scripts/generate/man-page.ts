@@ -5,6 +5,7 @@ import { initOptions } from '../../lib/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
+import { setupOptions } from '../../lib/commands/setup/options.ts'
 import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
 import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
@@ -79,6 +80,7 @@ function renderProgramPage(checks: readonly Check[]): string {
   const forms = [
     ['status', '[OPTIONS]', '[HOST ...]'],
     ['what-if', '[OPTIONS]', '[HOST ...]'],
+    ['setup', '[OPTIONS]', 'HOST ...'],
     ['init', '[OPTIONS]', 'HOST ...'],
     ['CHECK', '[OPTIONS]'],
     ['explain', '[CHECK]', '[RULE]'],
@@ -110,6 +112,10 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...tagged(
       `${bold('what-if')} ${italic('[HOST ...]')}`,
       'Predicts what clients get after each single failure, or after a stop, a reboot or a reload. It changes nothing.',
+    ),
+    ...tagged(
+      `${bold('setup')} ${italic('HOST ...')}`,
+      'Sets up the monitoring of the cluster with these directors: agents, site file, and the objects of Nagios or Icinga 2. Run it under your own name: it uses your ssh, and sudo.',
     ),
     ...tagged(
       `${bold('init')} ${italic('HOST ...')}`,
@@ -166,6 +172,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...renderOptions(objectsOptions, ''),
     ...renderOptions(statusOptions, ' of status'),
     ...renderOptions(whatIfOptions, ' of what-if'),
+    ...renderOptions(setupOptions, ' of setup'),
     ...renderOptions(initOptions, ' of init'),
     ...renderOptions(permissionsOptions, ' of permissions'),
     ...renderOptions(doorOptions, ' of door'),

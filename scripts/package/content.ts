@@ -57,6 +57,8 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     [`/usr/lib/tmpfiles.d/${program}.conf`, { text: readText(`packaging/systemd/${program}.conf`) }],
     [licence, { text: renderCopyright() }],
   ])
+  for (const path of globSync('ansible/**/*.{yml,j2}', { cwd: join(root, 'packaging') }).sort())
+    content.set(`${docs}/examples/${path}`, { text: readText(`packaging/${path}`) })
   for (const name of checks) {
     content.set(`${plugins}/${name}`, { linkTo: program })
     // bash looks for a file with the name of the command.

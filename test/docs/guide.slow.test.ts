@@ -6,11 +6,12 @@ import { until } from '../support/until.ts'
 import {
   allGreen,
   blocksIn,
+  byHand,
   expectAlarmAndRecovery,
   expectExample,
   expectGreenAfterReboot,
+  expectServed,
   installPackage,
-  page,
   readPage,
   scheduleDowntime,
   serveIcinga,
@@ -32,7 +33,7 @@ async function expectGreenPage(
   monitor: BootedHost,
   expected: Readonly<Record<string, number>>,
 ): Promise<void> {
-  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(page) ?? []
+  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(readPage('setup')) ?? []
   const start = `http://127.0.0.1${path}`
   const open = (link: string) => monitor.shell(`busybox wget -qO- '${new URL(link, start)}'`)
   const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
@@ -91,12 +92,12 @@ const addVip = `sed -i '/virtual_router_id/a virtual_ipaddress_excluded {\\n192.
 /** ssh-setup fails if it cannot install arping, and names the host and the step. Returns how the directors were before. */
 async function failToSetUpSsh(cluster: StockCluster): Promise<string[]> {
   const { monitor, directors } = cluster
-  await monitor.shell(step(3, 'icinga2'), stepSeconds)
+  await monitor.shell(byHand(2, 'icinga2'), stepSeconds)
   await monitor.shell(icinga.connect)
   await directors[1]?.shell(`dpkg --purge iputils-arping
       echo 'DPkg::Pre-Invoke { "false"; };' >${failingInstaller}`)
   const beforeSetup: string[] = await describeDirectors(cluster)
-  await expect(monitor.shell(step(4, 'ssh-setup'), stepSeconds)).rejects.toThrow(
+  await expect(monitor.shell(byHand(3, 'ssh-setup'), stepSeconds)).rejects.toThrow(
     /messages above\.\nOn lvs2, this step failed: apt-get install -y iputils-arping\n\(exit 3\)$/,
   )
   await directors[1]?.shell(`rm ${failingInstaller}`)
@@ -108,8 +109,8 @@ async function connectBySsh(cluster: StockCluster): Promise<void> {
   const { monitor, directors } = cluster
   const [print = ''] = blocksIn(readPage('agents'), 'Give the monitoring').join('').split(' #')
   await monitor.shell(`set -o pipefail; ${print} | sh`, stepSeconds)
-  await monitor.shell(`useradd -m reader\n${step(5, 'icinga2')}${step(5, 'A test')}`)
-  await monitor.shell(step(6, 'icinga2'), stepSeconds)
+  await monitor.shell(byHand(4, 'contacts'))
+  await monitor.shell(byHand(5, 'icinga2'), stepSeconds)
   await expectStates(monitor, icinga, someGreen('Agent'))
   for (const host of [monitor, ...directors])
     expect(await host.shell('dpkg --get-selections')).not.toContain('nrpe')
@@ -193,11 +194,11 @@ async function undoSsh(cluster: StockCluster, beforeSetup: readonly string[]): P
 /** By NRPE, the services are OK in Nagios. */
 async function connectByNrpe(cluster: StockCluster): Promise<void> {
   const { monitor } = cluster
-  await monitor.shell(step(3, 'nagios4'), stepSeconds)
+  await monitor.shell(byHand(2, 'nagios4') + byHand('The pages', 'a2enmod'), stepSeconds)
   await monitor.shell(nagios.connect)
-  await monitor.shell(step(4, '--nrpe'), stepSeconds)
-  await monitor.shell(`useradd -m reader\n${step(5, 'nagios4')}${step(5, 'A test')}`)
-  await monitor.shell(step(6, 'nagios4'), stepSeconds)
+  await monitor.shell(byHand(3, '--nrpe'), stepSeconds)
+  await monitor.shell(byHand(4, 'contacts'))
+  await monitor.shell(byHand(5, 'nagios4'), stepSeconds)
   await expectStates(monitor, nagios, someGreen('NRPE'))
 }
 
@@ -256,7 +257,7 @@ async function loadNewVip(cluster: StockCluster): Promise<void> {
   const { output = '', more = '' } = (await readServices(monitor, nagios)).get(service) ?? {}
   expect(output).toContain('192.0.2.11')
   const [command = 'false'] = /lvs-checks objects .*/.exec(`${more}\n${output}`) ?? []
-  const [reload = 'false'] = /^systemctl reload .*/m.exec(step(6, 'nagios4')) ?? []
+  const [reload = 'false'] = /^systemctl reload .*/m.exec(byHand(5, 'nagios4')) ?? []
   await monitor.shell(`${command}\n${reload}`)
   // Nagios loses a forced check during its reload. The new service shows that the reload has ended.
   await expectStates(monitor, nagios, { 'shop-vip-192.0.2.11!Ping': 0 })
@@ -288,35 +289,39 @@ async function rebootWithNagios(cluster: StockCluster): Promise<void> {
   await expectGreenPage(monitor, expected)
 }
 
-need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with an include folder', () => {
-  describe.each(systems)('%s', { timeout: 10_000 * stepSeconds }, system => {
-    test('with Icinga 2 and ssh', async () => {
-      await using cluster = await makeStockCluster(system)
-      await installPackage(cluster)
-      const beforeSetup: string[] = await failToSetUpSsh(cluster)
-      await connectBySsh(cluster)
-      await rebootWithIcinga(cluster)
-      await alarmInIcinga(cluster)
-      await expectQuietLogins(cluster)
-      // Debian 12 has Icinga 2.13 and OpenSSH 9.2.
-      if (system !== 'debian-12') {
-        await serveIcinga(cluster.monitor, allGreen('Agent'))
-        await meetPenalty(cluster)
-      }
-      await addSatellites(cluster)
-      await undoSsh(cluster, beforeSetup)
-    })
+need(...bootNeeds, 'debian13')(
+  'the setup by hand, and then docs/guide.md, on stock hosts with an include folder',
+  () => {
+    describe.each(systems)('%s', { timeout: 10_000 * stepSeconds }, system => {
+      test('with Icinga 2 and ssh', async () => {
+        await using cluster = await makeStockCluster(system)
+        await installPackage(cluster)
+        const beforeSetup: string[] = await failToSetUpSsh(cluster)
+        await connectBySsh(cluster)
+        await rebootWithIcinga(cluster)
+        await alarmInIcinga(cluster)
+        await expectQuietLogins(cluster)
+        // Debian 12 has Icinga 2.13 and OpenSSH 9.2.
+        if (system !== 'debian-12') {
+          await serveIcinga(cluster.monitor)
+          await expectServed(cluster.monitor, icinga, allGreen('Agent'))
+          await meetPenalty(cluster)
+        }
+        await addSatellites(cluster)
+        await undoSsh(cluster, beforeSetup)
+      })
 
-    test('with Nagios and NRPE', async () => {
-      await using cluster = await makeStockCluster(system)
-      await installPackage(cluster)
-      await connectByNrpe(cluster)
-      await alarmInNagios(cluster)
-      await workOnDirector(cluster)
-      await switchServeOn(cluster)
-      await loadNewVip(cluster)
-      await breakProxy(cluster)
-      await rebootWithNagios(cluster)
+      test('with Nagios and NRPE', async () => {
+        await using cluster = await makeStockCluster(system)
+        await installPackage(cluster)
+        await connectByNrpe(cluster)
+        await alarmInNagios(cluster)
+        await workOnDirector(cluster)
+        await switchServeOn(cluster)
+        await loadNewVip(cluster)
+        await breakProxy(cluster)
+        await rebootWithNagios(cluster)
+      })
     })
-  })
-})
+  },
+)

@@ -1,32 +1,31 @@
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import { bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import {
+  describeHosts,
   expectAlarmAndRecovery,
-  expectExample,
-  installPackage,
-  serveIcinga,
+  expectServed,
+  installAsAdmin,
   someGreen,
-  step,
   stepSeconds,
+  typeStep,
 } from './guide.ts'
-import { expectStates, icinga } from './monitoring-system.ts'
+import { icinga } from './monitoring-system.ts'
 import { makeStockCluster } from './stock-cluster.ts'
 
-// guide.slow.test.ts plays the whole guide, on each system.
+// setup.slow.test.ts and guide.slow.test.ts play the whole guide, on each system.
 need(...bootNeeds, 'debian13')('docs/guide.md, on stock hosts with Debian 13', () => {
-  test('the setup with Icinga 2 and ssh ends with a mail from serve', {
-    timeout: 3000 * stepSeconds,
-  }, async () => {
+  test('the setup with Icinga 2 ends with a mail from serve', { timeout: 3000 * stepSeconds }, async () => {
     await using cluster = await makeStockCluster('debian-13')
     const { monitor } = cluster
-    await installPackage(cluster)
-    await monitor.shell(step(3, 'icinga2') + icinga.connect, stepSeconds)
-    await monitor.shell(step(4, 'ssh-setup'), stepSeconds)
-    await expectExample(monitor, 'lvs-checks status')
-    await monitor.shell(`useradd -m reader\n${step(5, 'icinga2')}${step(6, 'icinga2')}`, stepSeconds)
-    await expectStates(monitor, icinga, someGreen('Agent'))
-    await serveIcinga(monitor, someGreen('Agent'))
-    await expectAlarmAndRecovery(monitor, icinga)
+    await installAsAdmin(cluster, icinga)
+    const screen: string = await typeStep(monitor, 3, 'setup')
+    expect(screen).toMatch(/^shop is OK: lvs1 holds 1 VIP, and 1 service runs on 2 back ends$/m)
+    expect(screen).not.toContain('not checked')
+    const before: string[] = await describeHosts(cluster, true)
+    expect(await typeStep(monitor, 3, 'setup')).toContain('nothing has changed')
+    expect(await describeHosts(cluster, true)).toEqual(before)
+    await expectServed(monitor, icinga, someGreen('Agent'))
+    await expectAlarmAndRecovery(monitor, icinga, 'admin')
   })
 })

@@ -1,9 +1,10 @@
-/** The commands of docs/guide.md, and the steps that each play of it has. */
+/** The commands of docs/guide.md and docs/setup.md, and the steps that each play of it has. */
 import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { until } from '../support/until.ts'
-import { checkOnce, expectStates, icinga, type MonitoringSystem, readServices } from './monitoring-system.ts'
+import { addAdmin, password, typeAsAdmin } from './admin.ts'
+import { checkOnce, expectStates, type MonitoringSystem, readServices } from './monitoring-system.ts'
 import type { StockCluster } from './stock-cluster.ts'
 
 /** apt and the steps of the page compute. Beside the daemons of other tests, they get only a small share of a processor. */
@@ -21,11 +22,27 @@ export function blocksIn(text: string, title: string): string[] {
 }
 
 /** The one block of a section that contains this word. A command that fails before a pipe must fail the test. */
-export function step(title: number | string, word: string): string {
+function findBlock(text: string, title: number | string, word: string): string {
   const heading: string = typeof title === 'number' ? `${title}\\. ` : title
-  const blocks: string[] = blocksIn(page, heading).filter(block => block.includes(word))
+  const blocks: string[] = blocksIn(text, heading).filter(block => block.includes(word))
   expect(blocks).toHaveLength(1)
   return `set -o pipefail\n${blocks[0]?.replace('you@example.com', 'reader@localhost')}`
+}
+
+/** A block of the guide. Without a terminal, ssh would read the next lines. */
+export const step = (title: number | string, word: string): string =>
+  findBlock(page, title, word).replaceAll('ssh -t ', 'ssh -n ')
+
+/** A block of docs/setup.md. */
+export const byHand = (title: number | string, word: string): string =>
+  findBlock(readPage('setup'), title, word)
+
+/** The administrator types a block of the guide. Returns the screen. */
+export async function typeStep(monitor: BootedHost, title: number, word: string): Promise<string> {
+  const { exitCode, screen } = await typeAsAdmin(monitor, findBlock(page, title, word))
+  expect(exitCode, screen).toBe(0)
+  expect(screen).not.toContain(password)
+  return screen
 }
 
 const names: readonly string[] = ['lvs1', 'lvs2']
@@ -93,15 +110,21 @@ async function untilMail(monitor: BootedHost, system: MonitoringSystem, words: R
   return expect.fail(`no mail matches ${words}:\n${await monitor.shell('cat /var/mail/reader; mailq')}`)
 }
 
-/** Step 7 of the guide. */
-export async function expectAlarmAndRecovery(monitor: BootedHost, system: MonitoringSystem): Promise<void> {
-  await monitor.shell(`install -o reader /dev/null /var/mail/reader\n${step(7, 'stop')}`)
+/** Step 4 of the guide. */
+export async function expectAlarmAndRecovery(
+  monitor: BootedHost,
+  system: MonitoringSystem,
+  user: 'root' | 'admin' = 'root',
+): Promise<void> {
+  const type = (word: string) => (user === 'root' ? monitor.shell(step(4, word)) : typeStep(monitor, 4, word))
+  await monitor.shell('id reader || useradd -m reader; install -o reader /dev/null /var/mail/reader')
+  await type('stop')
   const mails: string = await untilMail(monitor, system, /keepalived on lvs2 was stopped/)
   expect(mails.match(/^Subject: .*(?:lvs|shop).*/gm)).toEqual([
     expect.stringMatching(/PROBLEM.*Redundancy.*WARNING/),
   ])
   expect(mails).toContain('lvs-checks explain keepalived-not-running')
-  await monitor.shell(step(7, 'start'))
+  await type('start')
   await untilMail(monitor, system, /^Subject: .*RECOVERY.*Redundancy/m)
 }
 
@@ -143,27 +166,49 @@ export async function untilDowntime(
   )
 }
 
-/** docs/serve.md, for Icinga 2.14. Afterwards, serve has run the checks of these services. */
-export async function serveIcinga(
+/** docs/serve.md, for Icinga 2.14. */
+export async function serveIcinga(monitor: BootedHost): Promise<void> {
+  const lines: string = blocksIn(readPage('serve'), 'Switch it on').join('')
+  await monitor.shell(`icinga2 api setup; systemctl restart icinga2\n${lines}`)
+}
+
+/** serve runs the checks of these services. */
+export async function expectServed(
   monitor: BootedHost,
+  system: MonitoringSystem,
   expected: Readonly<Record<string, number>>,
 ): Promise<void> {
-  const serve: string = readPage('serve')
-  await monitor.shell(
-    `icinga2 api setup; systemctl restart icinga2\n${blocksIn(serve, 'Switch it on').join('')}`,
-  )
-  const ask = () => monitor.shell(blocksIn(serve, 'See that').join(''))
-  await until('serve to work for Icinga 2', () => ask().catch(() => undefined), stepSeconds)
-  await expectStates(monitor, icinga, expected, new Date(Date.now() + 1000))
-  const [, sent] = /Icinga 2 has sent (\d+) check/.exec(await ask()) ?? []
+  const ask = () => monitor.shell(blocksIn(readPage('serve'), 'See that').join(''))
+  await until('serve to work', () => ask().catch(() => undefined), stepSeconds)
+  await expectStates(monitor, system, expected, new Date(Date.now() + 1000))
+  const [, sent] = / has sent (\d+) check/.exec(await ask()) ?? []
   // The host of the cluster has a dummy check.
   const ours: string[] = Object.keys(expected).filter(name => name !== 'shop-cluster!')
   expect(Number(sent)).toBeGreaterThanOrEqual(ours.length)
 }
 
-/** Step 2 of the guide. The names of the directors are enough for an answer. */
+/** Step 2 of the guide, on hosts without a login for root. */
+export async function installAsAdmin(
+  { monitor, directors }: StockCluster,
+  system: MonitoringSystem,
+): Promise<void> {
+  await addAdmin(monitor, directors)
+  await typeStep(monitor, 2, system.unit)
+  await monitor.shell(`${system.connect}\nsystemctl restart ${system.unit}`)
+}
+
+/** The files, users and packages that a setup could change on a host. */
+export function describeHosts({ monitor, directors }: StockCluster, withTimes: boolean): Promise<string[]> {
+  const lines = `cat /etc/passwd /etc/group; dpkg --get-selections
+find /etc/{keepalived,haproxy,nagios4,icinga2,sudoers*,lvs-checks*,systemd/system} /home/lvs* /var/cache/lvs-checks-reader \\
+  /var/lib/{lvs-checks*,icinga2/{ca,certs},systemd/linger/*} /tmp/{lvs*,tmp.*} ! -path '/var/cache/*/*' \\
+  -printf '%p %u:%g %m\\n' ${withTimes ? `-type f -printf '%p %T@\\n'` : ''} 2>/dev/null | sort`
+  return Promise.all([monitor, ...directors].map(host => host.shell(lines)))
+}
+
+/** Step 1 of the setup by hand. The names of the directors are enough for an answer. */
 export async function installPackage({ monitor, directors }: StockCluster): Promise<void> {
-  const answer: string = await monitor.shell(step(2, 'apt'), stepSeconds)
+  const answer: string = await monitor.shell(byHand(1, 'apt'), stepSeconds)
   expect(answer).toMatch(/^lvs is OK: lvs1 holds 1 VIP/m)
   expect(answer).not.toContain('not checked')
   expect(await directors[1]?.shell('lvs-checks status')).toMatch(/^lvs2 is OK: it is BACKUP, /)

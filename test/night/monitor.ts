@@ -8,7 +8,7 @@ import { type Check, installRecorder, type Recorder } from './recorder.ts'
 import { clusterHost, contacts, pace, siteFile, writeSite } from './site.ts'
 import type { System } from './systems.ts'
 
-/** A monitoring host that is set up as docs/guide.md shows. */
+/** A monitoring host that is set up as docs/setup.md shows. */
 export interface Monitor extends Omit<Recorder, 'beginRound' | 'release'>, AsyncDisposable {
   readonly system: System
   /** Lets Clients and Redundancy check once, and waits until the system has started their next checks. */

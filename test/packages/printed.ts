@@ -16,6 +16,7 @@ const subcommands: string[] = [
   'permissions',
   'door',
   'try-script',
+  'setup',
   'ssh-setup',
   'serve',
   'docs',

@@ -14,6 +14,7 @@ import { renderNagiosCommands } from '../../lib/commands/objects/write/nagios-co
 import { renderNrpeCommands } from '../../lib/commands/objects/write/nrpe-commands.ts'
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
+import { setupOptions } from '../../lib/commands/setup/options.ts'
 import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
 import { tryScriptOptions } from '../../lib/commands/try-script/options.ts'
 import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
@@ -38,6 +39,7 @@ export const tables: ReadonlyMap<string, readonly [table: Table, positional?: st
   ['lvs-checks objects', [objectsOptions, 'config']],
   ['lvs-checks permissions', [permissionsOptions]],
   ['lvs-checks serve', [serveOptions]],
+  ['lvs-checks setup', [setupOptions, 'director']],
   ['lvs-checks ssh-command', [sshCommandOptions]],
   ['lvs-checks ssh-setup', [sshSetupOptions]],
   ['lvs-checks status', [statusOptions, 'config']],

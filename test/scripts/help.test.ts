@@ -11,6 +11,7 @@ import { installLinks } from '../../lib/commands/install/install.ts'
 import { objectsHelp } from '../../lib/commands/objects/help.ts'
 import { permissionsHelp } from '../../lib/commands/permissions/options.ts'
 import { serveHelp } from '../../lib/commands/serve/options.ts'
+import { setupHelp } from '../../lib/commands/setup/options.ts'
 import { sshCommandHelp, sshCommandOptions, sshSetupHelp } from '../../lib/commands/ssh/options.ts'
 import { statusHelp } from '../../lib/commands/status/help.ts'
 import { tryScriptHelp } from '../../lib/commands/try-script/options.ts'
@@ -33,6 +34,7 @@ const ofVerbs: Readonly<Record<string, string>> = {
   permissions: permissionsHelp(),
   door: doorHelp(),
   'try-script': tryScriptHelp(),
+  setup: setupHelp(),
   'ssh-setup': sshSetupHelp(),
   'ssh-command': sshCommandHelp(),
   serve: serveHelp(),

@@ -96,6 +96,7 @@ export const requirements = {
     met: () => mayAccess('/sys/fs/cgroup', constants.W_OK),
     remedy: 'run the tests as root, where /sys/fs/cgroup is writable',
   },
+  ansible: program('ansible-lint', 'ansible-core', 'ansible-lint'),
   mandoc: program('mandoc', 'mandoc'),
   chromium: program('chromium', 'chromium'),
   exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),

@@ -146,12 +146,13 @@ async function callBySsh<Answer>(
   { site, options, probes, deadline }: Reaching,
 ): Promise<Outcome<Answer>> {
   const login = await chooseLogin(address, site, probes, deadline)
-  const listWords = (): string[] => {
+  const writeCommand = (): string => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
-    const command = writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site, newer)
-    return [...familyWords(options), '--', address, command]
+    return writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site, newer)
   }
-  const run = await logIn(login, listWords, probes, deadline)
+  const listWords = (): string[] => [...familyWords(options), '--', address, writeCommand()]
+  const run = await (probes.runAsAdmin?.(address, writeCommand(), deadline) ??
+    logIn(login, listWords, probes, deadline))
   if (!run.ok) return run.kind === 'timeout' ? failure('timeout', describeSilence(login)) : run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)

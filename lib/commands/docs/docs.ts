@@ -18,7 +18,6 @@ function listManualFolders(program: string): string[] {
 
 /** Names that earlier versions and our hints use, and the page or the section that answers them. */
 const topics: ReadonlyMap<string, string> = new Map([
-  ['setup', 'guide'],
   ['setup.zh-CN', 'guide.zh-CN'],
   ['init', 'site-file#How init writes it'],
   ['ssh', 'agents#ssh'],

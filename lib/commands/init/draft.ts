@@ -22,6 +22,8 @@ export interface Draft {
   readonly realServers: readonly SiteEntry<readonly string[]>[]
   /** The names of the real servers that only the directors reach. */
   readonly unreachable: readonly string[]
+  /** The names of other real servers that have no agent yet. */
+  readonly withoutAgent?: readonly string[]
   readonly services: readonly FoundService[]
   /** Some section is incomplete. */
   readonly isCut: boolean

@@ -1,6 +1,7 @@
 import { basename, dirname, join } from 'node:path'
 import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
 import { findCluster } from '../../cluster/look/find-cluster.ts'
+import type { Surveying } from '../../cluster/look/survey.ts'
 import { readSite } from '../../cluster/site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '../../cluster/site/file/site.ts'
 import { clusterOptions } from '../../cluster/site/options/options.ts'
@@ -20,7 +21,7 @@ import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
 import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
-import { draftSite } from './draft.ts'
+import { type Draft, draftSite } from './draft.ts'
 import { initHelp } from './help.ts'
 import { type InitOptions, initOptions } from './options.ts'
 import { renderReport, renderSite } from './render.ts'
@@ -52,12 +53,9 @@ export async function runInit(
   }
 }
 
-async function init(
-  options: InitOptions,
-  { checks, probes, siteFolder }: InitSurroundings,
-  deadline: Deadline,
-): Promise<string> {
+async function init(options: InitOptions, program: InitSurroundings, deadline: Deadline): Promise<string> {
   const { director, nrpe, replace } = options
+  const { checks, probes, siteFolder } = program
   if (director.length === 0) throw new Refusal('no director is given: lvs-checks init lvs1 lvs2 --ssh')
   const cluster: string = chooseName(options)
   const given = await expandWords(
@@ -72,24 +70,38 @@ async function init(
   if (options['ssh-option'].length > 0 && !ssh) throw new Refusal('--ssh-option requires --ssh')
   const path: string = options.out ?? join(siteFolder, `${cluster}.yaml`)
   refuseExisting(path, replace)
-  const found = await findCluster(given, { probes, deadline })
-  refuseSilent(found)
-  const context: Context = { checks, probes, deadline }
+  const draft: Draft = await examineCluster(given, nrpe, path, { checks, probes, deadline })
+  writeSite(path, renderSite(draft), replace)
+  return renderReport(draft, { path, siteFolder, isClosed: isClosed(dirname(path)), needsSsh: ssh && nrpe })
+}
+
+/**
+ * Asks the directors, and tries their services.
+ * @param path where the site file will be
+ * @throws Refusal
+ */
+export async function examineCluster(
+  given: Surveying['options'],
+  isForNrpe: boolean,
+  path: string,
+  context: Context,
+): Promise<Draft> {
+  const { probes, deadline } = context
+  const found = await findCluster(given, context)
+  refuseSilent(found, probes)
   const directors = await identifyDirectors(found, context)
   const reached: Site = keepPorts(
     { ...found.site, ssh: await keepLogin(found, directors, probes, deadline) },
     directors,
   )
-  const site: Site = nrpe ? { ...reached, transport: 'nrpe' } : reached
-  const draft = await draftSite(directors, site, context)
+  const site: Site = isForNrpe ? { ...reached, transport: 'nrpe' } : reached
+  const draft: Draft = await draftSite(directors, site, context)
   if (deadline.signal.aborted)
     throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
-  const text: string = renderSite(draft)
   // Never write a file that the checks would refuse.
   const sources = directors.map(({ name, address, ...source }) => ({ ...source, given: { name, address } }))
-  makePlan(sources, readSite(text, path))
-  writeSite(path, text, replace)
-  return renderReport(draft, { path, siteFolder, isClosed: isClosed(dirname(path)), needsSsh: ssh && nrpe })
+  makePlan(sources, readSite(renderSite(draft), path))
+  return draft
 }
 
 function chooseName({ cluster, out = '' }: InitOptions): string {

@@ -9,7 +9,10 @@ import type { SiteEntry } from './entry.ts'
 const aboutUnreachable: string =
   'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
 
-export function renderSite({ settings, directors, vips, realServers, unreachable, services }: Draft): string {
+const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
+
+export function renderSite(draft: Draft): string {
+  const { settings, directors, vips, realServers, services } = draft
   const hasCertificate: boolean = services.some(({ value }) => value?.check === 'https')
   return `${[
     '# Written by lvs-checks init. Change it as you like: lvs-checks docs site-file',
@@ -18,13 +21,36 @@ export function renderSite({ settings, directors, vips, realServers, unreachable
     ...directors.map(each => `  - ${flow(each)}`),
     ...renderSection('vips', vips),
     ...renderSection('real-servers', realServers),
-    ...(unreachable.length > 0 ? [`# ${aboutUnreachable}`, `unreachable-hosts: ${flow(unreachable)}`] : []),
+    ...renderUnreachable(draft),
     ...(services.length > 0 ? ['# Remove the services that clients do not use.'] : []),
     ...(hasCertificate
       ? ['# To verify a certificate, add its name: options: { hostname: www.example.com }']
       : []),
     ...renderSection('services', services),
   ].join('\n')}\n`
+}
+
+function renderUnreachable({ unreachable, withoutAgent = [] }: Draft): string[] {
+  const about: string[] = unreachable.length === 0 ? [] : [`# ${aboutUnreachable}`]
+  if (withoutAgent.length === 0)
+    return about.flatMap(line => [line, `unreachable-hosts: ${flow(unreachable)}`])
+  return [
+    ...about,
+    'unreachable-hosts:',
+    ...unreachable.map(name => `  - ${flow(name)}`),
+    ...withoutAgent.map(name => `  - ${flow(name)}${agentMark}`),
+  ]
+}
+
+/** The text of a site file in which these real servers have an agent. By default, all have one. */
+export function removeAgentMarks(text: string, names?: readonly string[]): string {
+  const isMark = (line: string): boolean =>
+    names?.some(name => line.trim() === `- ${flow(name)}${agentMark}`) ?? line.trimEnd().endsWith(agentMark)
+  const kept: string = text
+    .split('\n')
+    .filter(line => !isMark(line))
+    .join('\n')
+  return kept === text ? text : kept.replace(/^unreachable-hosts:\r?\n(?!(?:\s*#.*\n)*\s*- )/m, '')
 }
 
 function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): string[] {
@@ -57,33 +83,15 @@ const mostListed: number = 10
 
 /** What init has found, what the user should decide, and the next command. */
 export function renderReport(draft: Draft, written: Written): string {
-  const { directors, vips, realServers, unreachable, services, isCut } = draft
+  const { realServers, unreachable } = draft
   const { path, siteFolder, isClosed, needsSsh } = written
-  const found: [noun: string, names: string[]][] = [
-    ['director', directors.map(({ name }) => name)],
-    ['VIP', vips.map(({ key }) => key)],
-    ['real server', realServers.map(({ key }) => key)],
-    [
-      'service',
-      services.flatMap(({ key, value }) => (value ? key + (value.check ? ` (${value.check})` : '') : [])),
-    ],
-  ]
-  const sums = found.flatMap(([noun, { length }]) =>
+  const sums = listFound(draft).flatMap(([noun, { length }]) =>
     length === 0 && noun === 'real server' ? [] : count(length, noun),
-  )
-  const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
-  const notes = [...vips, ...cutOff, ...services].flatMap(({ key, note }) =>
-    note === undefined ? [] : `  ${key}: ${note}`,
   )
   const isFound: boolean = dirname(resolve(path)) === siteFolder && /\.ya?ml$/.test(path)
   const status = ['lvs-checks status', isFound ? [] : `--site ${quoteWord(path)}`, needsSsh ? '--ssh' : []]
   const lines: string[] = [
-    ...found.flatMap(([noun, names]) =>
-      names.length === 0 ? [] : `${noun}s: ${joinWords(names, mostListed)}`,
-    ),
-    ...(isCut ? [`The file lists only the first ${mostEntries} entries of each section.`] : []),
-    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, mostListed)]),
-    ...(notes.length > mostListed ? [`  and ${notes.length - mostListed} more`] : []),
+    ...describeDraft(draft),
     '',
     ...(realServers.length === unreachable.length ? [] : ['install this package on the real servers too']),
     ...(isClosed
@@ -94,4 +102,33 @@ export function renderReport(draft: Draft, written: Written): string {
   ]
   const head: string = renderLine('LVS INIT', 'OK', `wrote ${path}: ${joinWords(sums)}`)
   return head + lines.map(line => `${line.startsWith(' ') ? '  ' : ''}${clean(line.trim())}\n`).join('')
+}
+
+function listFound({ directors, vips, realServers, services }: Draft): [noun: string, names: string[]][] {
+  return [
+    ['director', directors.map(({ name }) => name)],
+    ['VIP', vips.map(({ key }) => key)],
+    ['real server', realServers.map(({ key }) => key)],
+    [
+      'service',
+      services.flatMap(({ key, value }) => (value ? key + (value.check ? ` (${value.check})` : '') : [])),
+    ],
+  ]
+}
+
+/** What the file contains, and what the user should decide there. */
+export function describeDraft(draft: Draft): string[] {
+  const { vips, unreachable, services, isCut } = draft
+  const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
+  const notes = [...vips, ...cutOff, ...services].flatMap(({ key, note }) =>
+    note === undefined ? [] : `  ${key}: ${note}`,
+  )
+  return [
+    ...listFound(draft).flatMap(([noun, names]) =>
+      names.length === 0 ? [] : `${noun}s: ${joinWords(names, mostListed)}`,
+    ),
+    ...(isCut ? [`The file lists only the first ${mostEntries} entries of each section.`] : []),
+    ...(notes.length === 0 ? [] : ['', 'decide in the file:', ...notes.slice(0, mostListed)]),
+    ...(notes.length > mostListed ? [`  and ${notes.length - mostListed} more`] : []),
+  ]
 }

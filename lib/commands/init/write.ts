@@ -9,9 +9,12 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { quotePath, Refusal, refuseAfter } from '../../cluster/site/options/refusal.ts'
-import { fix, orElse } from '../../core/action.ts'
+import { fix, type Hint, orElse } from '../../core/action.ts'
 import { listParents } from '../../probe/files/folder.ts'
+
+import { codeOf } from '../../probe/system-error.ts'
 
 /** @throws Refusal if the file must not be replaced */
 export function refuseExisting(path: string, replace: boolean): void {
@@ -56,6 +59,11 @@ function attempt<Value>(path: string, work: () => Value): Value {
     return work()
   } catch (error) {
     const { message, hint } = refuseAfter('write', path, error)
-    throw new Refusal(message, [...(hint ?? []).slice(0, 1), orElse(fix('Name another file with -o'))])
+    // With sudo, ssh would lack the keys of this user.
+    const first: Hint =
+      codeOf(error) === 'EACCES' && path.startsWith(`${siteFolder}/`)
+        ? [fix('Use lvs-checks setup, which combines your own ssh with sudo')]
+        : (hint ?? []).slice(0, 1)
+    throw new Refusal(message, [...first, orElse(fix('Name another file with -o'))])
   }
 }

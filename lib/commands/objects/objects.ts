@@ -30,6 +30,7 @@ import { objectsHelp } from './help.ts'
 import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
 import { readEarlier } from './publish/earlier.ts'
+import { removeFiles } from './remove.ts'
 import { findSources } from './sources.ts'
 import { chooseTransport, describeRespelledHosts } from './two-meanings.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
@@ -62,12 +63,13 @@ export async function runObjects(
     const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
     using deadline = startDeadline(options.timeout, signal)
     validateOptions(format, options)
+    if (options.remove) return show(await removeFiles(format, options, program.probes, deadline), program)
     return await (isForMetrics(format)
       ? makeMetricsFiles(format, options, program, deadline)
       : makeObjects(format, options, program, deadline))
   } catch (error) {
     if (error instanceof Refusal)
-      return show(state('UNKNOWN', error.message, { actions: error.hint }), program)
+      return show(state('UNKNOWN', error.message, { actions: error.hint, details: error.details }), program)
     // No file of this format can contain one of the texts.
     if (error instanceof RangeError) return show(state('UNKNOWN', error.message), program)
     throw error
@@ -80,6 +82,7 @@ function isFormat(word: string): word is Format {
 
 function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
+  if (options.check && options.remove) throw new Refusal('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
     throw new Refusal('--textfile-folder requires the format prometheus')
   if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteFolder)

@@ -37,6 +37,11 @@ export const objectsOptions = {
     help: 'Write nothing, but return WARNING if the files in the folder are out of date.',
     section: 'Output',
   }),
+  remove: flag({
+    help: 'Remove the generated files of the cluster from the folder. Ask no director.',
+    section: 'Output',
+    since: '0.12.0',
+  }),
   main: single(file, {
     help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
     section: 'Output',

@@ -45,8 +45,13 @@ export const grantFunctions: string = String.raw`  list_packages() {
     for each in $2; do
       case $each in ${packages.join('|')}) ;; *) refuse ;; esac
     done
+    note_packages run "$1" install -y $2
+  }
+  # Runs an installer, and notes its new packages. needrestart must not restart keepalived afterwards.
+  note_packages() {
     list_packages >$record/packages
-    result=0; run "$1" install -y $2 </dev/null || result=$?
+    export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
+    result=0; "$@" </dev/null || result=$?
     for each in $(list_packages | grep -vxFf $record/packages); do note package "$each"; done
     return $result
   }
@@ -86,9 +91,10 @@ ${grantFunctions}
   has_user || run useradd --system --create-home --shell /bin/sh --password '*' "$user"
 
   step="write ~$user/.ssh/authorized_keys"
-  printf 'restrict,command="%s ssh-command%s" %s\n' "$program" "$allow" "$key" | as_user '
+  entry=$(printf 'restrict,command="%s ssh-command%s" %s' "$program" "$allow" "$key")
+  [ "$(list_keys | grep -F "$key")" = "$entry" ] || { echo "+ $step" >&2; printf '%s\n' "$entry" | as_user '
     cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
-    { grep -vF "$0" authorized_keys || test $? = 1; cat; } >authorized_keys.new; mv authorized_keys.new authorized_keys'
+    { grep -vF "$0" authorized_keys || test $? = 1; cat; } >authorized_keys.new; mv authorized_keys.new authorized_keys'; }
 
   # lvs-checks permissions runs the checks once, and prints what the user lacks.
   # A new program may need a permission too, so this takes up to two rounds.

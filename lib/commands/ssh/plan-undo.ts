@@ -11,8 +11,8 @@ import type { Probes } from '../../probe/probes.ts'
 import type { Target, Undo, UndoneHost } from './script.ts'
 
 /** The hosts of a site file, according to its directors. */
-export interface AskedCluster {
-  readonly targets: readonly Target[]
+export interface AskedCluster<Host = Pick<Target, 'address' | 'allowed'>> {
+  readonly targets: readonly Host[]
   /** No director has described itself, so the real servers are unknown. */
   readonly isIncomplete: boolean
   /** The paths of keepalived.conf on the directors. */
@@ -97,7 +97,7 @@ async function askHosts(site: string, ask: Ask, probes: Probes): Promise<readonl
   ])
 }
 
-async function readHostList(site: string, probes: Probes): Promise<string[] | undefined> {
+export async function readHostList(site: string, probes: Probes): Promise<string[] | undefined> {
   return (await readText(locateHostList(site), probes))?.split('\n').filter(line => line !== '')
 }
 

@@ -5,6 +5,8 @@ import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
 export interface Target {
+  readonly name: string
+  readonly isDirector: boolean
   readonly address: string
   /** Its own port of ssh. */
   readonly port?: number | undefined
@@ -52,18 +54,11 @@ export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, ho
 # - It ${opensDoor ? 'opens the door, through which this user sees what root sees' : 'does not open the door'}. grant lists each kind of change.
 # - It keeps the systemd manager of this user running. That keeps the journal short.
 ${renderStart(login, targets, setupSteps)}
-step='write the key ${setupKey}'
-install -d -m 755 ${setupFolder}
-[ ! -e ${setupKey} ] || chmod 600 ${setupKey}
-if ! ssh-keygen -y -P '' -f ${setupKey} 2>/dev/null | cmp -s - ${setupKey}.pub; then
-  rm -f ${setupKey} ${setupKey}.pub
-  ssh-keygen -q -t ed25519 -N '' -C '' -f ${setupKey}
-  ssh-keygen -y -f ${setupKey} >${setupKey}.pub
-fi
-chown ${quoteWord(owner)} ${setupKey}
-key=$(cat ${setupKey}.pub)
-list=${quoteWord(hostList)}
-write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\\n' ${quoteWords(targets.map(({ address }) => address))}; } | sort -u)"
+${renderKeySteps(
+  owner,
+  hostList,
+  targets.map(({ address }) => address),
+)}
 
 # set_up HOST SETTINGS FILE: also writes its host keys to the file.
 set_up() {
@@ -83,9 +78,7 @@ export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostL
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
 # On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
 ${renderStart(login, targets, undoSteps)}
-step='read the key ${setupKey}.pub'
-key=
-[ ! -e ${setupKey} ] || key=$(cat ${setupKey}.pub)
+${keyReading}
 
 # undo HOST FILE: also removes the file with its host keys.
 undo() {
@@ -94,16 +87,53 @@ undo() {
 
 ${hosts.map(renderUndone).join('\n')}
 ${renderEnd('The setup is not undone everywhere', isIncomplete)}
-step='remove ${setupFolder}'
+${renderKeyRemoval(hostList)}
+}
+`
+}
+
+/** Makes the key if it is missing, sets `key` to its public part, and adds these addresses to the list of hosts. */
+export function renderKeySteps(owner: string, hostList: string, addresses: readonly string[]): string {
+  return `step='write the key ${setupKey}'
+install -d -m 755 ${setupFolder}
+[ ! -e ${setupKey} ] || chmod 600 ${setupKey}
+if ! ssh-keygen -y -P '' -f ${setupKey} 2>/dev/null | cmp -s - ${setupKey}.pub; then
+  echo "+ $step" >&2
+  rm -f ${setupKey} ${setupKey}.pub
+  ssh-keygen -q -t ed25519 -N '' -C '' -f ${setupKey}
+  ssh-keygen -y -f ${setupKey} >${setupKey}.pub
+fi
+chown ${quoteWord(owner)} ${setupKey}
+key=$(cat ${setupKey}.pub)
+list=${quoteWord(hostList)}
+write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\\n' ${quoteWords(addresses)}; } | sort -u)"`
+}
+
+/** Sets `key` to the public key. It is empty without a setup. */
+export const keyReading: string = `step='read the key ${setupKey}.pub'
+key=
+[ ! -e ${setupKey} ] || key=$(cat ${setupKey}.pub)`
+
+/** Removes the key from this host, unless another host has it. */
+export function renderKeyRemoval(hostList: string): string {
+  return `step='remove ${setupFolder}'
 left=$(ls ${setupFolder} 2>/dev/null | sed -n 's/+${setupUser}$//p')
 if [ -z "$left" ]; then rm -rf ${setupFolder}; else
   # An empty list shows that this cluster needs no host.
   write ${quoteWord(hostList)} ''
   echo "${setupFolder} stays, because these hosts still have its key:" $left
-fi
+fi`
 }
-`
-}
+
+export const writeFunction: string = `# write FILE TEXT: keeps the old file if it has this text, or if the disk is full.
+write() {
+  step="write $1"
+  ! printf '%s\\n' "$2" | cmp -s - "$1" || return 0
+  echo "+ $step" >&2
+  printf '%s\\n' "$2" >"$1.new" || { rm -f "$1.new"; echo "Cannot write $1." >&2; exit 1; }
+  chmod 644 "$1.new"
+  mv "$1.new" "$1"
+}`
 
 function renderStart(login: readonly string[], targets: readonly Target[], steps: string): string {
   const ports: string[] = targets.flatMap(({ address, port }) =>
@@ -136,13 +166,7 @@ On $1, this step failed: $reason"
   return 1
 }
 
-# write FILE TEXT: keeps the old file if the disk is full.
-write() {
-  step="write $1"
-  printf '%s\\n' "$2" >"$1.new" || { rm -f "$1.new"; echo "Cannot write $1." >&2; exit 1; }
-  chmod 644 "$1.new"
-  mv "$1.new" "$1"
-}
+${writeFunction}
 `
 }
 
@@ -160,7 +184,7 @@ function renderUndone({ address, neededBy }: UndoneHost): string {
   return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
 }
 
-function quoteWords(words: readonly string[]): string {
+export function quoteWords(words: readonly string[]): string {
   return words.map(quoteWord).join(' ')
 }
 
@@ -177,12 +201,16 @@ export function spellAllowed(allowed: readonly string[]): string {
     .replaceAll('"', '\\"')
 }
 
-function renderTarget({ address, allowed, calls }: Target, opensDoor: boolean): string {
+function renderTarget(target: Target, opensDoor: boolean): string {
+  const { address } = target
+  return `set_up ${quoteWord(address)} ${quoteSettings(renderSettings(target, opensDoor))} ${quoteWord(locateHostKeys(address))}`
+}
+
+/** The line before `setupSteps`. */
+export function renderSettings({ address, allowed, calls }: Target, opensDoor: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
     )
-  const allow: string = spellAllowed(allowed)
-  const settings = `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(allow)}; set -- ${quoteWords(calls.flat())}`
-  return `set_up ${quoteWord(address)} ${quoteSettings(settings)} ${quoteWord(locateHostKeys(address))}`
+  return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(spellAllowed(allowed))}; set -- ${quoteWords(calls.flat())}`
 }

@@ -29,7 +29,7 @@ import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
 import { renderSetup, renderUndo, type Target } from './script.ts'
 
 /** What the command needs from the program around it. */
-interface SetupSurroundings {
+export interface SetupSurroundings {
   readonly checks: readonly Check[]
   readonly probes: Probes
 }
@@ -83,18 +83,9 @@ async function writeScript(
   deadline: Deadline,
 ): Promise<string> {
   if (given.site === undefined) throw new Refusal('the site file is missing: use --site FILE')
-  const probes: Probes = {
-    ...program.probes,
-    // The monitoring system can write the last known descriptions. They must not choose the hosts and files for root.
-    recall: async () => failure('missing', 'only a new description counts'),
-    remember: async () => failure('denied', 'only the script changes this host'),
-  }
+  const probes: Probes = withoutMemory(program.probes)
   const site: Site = await readSiteFile(given.site, probes)
-  if (!given.undo && !acceptsSetup(site))
-    throw new Refusal(
-      'the site file names your own key or forces a user, so the checks would not use a new key',
-      [fix('Remove ssh.key from the site file, and User from ssh.options')],
-    )
+  if (!given.undo) refuseOwnKey(site)
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
   const { targets, isIncomplete, files } = await ask(given.site)
@@ -107,12 +98,31 @@ async function writeScript(
   })
 }
 
-async function askCluster(
+/** The monitoring system can write the last known descriptions. They must not choose the hosts and files for root. */
+export function withoutMemory(probes: Probes): Probes {
+  return {
+    ...probes,
+    recall: async () => failure('missing', 'only a new description counts'),
+    remember: async () => failure('denied', 'only the script changes this host'),
+  }
+}
+
+/** @throws Refusal */
+export function refuseOwnKey(site: Site): void {
+  if (acceptsSetup(site)) return
+  throw new Refusal(
+    'the site file names your own key or forces a user, so the checks would not use a new key',
+    [fix('Remove ssh.key from the site file, and User from ssh.options')],
+  )
+}
+
+/** Asks the directors of a site file for all hosts that need the agent. */
+export async function askCluster(
   path: string,
   login: string | undefined,
   { checks, probes }: SetupSurroundings,
   deadline: Deadline,
-): Promise<AskedCluster> {
+): Promise<AskedCluster<Target>> {
   const asLogin: string[] = login === undefined ? [] : [`User=${login}`]
   const options = { ...defaultsOf(directorsOptions), site: path, ssh: true }
   const { site } = await readCluster(options, probes, deadline)
@@ -151,13 +161,15 @@ export function listTargets(sources: readonly DirectorSource[], site: Site, chec
   const plan = makePlan(sources, site)
   validateCalls(plan, checks)
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  return plan.hosts.flatMap(({ name, address, local }) => {
+  return plan.hosts.flatMap(({ name, kind, address, local }) => {
     const calls = (servicesOf.get(name) ?? []).flatMap(({ call, command }) => (call && command ? call : []))
     if (calls.length === 0) return []
     const requests = (local?.requests ?? []).flatMap(({ agentCall: call }) =>
       call ? nameRequest(wordsOf(call, checkOf(call, checks))) : [],
     )
     return {
+      name,
+      isDirector: kind === 'director',
       address,
       port: findOwnPort(name, site),
       allowed: [...new Set(calls.flatMap(listRiskyOptions)), ...requests],

@@ -20,6 +20,7 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { afterFailedWrite, describeUnwritten } from '../../runtime/print.ts'
 import type { Result } from '../../runtime/run.ts'
+import { adviseSudo } from './advise-sudo.ts'
 import { type Asking, takeLooks } from './answer.ts'
 import { loadLooks, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
@@ -90,7 +91,8 @@ export async function runStatus(
       values,
     )
     // A disk that is full for a moment must not end a wall screen.
-    if (values.every === undefined || (failed !== undefined && isFirst)) return result
+    if (values.every === undefined || (failed !== undefined && isFirst))
+      return values.from === undefined ? adviseSudo(result, program.probes) : result
     const error = await print(process.stdout, (program.colour ? clearScreen : '') + result.stdout)
     if (error) {
       const stderr = codeOf(error) === 'EPIPE' ? undefined : describeUnwritten(error)

@@ -16,6 +16,7 @@ import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
+import { adviseSudo } from '../status/advise-sudo.ts'
 import type { CommandContext } from '../status/command.ts'
 import { loadLooks, mentionMoment } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
@@ -54,7 +55,9 @@ export async function runWhatIf(
       exitCode: exitCodes[findVerdict(forecast.predictions)],
       stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
     }
-    return saved ? mentionMoment(result, saved, { ...values, colour: program.colour }, now) : result
+    return saved
+      ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
+      : await adviseSudo(result, program.probes)
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
     const refusal = error instanceof Refusal ? error : new Refusal(error.message)

@@ -22,6 +22,9 @@ import {
 /** Files, groups and templates are named after the cluster. */
 export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
 
+/** A shell reads it in the command of Nagios. */
+export const mailAddress: RegExp = /^\w[\w.+-]*(?:@[\w.-]+)?$/
+
 const word = z.union([z.string(), z.number().transform(String)])
 const options = z
   .record(z.string(), z.union([z.boolean(), word, z.array(word)]))
@@ -210,6 +213,13 @@ export const siteSchema = z.strictObject({
     .default({ host: [], service: [] })
     .describe('Your own templates, which all hosts and services use as well.'),
   contacts: contacts
+    .extend({
+      mail: z
+        .array(text.regex(mailAddress, 'expected a mail address, such as you@example.com'))
+        .max(100)
+        .optional()
+        .describe('Mail addresses. Each gets a generated contact.'),
+    })
     .optional()
     .describe('Who is notified. Default: the group admins in Nagios, icingaadmins in Icinga 2.'),
   alarms: z

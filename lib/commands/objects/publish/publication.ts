@@ -11,6 +11,8 @@ export interface Publication {
   readonly files: readonly GeneratedFile[]
   /** The main configuration file of the monitoring system. Default: the first that exists of the usual ones. */
   readonly main?: string
+  /** Also removes the files for every cluster, unless another cluster has files in the folder. */
+  readonly removesShared?: boolean
 }
 
 export interface PublishSettings {

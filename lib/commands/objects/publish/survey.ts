@@ -125,7 +125,7 @@ function refuseRenamed(name: string, old: string, cluster: string): Refusal {
  * those of other clusters with the same hosts.
  */
 function findObsolete(
-  { files, cluster, format }: Publication,
+  { files, cluster, format, removesShared }: Publication,
   folder: string,
 ): Pick<Survey, 'removals' | 'copies' | 'leftovers' | 'remarks'> & { readonly renamed: Refusal[] } {
   const renamed: Refusal[] = []
@@ -133,6 +133,8 @@ function findObsolete(
   const removals: Destination[] = []
   const remarks: string[] = []
   const copies: string[] = []
+  const shared: Destination[] = []
+  let hasOtherCluster: boolean = false
   const made = new Set(files.map(({ path }) => join(folder, path)))
   const found = listFiles(folder)
   for (const path of found) {
@@ -142,15 +144,17 @@ function findObsolete(
     const header = readHeader(text)
     if (header?.format !== format) continue
     if (header.cluster !== undefined && header.cluster !== cluster) {
+      hasOtherCluster = true
       if (listHosts(text, format).some(host => hosts.has(host)))
         renamed.push(refuseRenamed(quotePath(path), header.cluster, cluster))
       continue
     }
     if (header.path !== relative(folder, path)) copies.push(path)
-    else if (header.cluster === undefined) continue
-    else if (header.isIntact) removals.push({ path, stamp })
-    else remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
+    else if (header.isIntact) (header.cluster === undefined ? shared : removals).push({ path, stamp })
+    else if (header.cluster !== undefined)
+      remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
   }
+  if (removesShared && !hasOtherCluster) removals.push(...shared)
   return { removals, remarks, copies, renamed, leftovers: found.filter(isTemporary) }
 }
 

@@ -55,7 +55,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
     return {
       kind: 'verified',
       command,
-      remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main)],
+      remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main, publication)],
     }
   throw new Refusal(
     'Nagios warns about the new files',
@@ -79,7 +79,8 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
 }
 
 /** The sample command of Nagios mails only the first line, which often has no room for the fix. */
-function adviseLongMails(text: string, main: string): string[] {
+function adviseLongMails(text: string, main: string, { files }: Publication): string[] {
+  if (files.some(each => each.text.includes('$CONTACTEMAIL$'))) return []
   const isShort = (line: string): boolean =>
     line.length < 4_000 &&
     /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&

@@ -14,6 +14,7 @@ import {
   renderRepeat,
 } from './icinga2-pager.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
+import { listMailContacts } from './mail-contacts.ts'
 import { chooseCalls } from './relay.ts'
 
 /** The objects of a cluster for Icinga 2.12 and later: in older versions, a VIP would keep quiet if one director is down. */
@@ -22,6 +23,7 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
   const byHost = Map.groupBy(plan.services, ({ host }) => host)
   const callOf = chooseCalls(plan, site, checks)
   return [
+    ...(site.icinga2 === undefined ? renderMailContacts(site) : []),
     ...renderTemplates(site),
     ...plan.groups.map(({ kind, name, alias }) =>
       object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
@@ -92,6 +94,10 @@ export function renderZone({ icinga2, cluster }: Site): string | undefined {
   ].join('\n')}
 // The master has the objects of the cluster ${cluster} in zones.d/${zone}/.
 `
+}
+
+export function renderMailContacts(site: Site): string[] {
+  return listMailContacts(site).map(({ name, address }) => object('User', name, [assign('email', address)]))
 }
 
 function renderTemplates({ check, contacts, templates, cluster, alarms }: Site): string[] {

@@ -13,6 +13,7 @@ import { noNews } from '../../../cluster/tell/pager/numbered.ts'
 import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
+import { listMailContacts } from './mail-contacts.ts'
 import { addressOption } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'
 
@@ -31,6 +32,7 @@ define command {
 export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
   const callOf = chooseCalls(plan, site, checks)
   return [
+    ...renderMailContacts(site),
     ...renderTemplates(site),
     ...plan.groups.map(({ kind, name, alias }) => {
       const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
@@ -159,6 +161,40 @@ function define(type: string, directives: Directives): string {
     .filter(([, value]) => value !== undefined && value !== '')
     .map(([name, value]) => `    ${name.padEnd(30)}  ${value}\n`)
   return `define ${type} {\n${lines.join('')}}\n`
+}
+
+/** They get commands of their own, because the sample command of Nagios mails only the first line of an alarm. */
+function renderMailContacts(site: Site): string[] {
+  const nameCommand = (type: string): string => `lvs-${site.cluster}-${type}-mail`
+  const renderCommand = (type: 'host' | 'service', subject: string): string => {
+    const kind: string = type.toUpperCase()
+    const head = `$NOTIFICATIONTYPE$: ${subject} is $${kind}STATE$`
+    const body: string = [`$${kind}OUTPUT$`, `$LONG${kind}OUTPUT$`, '', head, '$LONGDATETIME$', ''].join(
+      '\\n',
+    )
+    return define('command', {
+      command_name: nameCommand(type),
+      command_line: `/usr/bin/printf "%b" "${body}" | /usr/bin/mail -s "${head}" $CONTACTEMAIL$`,
+    })
+  }
+  const contacts: string[] = listMailContacts(site).map(({ name, address }) =>
+    define('contact', {
+      contact_name: name,
+      email: address,
+      host_notification_period: nagiosText(site.period),
+      host_notification_options: 'd,u,r',
+      host_notification_commands: nameCommand('host'),
+      service_notification_period: nagiosText(site.period),
+      service_notification_options: 'w,u,c,r',
+      service_notification_commands: nameCommand('service'),
+    }),
+  )
+  if (contacts.length === 0) return []
+  return [
+    renderCommand('host', '$HOSTNAME$'),
+    renderCommand('service', '$HOSTALIAS$/$SERVICEDESC$'),
+    ...contacts,
+  ]
 }
 
 function renderTemplates({ check, contacts, period, templates, cluster, alarms }: Site): string[] {

@@ -7,9 +7,10 @@ import { fix } from '../../../core/action.ts'
 import type { Check } from '../../../runtime/check.ts'
 import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
 import { ownCommandName } from './command-names.ts'
-import { renderIcinga2, renderZone } from './icinga2.ts'
+import { renderIcinga2, renderMailContacts, renderZone } from './icinga2.ts'
 import { renderIcingaCommands, renderSomeIcingaCommands } from './icinga2-commands.ts'
 import { renderNotifications } from './icinga2-pager.ts'
+import { addMailContacts } from './mail-contacts.ts'
 import { nagiosAgentCommands, renderNagios } from './nagios.ts'
 import { renderNagiosCommands, renderSomeNagiosCommands } from './nagios-commands.ts'
 import { renderNrpe } from './nrpe.ts'
@@ -34,10 +35,11 @@ const remoteChecks = [
 export function renderFiles(
   format: Exclude<Format, MetricsFormat>,
   plan: Plan,
-  site: Site,
+  written: Site,
   checks: Checks,
   needsCommand: (name: string) => boolean = () => false,
 ): GeneratedFile[] {
+  const site: Site = addMailContacts(written)
   const { cluster } = plan
   const all = [...checks.values()]
   const remote = all.filter(({ name }) => remoteChecks.includes(name))
@@ -63,7 +65,10 @@ export function renderFiles(
       ].join('\n')
       const zone = renderZone(site)
       // Each master needs them, because the masters share the work of notifying.
-      const notifications = icinga2 === undefined ? '' : renderNotifications(plan, site).join('\n')
+      const notifications =
+        icinga2 === undefined
+          ? ''
+          : [...renderMailContacts(site), ...renderNotifications(plan, site)].join('\n')
       return [
         { path: commands, text, isShared: true },
         {

@@ -1,0 +1,36 @@
+import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { type Finding, state } from '../../core/finding.ts'
+import { count } from '../../core/text.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Format } from './files.ts'
+import type { ObjectsOptions } from './options.ts'
+import type { Publication } from './publish/publication.ts'
+import { inspect, publish } from './publish/publish.ts'
+
+/**
+ * `lvs-checks objects --remove`. The monitoring system verifies the rest of its configuration first.
+ * @throws Refusal
+ */
+export async function removeFiles(
+  format: Format,
+  { out: folder, main, site, cluster: named, verify }: ObjectsOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Finding> {
+  const cluster = named ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
+  if (folder === undefined || cluster === undefined)
+    throw new Refusal('--remove requires -o DIR, and --site FILE or --cluster NAME')
+  const publication: Publication = { folder, cluster, format, files: [], main }
+  const [changedByHand] = inspect(publication).remarks
+  if (changedByHand !== undefined) throw new Refusal(changedByHand)
+  const own = await publish(publication, deadline, { verify })
+  if (own.refused[0] !== undefined) throw own.refused[0]
+  // Services of the user may need the commands. They then stay.
+  const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
+  const removed: string[] = [...own.removed, ...shared.removed]
+  return state('OK', `${count(removed.length, 'file')} of ${cluster} removed from ${folder}`, {
+    details: removed.map(path => `removed: ${path}`),
+  })
+}

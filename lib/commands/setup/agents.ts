@@ -1,0 +1,89 @@
+/** The steps of `lvs-checks ssh-setup`, with the login of the administrator. */
+
+import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
+import { locateHostKeys, setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { fix } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { setupSteps } from '../ssh/host-steps.ts'
+import { locateHostList } from '../ssh/plan-undo.ts'
+import { renderKeySteps, renderSettings, type Target } from '../ssh/script.ts'
+import { askCluster } from '../ssh/setup.ts'
+import { undoSteps } from '../ssh/undo-steps.ts'
+import type { NamedDirector } from './directors.ts'
+import { askWithSite } from './real-servers.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+import { matchDirectors, type SiteFile } from './site.ts'
+
+/** A host that needs the agent. Only a director has a machine already. */
+export interface Needed extends Target {
+  readonly machine: Machine | undefined
+}
+
+export interface AgentSettings {
+  readonly site: SiteFile
+  /** The user of the monitoring system. */
+  readonly owner: string
+  readonly opensDoor: boolean
+}
+
+/** @throws Refusal */
+export async function findNeeded(
+  session: Session,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Needed[]> {
+  const site = await readSiteFile(file.path, session.program.probes)
+  const { targets, isIncomplete } = await askWithSite(
+    session,
+    { ...file, site },
+    directors,
+    ({ probes, deadline }) => askCluster(file.path, undefined, { ...session.program, probes }, deadline),
+  )
+  if (isIncomplete)
+    throw new Refusal('no director describes itself', [
+      fix('Try it on a director', 'sudo lvs-checks check_lvs_cluster --agent --describe'),
+    ])
+  const matched = matchDirectors(site, directors)
+  return targets.map(each => ({
+    ...each,
+    machine: each.isDirector ? matched.get(each.address)?.machine : undefined,
+  }))
+}
+
+/** Lists the host for the undo, and returns the public key. */
+export function prepareKey(
+  session: Session,
+  address: string,
+  { site, owner }: AgentSettings,
+): Promise<string> {
+  return session.runHere(`${renderKeySteps(owner, locateHostList(site.path), [address])}\necho "$key"`)
+}
+
+/** The host sends its keys through the connection of the administrator, which ssh has verified. */
+export async function setUpAgent(
+  session: Session,
+  machine: Machine,
+  target: Target,
+  settings: AgentSettings,
+): Promise<void> {
+  const key: string = await prepareKey(session, target.address, settings)
+  const script = `user=${setupUser} key=${quoteWord(key)}\n${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
+  const { stdout, stderr } = await session.runScript(machine, script)
+  // These comments of `lvs-checks permissions` name what the agent does not see.
+  const remarks: string[] = stderr.match(/(?<=^# ).*/gm) ?? []
+  if (!remarks[0]?.includes(' OK - ')) session.report(...remarks)
+  const hostKeys: string[] = (stdout.match(/(?<=^host key: ).+/gm) ?? []).map(each => `* ${each}`)
+  if (hostKeys.length === 0) throw new Refusal(`${machine.name} has sent no host key`)
+  await session.runHere(
+    `write ${quoteWord(locateHostKeys(target.address))} ${quoteWord(hostKeys.join('\n'))}`,
+  )
+}
+
+/** @param key empty leaves every key there */
+export async function undoAgent(session: Session, machine: Machine, key: string): Promise<void> {
+  const script = `user=${setupUser} key=${quoteWord(key)}\n${undoSteps}`
+  const { stderr } = await session.runScript(machine, script)
+  session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))
+}

@@ -1,0 +1,123 @@
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { fix, spellAction } from '../../core/action.ts'
+import { exitCodes } from '../../core/state.ts'
+import { count } from '../../core/text.ts'
+import { locateProgram } from '../../probe/programs/command.ts'
+import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
+import type { Result } from '../../runtime/run.ts'
+import { ownWords } from '../serve/self.ts'
+import { quoteWords } from '../ssh/script.ts'
+import { readDirectors } from './directors.ts'
+import { thisMachine } from './machines.ts'
+import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
+import { type Plan, planSetup } from './plan.ts'
+import { type Program, Session } from './session.ts'
+import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
+import { openTerminal, type Terminal } from './terminal.ts'
+import { planSetupUndo } from './undo.ts'
+
+type ExitCode = Result['exitCode']
+
+/** `lvs-checks setup HOST …`: from the package on the monitoring host to a monitored cluster. It prints while it works. */
+export async function runSetup(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: Program,
+): Promise<Result> {
+  if (words.length === 0 || asksFor(setupOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
+  const terminal: Terminal = openTerminal()
+  try {
+    const parsed = parseOptions(setupOptions, words, 'director')
+    if (!parsed.ok) throw new Refusal(parsed.problem)
+    const ssh = locateProgram('ssh')
+    if (!ssh.ok) throw new Refusal(ssh.text, [fix('Install the client of OpenSSH')])
+    using session = new Session(terminal, program, signal)
+    return { exitCode: await converse(session, parsed.values), stdout: '' }
+  } catch (error) {
+    printFailure(terminal, error)
+    return { exitCode: exitCodes.UNKNOWN, stdout: '' }
+  }
+}
+
+/** @throws Refusal before the first change */
+async function converse(session: Session, options: SetupOptions): Promise<ExitCode> {
+  const { terminal } = session
+  const directors = await readDirectors(session, options.director)
+  const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
+  refuseOtherDirectors(site, directors)
+  const plan: Plan = await (options.undo ? planSetupUndo : planSetup)(session, options, site, directors)
+  terminal.print(`The plan to ${plan.title}:`)
+  for (const [at, { title, details = [] }] of plan.steps.entries()) {
+    terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
+    for (const line of details) terminal.print(`     ${line}`)
+  }
+  if (site.site !== undefined && !options.undo)
+    terminal.print(`Your settings in ${site.path} stay as they are.`)
+  if (options['dry-run']) return exitCodes.OK
+  if (!options.yes) await confirm(terminal)
+  await plan.begin()
+  terminal.print('')
+  const failures: unknown[] = await runSteps(session, plan)
+  terminal.print('')
+  const work: string = options.undo ? 'undo' : 'setup'
+  if (failures.length > 0) {
+    for (const each of failures) printFailure(terminal, each)
+    terminal.print(
+      `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
+    )
+    return exitCodes.UNKNOWN
+  }
+  terminal.print(
+    session.hasChanged
+      ? `The ${work} is complete.`
+      : `The ${work} was complete already, so nothing has changed.`,
+  )
+  for (const line of plan.listAdvice()) terminal.print(`Note: ${line}`)
+  return plan.statusUser === undefined ? exitCodes.OK : showStatus(session, site, plan.statusUser)
+}
+
+async function confirm(terminal: Terminal): Promise<void> {
+  const answer: string | undefined = await terminal.ask('Continue? [y/N]')
+  if (/^y(?:es)?$/i.test(answer?.trim() ?? '')) return
+  throw new Refusal(
+    'nothing has changed, because you have not agreed',
+    answer === undefined ? [fix('Without a terminal, use --yes')] : undefined,
+  )
+}
+
+/** Returns the errors of the steps that have failed. */
+async function runSteps(session: Session, { steps }: Plan): Promise<unknown[]> {
+  const failures: unknown[] = []
+  for (const [at, { title, run, mayFail }] of steps.entries()) {
+    session.terminal.print(`${`[${at + 1}/${steps.length}]`.padEnd(5)} ${title}`)
+    try {
+      await run()
+    } catch (error) {
+      session.report('This step has failed.')
+      failures.push(error)
+      if (!mayFail || session.signal.aborted) break
+    }
+  }
+  return failures
+}
+
+/** It runs as the user of the monitoring system, so it shows what that will see. */
+async function showStatus(session: Session, { path }: SiteFile, user: string): Promise<ExitCode> {
+  session.terminal.print('')
+  session.terminal.print('$ sudo lvs-checks status')
+  const words: string[] = ['runuser', '-u', user, '--', ...ownWords, 'status', '--site', path]
+  const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${quoteWords(words)}`
+  const { exitCode, stdout, stderr } = await session.runAsRoot(thisMachine, { line })
+  for (const each of `${stdout}${stderr}`.trimEnd().split('\n')) session.terminal.print(each)
+  return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN
+}
+
+/** A RangeError is a text that a file cannot contain. Any other error is a mistake in this program. */
+function printFailure(terminal: Terminal, error: unknown): void {
+  if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+  const { details = [], hint = [] } = error instanceof Refusal ? error : {}
+  terminal.print(`LVS SETUP UNKNOWN - ${error.message}`)
+  for (const line of details) terminal.print(`  ${line}`)
+  for (const action of hint) terminal.print(spellAction(action))
+}

@@ -1,0 +1,131 @@
+import { existsSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import type { Generated } from '../../cluster/site/options/monitored.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { fix, orElse } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { listSystems, systems } from '../../core/systems.ts'
+import { findProgram } from '../../probe/programs/command.ts'
+import { findFamily } from '../../probe/this-host.ts'
+import { readVariable } from '../objects/publish/nagios-main.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { usualIcingaMain } from '../objects/publish/verify-icinga2.ts'
+import { runAsAdmin, thisMachine } from './machines.ts'
+
+/** Nagios or Icinga 2 on this host. */
+export interface Monitoring {
+  readonly format: Generated['format']
+  readonly title: string
+  readonly unit: string
+  readonly user: string
+  /** For the objects. */
+  readonly folder: string
+  /** The command that verifies its whole configuration. */
+  readonly verify: string
+  /** The folders that contain the definitions of its hosts. */
+  readonly sources: readonly string[]
+  readonly isRunning: boolean
+  readonly startsAtBoot: boolean
+  readonly canUseServe: boolean
+}
+
+export const icingaData: string = '/var/lib/icinga2'
+
+/**
+ * Finds the monitoring system. If this host has both, the one that runs counts.
+ * @throws Refusal
+ */
+export async function findMonitoring(
+  format: string | undefined,
+  folder: string | undefined,
+): Promise<Monitoring> {
+  const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(each =>
+    each !== undefined && each.format === (format ?? each.format) ? each : [],
+  )
+  const running: Monitoring[] = found.filter(({ isRunning }) => isRunning)
+  const [chosen, other] = running.length > 0 ? running : found
+  if (other !== undefined)
+    throw new Refusal('this host has both Nagios and Icinga 2', [
+      fix('Use --monitoring nagios or --monitoring icinga2'),
+    ])
+  if (chosen !== undefined) return { ...chosen, folder: resolve(folder ?? chosen.folder) }
+  const { installer, nagios } = systems[findFamily() ?? 'debian']
+  throw new Refusal(
+    `this host has ${format === undefined ? 'neither Nagios nor Icinga 2' : `no ${format}`}`,
+    [
+      fix(
+        'Install one of them first',
+        `sudo ${installer} install ${format === 'icinga2' ? format : nagios.program}`,
+      ),
+      orElse(fix('Set up another system by hand', 'lvs-checks docs setup')),
+    ],
+  )
+}
+
+/**
+ * The nagios.cfg of Red Hat includes no folder.
+ * @throws Refusal
+ */
+export function refuseUnreadFolder({ format, folder }: Monitoring): void {
+  const main: string | undefined = format === 'nagios' ? findNagiosPaths()?.main : undefined
+  const text: string = main === undefined ? '' : readText(main)
+  if (main === undefined || text === '') return
+  const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
+    resolve(dirname(main), path.trim()),
+  )
+  if (included.some(each => `${folder}/`.startsWith(`${each}/`))) return
+  const include = `sudo mkdir -p ${quoteWord(folder)} && echo ${quoteWord(`cfg_dir=${folder}`)} | sudo tee -a ${main}`
+  throw new Refusal(`${main} does not include ${folder}`, [
+    fix('Let Nagios read this folder', include),
+    orElse(fix('Name another folder with -o')),
+  ])
+}
+
+function findNagiosPaths(): (typeof systems.debian)['nagios'] | undefined {
+  return listSystems().find(({ nagios }) => findProgram(nagios.program) && existsSync(dirname(nagios.main)))
+    ?.nagios
+}
+
+async function findNagios(): Promise<Monitoring | undefined> {
+  const paths = findNagiosPaths()
+  if (paths === undefined) return undefined
+  const { program, main, unit, folder } = paths
+  const text: string = readText(main)
+  const cache: string | undefined = readVariable(text, 'object_cache_file')
+  return {
+    format: 'nagios',
+    title: 'Nagios',
+    unit,
+    user: readVariable(text, 'nagios_user') ?? 'nagios',
+    folder,
+    verify: `${program} -v ${main}`,
+    sources: cache === undefined ? [] : [cache],
+    canUseServe: true,
+    ...(await askSystemd(unit)),
+  }
+}
+
+async function findIcinga(): Promise<Monitoring | undefined> {
+  if (findProgram('icinga2') === undefined || !existsSync(dirname(usualIcingaMain))) return undefined
+  const answer: string = await runAsAdmin(thisMachine, `stat -c 'user %U' ${icingaData}; icinga2 --version`)
+  const [, major = 0, minor = 0] = (/version: [rv]?(\d+)\.(\d+)/.exec(answer) ?? []).map(Number)
+  return {
+    format: 'icinga2',
+    title: 'Icinga 2',
+    unit: 'icinga2',
+    user: /^user (\S+)$/m.exec(answer)?.[1] ?? 'icinga',
+    folder: `${dirname(usualIcingaMain)}/conf.d`,
+    verify: 'icinga2 daemon -C',
+    sources: [dirname(usualIcingaMain), `${icingaData}/api`],
+    canUseServe: major > 2 || minor >= 14,
+    ...(await askSystemd('icinga2')),
+  }
+}
+
+async function askSystemd(unit: string): Promise<Pick<Monitoring, 'isRunning' | 'startsAtBoot'>> {
+  const answer: string = await runAsAdmin(
+    thisMachine,
+    `systemctl is-active ${unit}; systemctl is-enabled ${unit}`,
+  )
+  return { isRunning: /^(?:active|reloading)$/m.test(answer), startsAtBoot: !/^disabled$/m.test(answer) }
+}

@@ -1,0 +1,115 @@
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { quotePath, Refusal, refuseAfter } from '../../cluster/site/options/refusal.ts'
+import { fix } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { version } from '../../runtime/version.ts'
+import { grantFunctions, hostStart } from '../ssh/host-steps.ts'
+import { runAsAdmin } from './machines.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+
+/** What a host shows without sudo. */
+export interface HostFacts {
+  /** That of our package. */
+  readonly version: string | undefined
+  readonly format: 'deb' | 'rpm'
+  /** As `uname -m` prints it. */
+  readonly processor: string
+  /** The text of /proc/net/ip_vs. */
+  readonly table: string
+}
+
+export interface PackageFile {
+  readonly path: string
+  readonly format: HostFacts['format']
+  readonly content: Buffer
+}
+
+/** The first bytes of each format. */
+const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
+/** The words for each processor in the names of packages. */
+const processors: Readonly<Record<string, RegExp>> = { x86_64: /amd64|x86_64/, aarch64: /arm64|aarch64/ }
+const installers = {
+  deb: 'apt-get install -y --no-remove -o DPkg::Lock::Timeout=120',
+  rpm: 'dnf install -y',
+} as const
+
+/** A profile of the shell may print other lines. */
+const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
+echo "fact processor $(uname -m)"
+command -v apt-get >/dev/null && echo 'fact format deb'
+sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
+
+/** @throws Refusal if the login fails */
+export async function readFacts(machine: Machine): Promise<HostFacts> {
+  const output: string = await runAsAdmin(machine, factsScript)
+  const read = (name: string): string[] => output.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
+  return {
+    version: /^lvs-checks (\d+\.\d+\.\d+)/.exec(read('version').join())?.[1],
+    format: read('format').length > 0 ? 'deb' : 'rpm',
+    processor: read('processor').join(),
+    table: `${read('table').join('\n')}\n`,
+  }
+}
+
+/** @throws Refusal */
+export function readPackage(path: string): PackageFile {
+  let content: Buffer
+  try {
+    content = readFileSync(path)
+  } catch (error) {
+    throw new Refusal(refuseAfter('read', path, error).message)
+  }
+  const start: string = content.toString('latin1', 0, 32)
+  const format = (['deb', 'rpm'] as const).find(each => start.startsWith(signatures[each]))
+  if (format === undefined) throw new Refusal(`${quotePath(path)} is neither a .deb nor an .rpm`)
+  return { path, format, content }
+}
+
+/**
+ * The file to install on a host. undefined if it has this version or a newer one.
+ * @throws Refusal if no file fits
+ */
+export function choosePackage(
+  host: string,
+  facts: HostFacts,
+  files: readonly PackageFile[],
+): PackageFile | undefined {
+  if (facts.version !== undefined && facts.version.localeCompare(version, 'en', { numeric: true }) >= 0)
+    return undefined
+  const isForOther = (path: string): boolean =>
+    Object.entries(processors).some(([name, words]) => name !== facts.processor && words.test(basename(path)))
+  const file = files.find(({ path, format }) => format === facts.format && !isForOther(path))
+  if (file !== undefined) return file
+  const problem: string =
+    facts.version === undefined
+      ? 'lacks nagios-plugins-lvs'
+      : `has version ${facts.version}, expected ${version}`
+  throw new Refusal(`${host} ${problem}`, [
+    fix(`Name its .${facts.format} for ${facts.processor} with --package FILE`),
+  ])
+}
+
+/** The installer writes to a file: if the connection breaks, it must still end its work. */
+export async function installPackage(session: Session, machine: Machine, file: PackageFile): Promise<void> {
+  const copy = `folder=$(mktemp -d) && chmod 755 "$folder" && cat >"$folder/lvs.${file.format}" && echo "folder $folder"`
+  const copied = await session.runAsRoot(machine, { line: `umask 022; ${copy}`, input: file.content })
+  const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
+  if (folder === undefined)
+    throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
+  const script = `user=${setupUser} key= folder=${quoteWord(folder)}
+{
+${hostStart}
+${grantFunctions}
+  start_record
+  step=${quoteWord(`install ${basename(file.path)}`)}; echo "+ $step" >&2
+  note_packages ${installers[file.format]} "$folder/lvs.${file.format}" >"$folder/log" 2>&1 ||
+    { log=$(cat "$folder/log"); rm -r "$folder"; printf '%s\\n' "$log" >&2; exit 1; }
+  rm -r "$folder"
+} </dev/null`
+  await session.runScript(machine, script, [
+    fix('Correct that on this host, or install the package there yourself'),
+  ])
+}

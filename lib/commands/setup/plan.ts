@@ -1,0 +1,217 @@
+import { existsSync } from 'node:fs'
+import { basename } from 'node:path'
+import { locateHostKeys, setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { fix } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { joinWords, withVerb } from '../../core/text.ts'
+import { findProgram } from '../../probe/programs/command.ts'
+import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
+import type { NamedDirector } from './directors.ts'
+import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
+import { planObjects } from './objects.ts'
+import type { SetupOptions } from './options.ts'
+import {
+  choosePackage,
+  type HostFacts,
+  installPackage,
+  type PackageFile,
+  readFacts,
+  readPackage,
+} from './package.ts'
+import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
+import { locateRecords, readObjectsRecord, recordFolder } from './record.ts'
+import type { Machine } from './root-shell.ts'
+import { planServe } from './serve.ts'
+import type { Session, Step } from './session.ts'
+import { noteAgent, planSite, refuseOtherWays, type SiteFile } from './site.ts'
+
+export interface Plan {
+  readonly title: string
+  readonly steps: readonly Step[]
+  /** Asks for the passwords, before the first change. */
+  begin(): Promise<void>
+  /** The user as whom `status` runs at the end. */
+  readonly statusUser?: string
+  /** What the administrator still has to do. It is complete after the steps. */
+  listAdvice(): string[]
+}
+
+/**
+ * Logs in to the directors, but changes nothing.
+ * @throws Refusal
+ */
+export async function planSetup(
+  session: Session,
+  options: SetupOptions,
+  site: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Plan> {
+  refuseOtherWays(site)
+  const files: PackageFile[] = options.package.map(readPackage)
+  const monitoring: Monitoring = await chooseMonitoring(options, site)
+  const machines: Machine[] = directors.map(({ machine }) => machine)
+  const facts: HostFacts[] = []
+  const installs: Step[] = []
+  // ssh may ask for a passphrase or about a host key, so it logs in to one host after the other.
+  for (const machine of machines) {
+    const own: HostFacts = await readFacts(machine)
+    facts.push(own)
+    installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
+  }
+  const findAddresses = async (): Promise<string[]> =>
+    installs.length === 0 ? askForAddresses(session, site, directors) : readAddresses(facts, directors)
+  const servers = options['real-servers'] ? await listServers(session, await findAddresses(), directors) : []
+  const agents = new Agents(session, directors, {
+    site,
+    owner: monitoring.user,
+    opensDoor: !options['no-door'],
+  })
+  return {
+    title: `set up the monitoring of ${site.cluster} in ${monitoring.title}`,
+    steps: [
+      ...installs,
+      ...(site.site === undefined ? [planSite(session, site, directors, monitoring, options.mail)] : []),
+      ...directors.map(each => agents.planDirector(each)),
+      ...servers.map(each => agents.planServer(each, files)),
+      planObjects(session, monitoring, site),
+      ...(options['no-serve'] ? [] : await planServe(session, monitoring)),
+    ],
+    async begin() {
+      await session.runHere('true')
+      await session.becomeRoot(machines)
+      const record: string = quoteWord(`${monitoring.format}\n${monitoring.folder}`)
+      await session.runHere(
+        `mkdir -p ${recordFolder}; write ${locateRecords(site.cluster).objects} ${record} 2>/dev/null`,
+      )
+    },
+    statusUser: monitoring.user,
+    listAdvice: () => [
+      ...agents.adviseRest(servers, options),
+      ...adviseMonitoring(monitoring, site, options),
+    ],
+  }
+}
+
+/** A later run uses the system and the folder of the first one. Other ones would get a second copy of the objects. */
+async function chooseMonitoring(
+  { monitoring, out }: SetupOptions,
+  { cluster }: SiteFile,
+): Promise<Monitoring> {
+  const earlier = readObjectsRecord(cluster)
+  const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
+  const keepsFolder: boolean = (monitoring ?? earlier?.format) === earlier?.format
+  const found = await findMonitoring(
+    monitoring ?? earlier?.format,
+    out ?? (keepsFolder ? earlier?.folder : undefined),
+  )
+  if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
+    throw new Refusal(`the objects of ${cluster} are in ${earlier.folder}`, [
+      fix('To move them, use --undo first'),
+    ])
+  refuseUnreadFolder(found)
+  return found
+}
+
+function planInstall(session: Session, machine: Machine, file: PackageFile | undefined): Step[] {
+  if (file === undefined) return []
+  return [
+    {
+      title: `Install ${basename(file.path)} on ${machine.name}`,
+      run: () => installPackage(session, machine, file),
+    },
+  ]
+}
+
+/** The steps for the agents. The first one asks the directors what each host needs. */
+class Agents {
+  readonly #session: Session
+  readonly #directors: readonly NamedDirector[]
+  readonly #settings: AgentSettings
+  #needed: readonly Needed[] | undefined
+
+  constructor(session: Session, directors: readonly NamedDirector[], settings: AgentSettings) {
+    this.#session = session
+    this.#directors = directors
+    this.#settings = settings
+  }
+
+  planDirector(director: NamedDirector): Step {
+    const { machine } = director
+    const door: string = this.#settings.opensDoor
+      ? 'the door through which it sees what root sees'
+      : 'no door'
+    const details: string[] = [
+      `An agent is the user ${setupUser}, with a key that can only run the checks.`,
+      `It gets missing programs such as arping, and ${door}.`,
+    ]
+    return {
+      title: `Set up the agent on ${machine.name}`,
+      details: director === this.#directors[0] ? details : [],
+      run: async () => {
+        const target = (await this.#list()).find(each => each.machine === machine)
+        if (target === undefined)
+          throw new Refusal(`${this.#settings.site.path} has another address for ${machine.name}`, [
+            fix('Give this director its name from the command line there'),
+          ])
+        await setUpAgent(this.#session, machine, target, this.#settings)
+      },
+    }
+  }
+
+  planServer({ address, title, machine }: ListedServer, files: readonly PackageFile[]): Step {
+    const session: Session = this.#session
+    const install: string = files.length === 0 ? '' : ', install the package if needed,'
+    return {
+      title: `Log in to the real server ${title}${install} and set up its agent`,
+      mayFail: true,
+      run: async () => {
+        const target = (await this.#list()).find(each => each.address === address && !each.isDirector)
+        if (target === undefined)
+          return session.report('Skipped: the site file needs no agent at this address.')
+        const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), files)
+        await session.becomeRoot([machine])
+        await prepareKey(session, address, this.#settings)
+        if (file !== undefined) await installPackage(session, machine, file)
+        await setUpAgent(session, machine, target, this.#settings)
+        await noteAgent(session, this.#settings.site, target.name)
+      },
+    }
+  }
+
+  adviseRest(listed: readonly ListedServer[], options: SetupOptions): string[] {
+    const names: string[] = (this.#needed ?? [])
+      .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
+      .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
+    if (names.length === 0) return []
+    const subject = `${withVerb(names, 'has', 'have')} no agent, so a fault there gets no cause.`
+    return options['real-servers']
+      ? [`${subject} The plan could not list ${joinWords(names)} yet: run this command again.`]
+      : [`${subject} Run this command again with --real-servers.`]
+  }
+
+  async #list(): Promise<readonly Needed[]> {
+    this.#needed ??= await findNeeded(this.#session, this.#settings.site, this.#directors)
+    return this.#needed
+  }
+}
+
+function adviseMonitoring(
+  { title, unit, startsAtBoot }: Monitoring,
+  file: SiteFile,
+  { mail }: SetupOptions,
+): string[] {
+  const ignored: string[] =
+    file.site === undefined ? [] : mail.filter(each => !file.site?.contacts?.mail?.includes(each))
+  return [
+    ...(startsAtBoot
+      ? []
+      : [`${title} does not start at boot. To change that: sudo systemctl enable ${unit}`]),
+    ...(findProgram('mail') === undefined
+      ? [`${title} sends its mails with the program mail. Install it.`]
+      : []),
+    ...ignored.map(
+      each => `${each} gets no mail, because the site file stays as it is. Add it to contacts.mail there.`,
+    ),
+  ]
+}

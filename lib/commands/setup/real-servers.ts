@@ -1,0 +1,126 @@
+/** The real servers that the plan lists. The setup logs in to no other one. */
+
+import { homedir } from 'node:os'
+import type { Context } from '../../cluster/agent/run-check.ts'
+import { findCluster } from '../../cluster/look/find-cluster.ts'
+import { listVirtualServices, nameDirectors } from '../../cluster/site/file/directors.ts'
+import { listRealServers } from '../../cluster/site/plan/hosts.ts'
+import { isOfLoopback } from '../../core/address.ts'
+import { parseTable } from '../../parsers/ipvs/parse-table.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
+import { refuseSilent } from '../init/directors.ts'
+import { findHostNames } from '../init/real-servers.ts'
+import { removeAgentMarks } from '../init/render.ts'
+import { readSshConfig } from '../init/ssh-config.ts'
+import { readText } from '../objects/publish/survey.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
+import type { HostFacts } from './package.ts'
+import type { Machine } from './root-shell.ts'
+import type { Session } from './session.ts'
+import { askWithoutSite, matchDirectors, type SiteFile } from './site.ts'
+
+export interface ListedServer {
+  readonly address: string
+  /** `web1 (192.0.2.21)` */
+  readonly title: string
+  readonly machine: Machine
+}
+
+/** Does some work with the directors of the site file. That file then has an agent on each real server. */
+export function askWithSite<Answer>(
+  session: Session,
+  { path, site }: SiteFile,
+  directors: readonly NamedDirector[],
+  work: (context: Context) => Promise<Answer>,
+): Promise<Answer> {
+  const matched = site && matchDirectors(site, directors)
+  const find = (address: string) => (matched?.get(address) ?? findDirector(directors, address))?.machine
+  return session.ask(find, work, new Map([[path, removeAgentMarks(readText(path))]]))
+}
+
+/** Asks the directors for the addresses of their real servers. That needs our package there. */
+export async function askForAddresses(
+  session: Session,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<string[]> {
+  await session.becomeRoot(directors.map(({ machine }) => machine))
+  const bare = askWithoutSite(file.cluster, directors)
+  const given = file.site === undefined ? bare : { ...bare, config: [], site: file.path }
+  return askWithSite(session, file, directors, async context => {
+    const found = await findCluster(given, context)
+    refuseSilent(found, context.probes)
+    const all = nameDirectors(found.sources, new Set())
+    return listRealServers(all, listVirtualServices(all), found.site, new Set())
+      .filter(({ isDirector, isUnreachable }) => !isDirector && !isUnreachable)
+      .flatMap(({ addresses }) => addresses[0] ?? [])
+  })
+}
+
+/** Without our package, only the table of the kernel shows them. It lacks sorry servers, and servers that are down. */
+export function readAddresses(facts: readonly HostFacts[], directors: readonly NamedDirector[]): string[] {
+  const services = facts.flatMap(({ table }) => [
+    ...(parseTable(table, 'proc').table?.services.values() ?? []),
+  ])
+  const addresses = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
+  return [...addresses].filter(each => !isOfLoopback(each) && findDirector(directors, each) === undefined)
+}
+
+/** Chooses for each address the name by which the administrator logs in. They get the user and the port of the directors. */
+export function listServers(
+  session: Session,
+  addresses: readonly string[],
+  directors: readonly NamedDirector[],
+): Promise<ListedServer[]> {
+  const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
+  const user = findCommon(directors.map(({ login }) => login.user))
+  const port = findCommon(directors.map(({ login }) => login.port))
+  return session.ask(
+    () => undefined,
+    async context => {
+      const [hostNames, aliases] = await Promise.all([
+        findHostNames(addresses, context),
+        readAliases(context),
+      ])
+      return runInTurns(addresses.toSorted(), async address => {
+        const full: string | undefined = hostNames.get(address)
+        const names: string[] = full === undefined ? [] : [full, full.split('.', 1).join()]
+        const own = aliases.filter(({ target }) => [address, ...names].includes(target))
+        const host: string = (own.length === 1 ? own[0]?.alias : await findKnown(names, context)) ?? address
+        const title: string = host === address ? address : `${host} (${address})`
+        return { address, title, machine: session.connections.open({ host, user, port }) }
+      })
+    },
+  )
+}
+
+/** The names in ~/.ssh/config, each with the host that it stands for. */
+function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
+  const lines = readText(`${homedir()}/.ssh/config`).matchAll(/^[ \t]*Host[ \t=]+(.*)$/gim)
+  const names = [...lines].flatMap(
+    ([, list = '']) => list.split(/\s+/).find(each => /^\w[\w.-]*$/.test(each)) ?? [],
+  )
+  return runInTurns([...new Set(names)], async alias => ({
+    alias,
+    target: (await readSshConfig(alias, probes, deadline)).get('hostname') ?? alias,
+  }))
+}
+
+/** The first of these names whose host key ssh knows. */
+async function findKnown(
+  names: readonly string[],
+  { probes, deadline }: Context,
+): Promise<string | undefined> {
+  for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
+    const config = await readSshConfig(name, probes, deadline)
+    const entry: string = config.get('port') === '22' ? name : `[${name}]:${config.get('port')}`
+    for (const file of `${config.get('userknownhostsfile')} ${config.get('globalknownhostsfile')}`.split(
+      ' ',
+    )) {
+      const search = await probes.command('ssh-keygen', ['-F', entry, '-f', file], deadline)
+      if (search.ok && search.value.exitCode === 0 && config.get('hostname') === name.toLowerCase())
+        return name
+    }
+  }
+  return undefined
+}

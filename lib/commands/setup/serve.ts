@@ -1,0 +1,84 @@
+/** The steps that switch `lvs-checks serve` on and off. */
+
+import { existsSync } from 'node:fs'
+import { look } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { defaultsOf } from '../../runtime/cli/parse.ts'
+import { listFolder } from '../objects/publish/survey.ts'
+import { serveOptions } from '../serve/options.ts'
+import { ownWords } from '../serve/self.ts'
+import { quoteWords } from '../ssh/script.ts'
+import { runAsAdmin, thisMachine } from './machines.ts'
+import { icingaData, type Monitoring } from './monitoring.ts'
+import { locateRecords, recordFolder, sharedRecords } from './record.ts'
+import type { Session, Step } from './session.ts'
+
+const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
+
+/**
+ * Icinga 2 only trusts what its CA has signed. `icinga2 api setup` would make one too, but it also opens a port.
+ * A satellite has the certificate of a CA, but not its key.
+ */
+const makeAuthority: string = `if [ ! -e ${certificates}/ca.crt ]; then
+  [ -e ${authority}/ca.key ] || [ -n "$(ls ${certificates} 2>/dev/null)" ] || touch ${sharedRecords.authority}
+  [ -e ${authority}/ca.key ] || run icinga2 pki new-ca
+  step='icinga2 variable get NodeName'; node=$(icinga2 variable get NodeName); own=${certificates}/$node
+  runuser -u "$user" -- mkdir -p -m 700 ${certificates}
+  if [ ! -e "$own.crt" ]; then
+    run icinga2 pki new-cert --cn "$node" --key "$own.key" --csr "$own.csr"
+    run icinga2 pki sign-csr --csr "$own.csr" --cert "$own.crt"
+  fi
+  run runuser -u "$user" -- cp ${authority}/ca.crt ${certificates}/ca.crt
+elif [ ! -e ${authority}/ca.key ] && [ ! -e ${defaultsOf(serveOptions).cert} ]; then
+  echo 'It stays off, because this host lacks the CA of Icinga 2. See: lvs-checks docs serve'; exit
+fi`
+
+/** Nothing if serve cannot work here, if it is on, or if the user has switched it off after an earlier setup. */
+export async function planServe(
+  session: Session,
+  { format, user, canUseServe }: Monitoring,
+): Promise<Step[]> {
+  const unit: string = quoteWord(`lvs-checks@${user}`)
+  const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
+  if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serve)) return []
+  const status: string = quoteWords([...ownWords, 'serve', '--status'])
+  const script = `user=${quoteWord(user)}
+${format === 'icinga2' ? makeAuthority : ''}
+echo ${unit} >${sharedRecords.serve}
+run systemctl enable --now ${unit} || { systemctl disable --now ${unit}; rm ${sharedRecords.serve}; false; }
+for second in $(seq 20); do answer=$(runuser -u "$user" -- ${status}) && exit; sleep 1; done
+printf '%s\\n' "$answer"`
+  const hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
+  return [
+    {
+      title: 'Switch lvs-checks serve on, which runs the checks in one process',
+      details: format === 'icinga2' ? ['If Icinga 2 has no CA, make one for it. That opens no port.'] : [],
+      mayFail: true,
+      run: async () => session.report(...(await session.runHere(script, hint)).split('\n')),
+    },
+  ]
+}
+
+/** Nothing while another cluster has a setup. */
+export function planServeUndo(session: Session, cluster: string): Step[] {
+  const others = listFolder(recordFolder).filter(
+    ({ name }) => name.endsWith('.objects') && `${recordFolder}/${name}` !== locateRecords(cluster).objects,
+  )
+  if (others.length > 0 || !Object.values(sharedRecords).some(path => existsSync(path))) return []
+  const script = `[ ! -e ${sharedRecords.serve} ] || run systemctl disable --now "$(cat ${sharedRecords.serve})"
+if [ -e ${sharedRecords.authority} ]; then
+  if [ -e /etc/icinga2/features-enabled/api.conf ]; then echo 'The CA stays, because the API of Icinga 2 uses it.'
+  else run rm -rf ${authority} ${certificates}; fi
+fi
+rm -f ${sharedRecords.serve} ${sharedRecords.authority}`
+  const details: string[] = existsSync(sharedRecords.authority)
+    ? ['Remove the CA that the setup has made for Icinga 2.']
+    : []
+  return [
+    {
+      title: 'Switch lvs-checks serve off',
+      details,
+      run: async () => session.report(await session.runHere(script)),
+    },
+  ]
+}

@@ -1,0 +1,140 @@
+import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
+import { Refusal } from '../../cluster/site/options/refusal.ts'
+import { fix, type Hint } from '../../core/action.ts'
+import { failure, success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { CommandResult } from '../../probe/programs/command.ts'
+import { startDeadline } from '../../runtime/clock.ts'
+import { ownWords } from '../serve/self.ts'
+import { quoteWords, writeFunction } from '../ssh/script.ts'
+import { type SetupSurroundings, withoutMemory } from '../ssh/setup.ts'
+import { Connections, thisMachine } from './machines.ts'
+import { Passwords } from './passwords.ts'
+import { listLastLines, type Machine, type RootCall, runAsRoot } from './root-shell.ts'
+import type { Terminal } from './terminal.ts'
+
+export interface Program extends SetupSurroundings {
+  readonly loaders: Loaders
+}
+
+/** One line of the plan. */
+export interface Step {
+  readonly title: string
+  /** Further lines of the plan. */
+  readonly details?: readonly string[]
+  /** The next steps do not need this one. */
+  readonly mayFail?: boolean
+  /** @throws Refusal */
+  run(): Promise<void>
+}
+
+const askingSeconds: number = 120
+/** For the scripts on this host. Those for other hosts begin with `hostStart`. */
+const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
+trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
+run() { step=$*; printf '+ %s\\n' "$step" >&2; "$@" >&2; }
+${writeFunction}`
+
+/** All that one run of the setup does outside of its process. */
+export class Session implements Disposable {
+  readonly connections = new Connections()
+  readonly terminal: Terminal
+  readonly program: Program
+  readonly signal: AbortSignal
+  hasChanged: boolean = false
+  readonly #passwords: Passwords
+
+  constructor(terminal: Terminal, program: Program, signal: AbortSignal) {
+    this.terminal = terminal
+    this.program = program
+    this.signal = signal
+    this.#passwords = new Passwords(terminal)
+  }
+
+  [Symbol.dispose](): void {
+    this.connections[Symbol.dispose]()
+  }
+
+  /** Prints lines below the title of a step. */
+  report(...lines: readonly string[]): void {
+    for (const line of lines) if (line !== '') this.terminal.print(`      ${line}`)
+  }
+
+  /** @throws Refusal if the login or sudo fails */
+  runAsRoot(machine: Machine, call: RootCall): Promise<CommandResult> {
+    if (this.signal.aborted) throw new Refusal('the setup was stopped')
+    const onChange = (change: string): void => {
+      this.hasChanged = true
+      this.report(`+ ${change}`)
+    }
+    return runAsRoot(machine, this.#passwords, { onChange, ...call })
+  }
+
+  /** Lets sudo ask for its password, before any time limit runs. */
+  async becomeRoot(machines: readonly Machine[]): Promise<void> {
+    for (const machine of machines) await this.runAsRoot(machine, { line: 'true' })
+  }
+
+  /** @throws Refusal that names the failed step of the script */
+  async runScript(machine: Machine, script: string, hint?: Hint): Promise<CommandResult> {
+    const result: CommandResult = await this.runAsRoot(machine, { line: 'exec sh', input: `${script}\n` })
+    if (result.exitCode === 0) return result
+    const [, step] = /^failed step: (.+)$/m.exec(result.stdout) ?? []
+    const message: string =
+      step === undefined
+        ? `the work on ${machine.name} was interrupted`
+        : `on ${machine.name}, this step has failed: ${step}`
+    const said: string = result.stderr.slice(result.stderr.lastIndexOf(`+ ${step}\n`) + 1)
+    throw new Refusal(message, hint, listLastLines(said.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')))
+  }
+
+  /** Runs a script as root on this host, and returns its output. */
+  async runHere(script: string, hint?: Hint): Promise<string> {
+    return (
+      await this.runScript(thisMachine, `{\n${localStart}\n${script}\n} </dev/null`, hint)
+    ).stdout.trim()
+  }
+
+  /** Runs another command of this program as root, and reports its output. */
+  async runCommand(words: readonly string[]): Promise<void> {
+    const line = `umask 022; exec ${quoteWords([...ownWords, ...words])}`
+    const { exitCode, stdout, stderr } = await this.runAsRoot(thisMachine, { line })
+    this.report(...`${stdout}${stderr}`.split('\n'))
+    if (exitCode === 0) return
+    throw new Refusal(`lvs-checks ${words[0]} has failed: read its message above`, [
+      fix('To try it alone', `sudo lvs-checks ${quoteWords(words)}`),
+    ])
+  }
+
+  /**
+   * Does some work that asks directors. It can only reach the machines that `find` returns, whatever the directors describe.
+   * @param files replace those on the disk
+   */
+  async ask<Answer>(
+    find: (address: string) => Machine | undefined,
+    work: (context: Context) => Promise<Answer>,
+    files: ReadonlyMap<string, string> = new Map(),
+  ): Promise<Answer> {
+    const own: Probes = withoutMemory(this.program.probes)
+    const probes: Probes = {
+      ...own,
+      readFile: async (path, ...limits) => {
+        const text: string | undefined = files.get(path)
+        return text === undefined ? own.readFile(path, ...limits) : success(Buffer.from(text))
+      },
+      runAsAdmin: async (address, line) => {
+        const machine: Machine | undefined = find(address)
+        if (machine === undefined) return failure('denied', 'it is not on the command line')
+        try {
+          return success(await this.runAsRoot(machine, { line, signal: ended.signal }))
+        } catch (error) {
+          if (error instanceof Refusal) return failure('denied', error.message, error.hint)
+          throw error
+        }
+      },
+    }
+    const ended = new AbortController()
+    using deadline = startDeadline(askingSeconds, this.signal)
+    return await work({ checks: this.program.loaders, probes, deadline }).finally(() => ended.abort())
+  }
+}

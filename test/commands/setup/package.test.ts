@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest'
+import { choosePackage, type HostFacts, readPackage } from '../../../lib/commands/setup/package.ts'
+import { version } from '../../../lib/runtime/version.ts'
+import { makeFolder } from '../../support/temporary.ts'
+
+const files = (['x_amd64.deb', 'x_arm64.deb', 'x.x86_64.rpm'] as const).map(path => ({
+  path,
+  format: path.endsWith('deb') ? ('deb' as const) : ('rpm' as const),
+  content: Buffer.alloc(0),
+}))
+const choose = (facts: Partial<HostFacts>) =>
+  choosePackage(
+    'lvs1',
+    { version: undefined, format: 'deb', processor: 'x86_64', table: '', ...facts },
+    files,
+  )?.path
+
+test('each host gets the file for its system and its processor', () => {
+  expect([choose({}), choose({ processor: 'aarch64' }), choose({ format: 'rpm' })]).toEqual(
+    files.map(({ path }) => path),
+  )
+  expect(() => choose({ format: 'rpm', processor: 'aarch64' })).toThrow('lvs1 lacks nagios-plugins-lvs')
+})
+
+test('only an older version is replaced', () => {
+  expect(['0.2.0', version, '0.100.0'].map(each => choose({ version: each }))).toEqual([
+    'x_amd64.deb',
+    undefined,
+    undefined,
+  ])
+})
+
+test('another file is refused before it is copied', () => {
+  using folder = makeFolder()
+  expect(() => readPackage(folder.write('x.deb', '<html>'))).toThrow('is neither a .deb nor an .rpm')
+})

@@ -1,0 +1,59 @@
+/** An administrator with sudo and a password, on hosts without a login for root. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { quoteWord } from '../../lib/core/shell-word.ts'
+import { usualPath } from '../support/binary.ts'
+import type { BootedHost } from '../support/hosts/systemd.ts'
+import { allowKey } from '../support/sshd.ts'
+
+/** A shell would stumble over it. */
+export const password: string = `it's "$ecret" 7`
+
+/** The administrator has our package in their home, and knows each host only by its name. */
+export async function addAdmin(monitor: BootedHost, hosts: readonly BootedHost[]): Promise<void> {
+  const add = `useradd -m -s /bin/bash -G sudo admin; echo ${quoteWord(`admin:${password}`)} | chpasswd -c SHA256`
+  await Promise.all([monitor, ...hosts].map(host => host.shell(add)))
+  const key: string = await monitor.shell(`rm -r /root/.ssh; cp /root/*.deb ~admin
+    runuser -u admin -- ssh-keygen -q -t ed25519 -N '' -f ~admin/.ssh/id_ed25519; cat ~admin/.ssh/id_ed25519.pub`)
+  for (const host of hosts) {
+    await host.shell('rm -rf /root/.ssh')
+    await allowKey(host, 'admin', key.trim())
+    const hostKey: string = readFileSync(host.path('/etc/ssh/ssh_host_ed25519_key.pub'), 'utf8').trim()
+    await monitor.shell(`echo '${host.name} ${hostKey}' | runuser -u admin -- tee -a ~admin/.ssh/known_hosts`)
+  }
+}
+
+export interface Typed {
+  readonly exitCode: number | null
+  /** All that the terminal has shown. */
+  readonly screen: string
+}
+
+/** Each question at the end of the screen, with its answer. */
+export type Answers = readonly (readonly [question: RegExp, answer: string])[]
+
+const usualAnswers: Answers = [
+  [/password for [^\n]*: $/i, password],
+  [/Continue\? \[y\/N\] $/, 'y'],
+  [/\(yes\/no\S*\)\? $/, 'no'],
+]
+
+/** The administrator types these lines on a terminal, and answers its questions. */
+export async function typeAsAdmin(host: BootedHost, lines: string, answers: Answers = []): Promise<Typed> {
+  const onTerminal = `script -qec ${quoteWord(`bash -ec ${quoteWord(lines)}`)} /dev/null`
+  const [program = '', ...words] = [...host.enter, 'runuser', '-l', 'admin', '-c', onTerminal]
+  const child = spawn(program, words, { env: { PATH: usualPath, TERM: 'dumb' }, timeout: 900_000 })
+  let [screen, answered] = ['', 0]
+  for (const each of [child.stdout, child.stderr])
+    each.setEncoding('utf8').on('data', (part: string) => {
+      screen += part
+      const [, answer] =
+        [...answers, ...usualAnswers].find(([question]) => question.test(screen.slice(answered))) ?? []
+      if (answer === undefined) return
+      answered = screen.length
+      child.stdin.write(`${answer}\n`)
+    })
+  const [exitCode] = await once(child, 'close')
+  return { exitCode, screen: screen.replace(/\r+\n/g, '\n') }
+}
