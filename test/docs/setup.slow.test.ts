@@ -69,11 +69,13 @@ async function failHalfway(cluster: StockCluster, { unit }: MonitoringSystem): P
   await monitor.shell(`rm ${broken}`)
 }
 
-/** lvs2 gets a password of its own. A second run keeps an edit of the site file, and leaves serve off. */
+/** lvs2 gets a password of its own. A second run keeps the edits of the site file and of a key, and leaves serve off. */
 async function repeatAfterEdits(cluster: StockCluster, { unit }: MonitoringSystem): Promise<void> {
   const { monitor, directors } = cluster
   await directors[1]?.shell('echo admin:another-secret | chpasswd')
-  await monitor.shell(`echo '# my remark' >>${site}; systemctl disable -q --now lvs-checks@nagios`)
+  await directors[0]?.shell(`sed -i 's/^restrict,/&from="192.0.2.1",/' ~lvs-checks/.ssh/authorized_keys`)
+  await monitor.shell(`echo '# my remark' >>${site}; chgrp nagios ${site}; chmod 640 ${site}
+    systemctl disable -q --now lvs-checks@nagios`)
   const reloads = () => monitor.shell(`journalctl -q -t systemd -u ${unit} | wc -l`)
   const before = [await describeHosts(cluster, true), await reloads()]
   const screen: string = await type(cluster, 'lvs-checks setup lvs1 lvs2', 0, [
@@ -82,10 +84,11 @@ async function repeatAfterEdits(cluster: StockCluster, { unit }: MonitoringSyste
   expect(screen).toContain('nothing has changed')
   expect([await describeHosts(cluster, true), await reloads()]).toEqual(before)
   await directors[1]?.shell(`echo ${quoteWord(`admin:${password}`)} | chpasswd`)
-  await monitor.shell('systemctl enable -q --now lvs-checks@nagios')
+  await monitor.shell(`chmod 644 ${site}; systemctl enable -q --now lvs-checks@nagios`)
   expect(await type(cluster, 'lvs-checks status', 3)).toContain('Try this command with sudo')
   // A script has no terminal.
-  const script = `echo ${quoteWord(password)} | setsid -w lvs-checks setup lvs1 lvs2 --yes`
+  await monitor.shell(`echo ${quoteWord(password)} >/run/password`)
+  const script = 'setsid -w lvs-checks setup lvs1 lvs2 --yes </run/password'
   expect(await type(cluster, script, 0, [[/assword.*: $/, '']])).toContain('nothing has changed')
 }
 
@@ -183,5 +186,15 @@ need(...bootNeeds, 'debian13')('lvs-checks setup, without a login for root', () 
     expect(await run('lvs1 lvs2 --undo')).toContain('Use --real-servers')
     expect(await run('lvs1 lvs2 --undo --real-servers')).toContain('The undo is complete.')
     await monitor.shell('test -z "$(getent passwd lvs-checks)"; test ! -e /etc/lvs-checks')
+
+    // An undo keeps a setup by hand, and a later run keeps a door closed.
+    await run('lvs1 lvs2')
+    await monitor.shell('rm -r /var/lib/lvs-checks-monitoring')
+    await directors[0]?.shell('lvs-checks door --close --user lvs-checks')
+    expect(await run('lvs1 lvs2 --no-door')).toContain('keepalived.conf')
+    await run('lvs1 lvs2')
+    await directors[0]?.shell('test ! -e /etc/lvs-checks-door')
+    expect(await run('lvs1 lvs2 --undo')).toContain('The undo has kept the objects and the agents')
+    await monitor.shell(`ls ${site} /etc/nagios4/conf.d/lvs-shop.cfg /var/lib/lvs-checks-ssh/key`)
   })
 })

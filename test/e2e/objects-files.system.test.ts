@@ -36,6 +36,26 @@ describe('lvs-checks objects', () => {
     expect(changed.exitCode).toBe(1)
     expect(changed.stdout).toMatch(/^LVS OBJECTS WARNING - .*lvs-lvs\.cfg/)
   })
+  test('--remove keeps the commands until the last cluster goes, and refuses a changed file', async () => {
+    using made = makePair()
+    const { pair, out, folder } = made
+    await objects('nagios', ...pair, '-o', out)
+    const other: string = folder.write(
+      'other.conf',
+      'vrrp_instance A {\ninterface eth0\nvirtual_router_id 9\nvirtual_ipaddress {\n198.51.100.9\n}\n}\n',
+    )
+    await objects('nagios', `198.51.100.2=${other}`, '--cluster', 'blog', '-o', out)
+    const remove = (cluster: string) => objects('nagios', '--remove', '--cluster', cluster, '-o', out)
+    const list = () => readdirSync(out).filter(name => !name.startsWith('.'))
+    expect(await remove('lvs')).toMatchObject({ exitCode: 0 })
+    expect(list()).toEqual(['lvs-blog.cfg', 'lvs-commands.cfg'])
+    const text: string = readFileSync(join(out, 'lvs-blog.cfg'), 'utf8')
+    writeFileSync(join(out, 'lvs-blog.cfg'), `${text}# mine\n`)
+    expect((await remove('blog')).stdout).toMatch(/^LVS OBJECTS UNKNOWN - .*changed by hand/)
+    writeFileSync(join(out, 'lvs-blog.cfg'), text)
+    await remove('blog')
+    expect(list()).toEqual([])
+  })
   // With this variable, a check closes its stderr.
   test.each<Record<string, string>>([{}, { NODE_EXTRA_CA_CERTS: '/dev/null' }])(
     'prints objects to stdout, and advice to stderr, with %j',

@@ -1,7 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import type { Context } from '../../cluster/agent/run-check.ts'
-import { listJumps } from '../../cluster/look/jump-host.ts'
 import type { FoundCluster } from '../../cluster/look/survey.ts'
 import { nameTransport } from '../../cluster/look/transport.ts'
 import { type Director, nameDirectors, objectName } from '../../cluster/site/file/directors.ts'
@@ -10,15 +9,12 @@ import { findOwnPort, findSshPort } from '../../cluster/site/file/ssh-login.ts'
 import { quotePath, Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint, orElse } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
-import { formatEndpoint, parseHost } from '../../core/endpoint.ts'
+import { parseHost } from '../../core/endpoint.ts'
 import { withVerb } from '../../core/text.ts'
-import { parseTypedHost, type TypedHost } from '../../core/typed-host.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { resolve } from '../../probe/net/resolve.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { readSshConfig, type SshConfig } from './ssh-config.ts'
-
-const usualPort: number = 22
+import { readSshConfig } from './ssh-config.ts'
 
 /**
  * A description from an earlier day is not enough for a new file.
@@ -61,17 +57,13 @@ function adviseSetup(silence: string, probes: Probes): Hint | undefined {
 }
 
 /** The directors with the names and the addresses that the monitoring will use. */
-export function identifyDirectors({ site, sources }: FoundCluster, context: Context): Promise<Director[]> {
+export function identifyDirectors({ sources }: FoundCluster, context: Context): Promise<Director[]> {
   const directors: Director[] = nameDirectors(sources, new Set())
   const soon: Deadline = withinSeconds(5, context.deadline)
   return Promise.all(
     directors.map(async each => {
       const found = await resolve(each.address, undefined, soon)
-      const target =
-        found.ok && site.transport !== 'ssh' ? undefined : await resolveAlias(each.address, context)
-      // Without HostName, a ProxyCommand may lead to this host.
-      const address: string =
-        target ?? (found.ok ? undefined : each.description?.addresses[0]) ?? each.address
+      const address: string = found.ok ? each.address : await resolveAlias(each, context)
       return { ...each, name: chooseName(each, directors), address }
     }),
   )
@@ -87,54 +79,34 @@ function chooseName(director: Director, all: readonly Director[]): string {
 }
 
 /** Only ~/.ssh/config knows this name, but ping, NRPE and the user of the monitoring system need an address. */
-async function resolveAlias(name: string, { probes, deadline }: Context): Promise<string | undefined> {
-  const target = parseHost((await readSshConfig(name, probes, deadline)).get('hostname') ?? '')
-  return target?.toLowerCase() === name.toLowerCase() ? undefined : target
+async function resolveAlias({ address, description }: Director, context: Context): Promise<string> {
+  const config = await readSshConfig(address, context.probes, context.deadline)
+  const target: string = parseHost(config.get('hostname') ?? '') ?? address
+  return target === address ? (description?.addresses[0] ?? address) : target
 }
 
-/** The monitoring system does not read ~/.ssh/config of this user, so the site file needs its ports and its jump host. */
+/** The block of an alias in ~/.ssh/config does not match its address, so the site file needs its login. */
 export async function keepLogin(
   { site, sources }: FoundCluster,
   directors: readonly Director[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Site['ssh']> {
-  if (site.transport !== 'ssh') return site.ssh
-  const read = (host: string) => readSshConfig(host, probes, deadline)
   const asked: Director[] = nameDirectors(sources, new Set())
-  const configs = await Promise.all(asked.map(({ address }) => read(address)))
-  const ports: number[] = configs.map(each => Number(each.get('port') ?? usualPort))
-  const common: number | undefined =
-    new Set(ports).size === 1 && ports[0] !== usualPort ? ports[0] : undefined
-  const own = asked.flatMap(({ name }, at) => (ports[at] === usualPort ? [] : [[name, ports[at]]]))
-  const jump =
-    listJumps(site).length > 0 ? undefined : configs.find(each => each.has('proxyjump'))?.get('proxyjump')
-  const jumps: string[] = await Promise.all(jump?.split(',').map(each => spellJump(each, read)) ?? [])
-  // The block of an alias does not match its address.
-  const alias: number = directors.findIndex(({ address }, at) => address !== asked[at]?.address)
-  const user: string | undefined = configs[alias]?.get('user')
-  const bare = user === undefined ? undefined : await read(directors[alias]?.address ?? '')
+  const at: number = directors.findIndex(({ address }, index) => address !== asked[index]?.address)
+  if (at < 0 || site.transport !== 'ssh') return site.ssh
+  const [alias, bare] = await Promise.all(
+    [asked, directors].map(each => readSshConfig(each[at]?.address ?? '', probes, deadline)),
+  )
+  const [user, port, jump] = ['user', 'port', 'proxyjump'].map(name =>
+    alias?.get(name) === bare?.get(name) ? undefined : alias?.get(name),
+  )
   return {
     ...site.ssh,
-    user: site.ssh.user ?? (user === bare?.get('user') ? undefined : user),
-    ...(findSshPort(site) === undefined &&
-      own.length > 0 && { port: common, ports: { ...Object.fromEntries(own), ...site.ssh.ports } }),
-    options: [...site.ssh.options, ...(jumps.length === 0 ? [] : [`ProxyJump=${jumps.join(',')}`])],
+    user: site.ssh.user ?? user,
+    port: site.ssh.port ?? (port === undefined ? undefined : Number(port)),
+    options: [...site.ssh.options, ...(jump === undefined ? [] : [`ProxyJump=${jump}`])],
   }
-}
-
-/** `USER@HOST:PORT` for a jump host, which may be an alias too. */
-async function spellJump(word: string, read: (host: string) => Promise<SshConfig>): Promise<string> {
-  const typed: TypedHost | undefined = parseTypedHost(word)
-  if (typed === undefined) return word
-  const config: SshConfig = await read(typed.host)
-  const user: string | undefined = typed.user ?? config.get('user')
-  const port: number = typed.port ?? Number(config.get('port') ?? usualPort)
-  const host: string = formatEndpoint(
-    config.get('hostname') ?? typed.host,
-    port === usualPort ? undefined : port,
-  )
-  return user === undefined ? host : `${user}@${host}`
 }
 
 /** The file has the names that init has chosen. It lists only the ports that differ from the common one. */

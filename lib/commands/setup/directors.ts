@@ -1,5 +1,6 @@
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
 import { quote } from '../../core/text.ts'
 import { hidePassword, parseTypedHost } from '../../core/typed-host.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
@@ -11,7 +12,7 @@ import type { Session } from './session.ts'
 
 /** A director on the command line. The setup never logs in to another one. */
 export interface NamedDirector {
-  /** As `init` takes it. */
+  /** As `init` takes it. It needs no user, because the setup logs in itself. */
   readonly word: string
   readonly login: Login
   readonly machine: Machine
@@ -39,7 +40,7 @@ export function readDirectors(session: Session, words: readonly string[]): Promi
           const aliases: string[] = [login.host, target, ...(found.ok ? found.value : [])]
           return {
             // A file in the current folder may have the name of the host.
-            word: login.isSsh ? word : `ssh://${word}`,
+            word: `ssh://${formatEndpoint(login.host, login.port)}`,
             login,
             machine: session.connections.open(login),
             aliases: aliases.map(each => each.toLowerCase()),

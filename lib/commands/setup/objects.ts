@@ -5,16 +5,14 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { formats } from '../objects/files.ts'
 import { quoteWords } from '../ssh/script.ts'
 import type { Monitoring } from './monitoring.ts'
-import { locateRecords } from './record.ts'
+import { locateRecords, type Start } from './record.ts'
 import type { Session, Step } from './session.ts'
 import type { SiteFile } from './site.ts'
 
 export function planObjects(session: Session, monitoring: Monitoring, { cluster, path }: SiteFile): Step {
   const { format, title, folder, unit, isRunning } = monitoring
   const stamp: string = locateRecords(cluster).reload
-  const files: string[] = [cluster, 'commands'].map(
-    name => `${folder}/lvs-${name}${formats[format].extension}`,
-  )
+  const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
   return {
     title: `Write the objects to ${folder}. If they are new and valid, ${isRunning ? 'reload' : 'start'} ${title}`,
     async run() {
@@ -32,21 +30,41 @@ fi`,
   }
 }
 
-export function planObjectsUndo(session: Session, monitoring: Monitoring, cluster: string): Step {
-  const { format, title, folder, unit } = monitoring
+/** @param monitoring undefined if somebody has removed it */
+export function planObjectsUndo(
+  session: Session,
+  { format, folder }: Start,
+  monitoring: Monitoring | undefined,
+  cluster: string,
+): Step {
   return {
-    title: `Remove the objects from ${folder}, and reload ${title}`,
+    title: `Remove the objects from ${folder}${monitoring === undefined ? '' : `, and reload ${monitoring.title}`}`,
     async run() {
+      if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) === '') return
       await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
-      await session.runHere(
-        `rm -f ${locateRecords(cluster).reload}
-systemctl -q is-active ${unit} || exit 0
-${renderVerification(monitoring)}
-run systemctl reload ${unit}`,
-        adviseReload(monitoring),
-      )
+      if (!monitoring?.isRunning) return
+      const script = `${renderVerification(monitoring)}\nrun systemctl reload ${monitoring.unit}`
+      await session.runHere(script, adviseReload(monitoring))
     },
   }
+}
+
+function locateFile({ format, folder }: Monitoring, name: string): string {
+  return `${folder}/lvs-${name}${formats[format].extension}`
+}
+
+/**
+ * Only root may look into the folders of Icinga 2.
+ * @throws Refusal if the folder is missing
+ */
+export async function hasObjects(
+  session: Session,
+  monitoring: Monitoring,
+  cluster: string,
+): Promise<boolean> {
+  const script = `step=${quoteWord(`find the folder ${monitoring.folder}`)}; [ -d ${quoteWord(monitoring.folder)} ]
+ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
+  return (await session.runHere(script, [fix('Create it, or name another folder with -o')])) !== ''
 }
 
 /** Nagios ends if it reloads a broken configuration. Somebody else may have changed its files. */
@@ -64,15 +82,17 @@ function adviseReload({ title, unit }: Monitoring): Hint {
 /** Those of these hosts that the configuration of the user defines already. Ours would be duplicates. */
 export async function findExistingHosts(
   session: Session,
-  { format, folder, sources }: Monitoring,
+  monitoring: Monitoring,
   cluster: string,
   names: readonly string[],
 ): Promise<string[]> {
-  const own: string = quoteWord(`${folder}/lvs-${cluster}${formats[format].extension}`)
-  const list: string =
-    format === 'nagios'
-      ? `sed -n '/^define host {/,/}/s/^[[:space:]]*host_name[[:space:]]*//p' ${quoteWords(sources)}`
-      : `grep -rh --include='*.conf' '^[[:space:]]*object Host "' ${quoteWords(sources)} | cut -d '"' -f 2`
-  const defined: string[] = (await session.runHere(`[ -e ${own} ] || ${list} || true`)).split('\n')
+  if (await hasObjects(session, monitoring, cluster)) return []
+  const sources: string = quoteWords(monitoring.sources)
+  // The cache of Nagios may still have our hosts from before an undo. Their aliases end with the name of the cluster.
+  const ofNagios = `sed -n '/^define host {/,/}/{ /host_name/h; /alias.* of ${cluster}$/{ s/.*//; h; }; /}/{ g; s/.*host_name[[:space:]]*//p; }; }' ${sources}`
+  const ofIcinga = `grep -rh --include='*.conf' '^[[:space:]]*object Host "' ${sources} | cut -d '"' -f 2
+! grep -rq --include='*.conf' '^[[:space:]]*object Host NodeName' ${sources} || icinga2 variable get NodeName`
+  const list: string = monitoring.format === 'nagios' ? ofNagios : ofIcinga
+  const defined: string[] = (await session.runHere(`{ ${list}\n} || true`)).split('\n')
   return names.filter(name => defined.includes(name))
 }

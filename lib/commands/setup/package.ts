@@ -92,7 +92,7 @@ export function choosePackage(
   ])
 }
 
-/** The installer writes to a file: if the connection breaks, it must still end its work. */
+/** The host notes the new packages, for the undo. */
 export async function installPackage(session: Session, machine: Machine, file: PackageFile): Promise<void> {
   const copy = `folder=$(mktemp -d) && chmod 755 "$folder" && cat >"$folder/lvs.${file.format}" && echo "folder $folder"`
   const copied = await session.runAsRoot(machine, { line: `umask 022; ${copy}`, input: file.content })
@@ -104,9 +104,8 @@ export async function installPackage(session: Session, machine: Machine, file: P
 ${hostStart}
 ${grantFunctions}
   start_record
-  step=${quoteWord(`install ${basename(file.path)}`)}; echo "+ $step" >&2
-  note_packages ${installers[file.format]} "$folder/lvs.${file.format}" >"$folder/log" 2>&1 ||
-    { log=$(cat "$folder/log"); rm -r "$folder"; printf '%s\\n' "$log" >&2; exit 1; }
+  step=${quoteWord(`install ${basename(file.path)}`)}
+  note_packages ${installers[file.format]} "$folder/lvs.${file.format}" || { rm -r "$folder"; exit 1; }
   rm -r "$folder"
 } </dev/null`
   await session.runScript(machine, script, [

@@ -6,7 +6,8 @@ const mostTries: number = 3
 export class Passwords {
   readonly #terminal: Terminal
   readonly #byHost = new Map<string, string>()
-  #latest: string | undefined
+  /** The first one that a sudo has accepted. One that the administrator types later is only for its host. */
+  #common: string | undefined
 
   constructor(terminal: Terminal) {
     this.#terminal = terminal
@@ -18,15 +19,17 @@ export class Passwords {
    */
   async find(host: string, rejected: number): Promise<string | undefined> {
     if (rejected >= mostTries) return undefined
-    const known: string | undefined = rejected === 0 ? (this.#byHost.get(host) ?? this.#latest) : undefined
-    const question: string =
-      rejected === 0
-        ? `Password for sudo on ${host}, and for the other hosts:`
-        : `sudo on ${host} has rejected the password. Password for it:`
+    const known: string | undefined = rejected === 0 ? (this.#byHost.get(host) ?? this.#common) : undefined
+    const start: string = rejected === 0 ? '' : `sudo on ${host} has rejected the password. `
+    const question = `${start}Password for sudo on ${host}${this.#common === undefined ? ' and the other hosts' : ''}:`
     const password: string | undefined = known ?? (await this.#terminal.ask(question, true))
     if (password === undefined) return undefined
     this.#byHost.set(host, password)
-    this.#latest = password
     return password
+  }
+
+  /** The sudo of this host has accepted the last answer. */
+  confirm(host: string): void {
+    this.#common ??= this.#byHost.get(host)
   }
 }

@@ -9,7 +9,8 @@ import { findProgram } from '../../probe/programs/command.ts'
 import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
 import type { NamedDirector } from './directors.ts'
 import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
-import { planObjects } from './objects.ts'
+import { planSite } from './new-site.ts'
+import { hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
   choosePackage,
@@ -20,11 +21,11 @@ import {
   readPackage,
 } from './package.ts'
 import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
-import { locateRecords, readObjectsRecord, recordFolder } from './record.ts'
+import { locateRecords, readStart, recordFolder, type Start, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe } from './serve.ts'
 import type { Session, Step } from './session.ts'
-import { noteAgent, planSite, refuseOtherWays, type SiteFile } from './site.ts'
+import { matchDirectors, noteAgent, refuseOtherWays, type SiteFile } from './site.ts'
 
 export interface Plan {
   readonly title: string
@@ -49,7 +50,9 @@ export async function planSetup(
 ): Promise<Plan> {
   refuseOtherWays(site)
   const files: PackageFile[] = options.package.map(readPackage)
-  const monitoring: Monitoring = await chooseMonitoring(options, site)
+  const earlier: Start | undefined = readStart(site.cluster)
+  const monitoring: Monitoring = await chooseMonitoring(options, site, earlier)
+  const opensDoor: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: HostFacts[] = []
   const installs: Step[] = []
@@ -65,25 +68,33 @@ export async function planSetup(
   const agents = new Agents(session, directors, {
     site,
     owner: monitoring.user,
-    opensDoor: !options['no-door'],
+    opensDoor,
   })
+  const serve: Step[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   return {
     title: `set up the monitoring of ${site.cluster} in ${monitoring.title}`,
     steps: [
       ...installs,
-      ...(site.site === undefined ? [planSite(session, site, directors, monitoring, options.mail)] : []),
+      ...(site.site === undefined
+        ? [await planSite(session, site, directors, monitoring, options.mail)]
+        : []),
       ...directors.map(each => agents.planDirector(each)),
       ...servers.map(each => agents.planServer(each, files)),
       planObjects(session, monitoring, site),
-      ...(options['no-serve'] ? [] : await planServe(session, monitoring)),
+      ...serve,
     ],
     async begin() {
-      await session.runHere('true')
+      const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
       await session.becomeRoot(machines)
-      const record: string = quoteWord(`${monitoring.format}\n${monitoring.folder}`)
-      await session.runHere(
-        `mkdir -p ${recordFolder}; write ${locateRecords(site.cluster).objects} ${record} 2>/dev/null`,
-      )
+      const addresses: string[] =
+        site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
+      const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
+      const { format, folder } = monitoring
+      const start: Start = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
+      const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
+      await session.runHere(`mkdir -p ${recordFolder}
+write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
+${isSettled ? `write ${sharedRecords.serveSettled} '' 2>/dev/null` : ''}`)
     },
     statusUser: monitoring.user,
     listAdvice: () => [
@@ -97,8 +108,8 @@ export async function planSetup(
 async function chooseMonitoring(
   { monitoring, out }: SetupOptions,
   { cluster }: SiteFile,
+  earlier: Start | undefined,
 ): Promise<Monitoring> {
-  const earlier = readObjectsRecord(cluster)
   const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
   const keepsFolder: boolean = (monitoring ?? earlier?.format) === earlier?.format
   const found = await findMonitoring(
@@ -138,12 +149,11 @@ class Agents {
 
   planDirector(director: NamedDirector): Step {
     const { machine } = director
-    const door: string = this.#settings.opensDoor
-      ? 'the door through which it sees what root sees'
-      : 'no door'
     const details: string[] = [
-      `An agent is the user ${setupUser}, with a key that can only run the checks.`,
-      `It gets missing programs such as arping, and ${door}.`,
+      `An agent is the user ${setupUser}, with a key that can only run the checks. It gets missing programs, such as arping.`,
+      this.#settings.opensDoor
+        ? 'A service of systemd, the door, lets it see what root sees. It can change nothing.'
+        : 'It only sees what every user sees, unless you have opened the door for it.',
     ]
     return {
       title: `Set up the agent on ${machine.name}`,
@@ -184,7 +194,7 @@ class Agents {
       .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
       .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
     if (names.length === 0) return []
-    const subject = `${withVerb(names, 'has', 'have')} no agent, so a fault there gets no cause.`
+    const subject = `${withVerb(names, 'has', 'have')} no agent, so the checks cannot show why a server fails.`
     return options['real-servers']
       ? [`${subject} The plan could not list ${joinWords(names)} yet: run this command again.`]
       : [`${subject} Run this command again with --real-servers.`]

@@ -1,6 +1,8 @@
 /** The real servers that the plan lists. The setup logs in to no other one. */
 
+import { globSync } from 'node:fs'
 import { homedir } from 'node:os'
+import { resolve as resolvePath } from 'node:path'
 import type { Context } from '../../cluster/agent/run-check.ts'
 import { findCluster } from '../../cluster/look/find-cluster.ts'
 import { listVirtualServices, nameDirectors } from '../../cluster/site/file/directors.ts'
@@ -8,12 +10,15 @@ import { listRealServers } from '../../cluster/site/plan/hosts.ts'
 import { isOfLoopback } from '../../core/address.ts'
 import { parseTable } from '../../parsers/ipvs/parse-table.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
+import { resolve } from '../../probe/net/resolve.ts'
 import { refuseSilent } from '../init/directors.ts'
 import { findHostNames } from '../init/real-servers.ts'
 import { removeAgentMarks } from '../init/render.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
+import type { Login } from './machines.ts'
 import type { HostFacts } from './package.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
@@ -23,11 +28,12 @@ export interface ListedServer {
   readonly address: string
   /** `web1 (192.0.2.21)` */
   readonly title: string
+  readonly login: Login
   readonly machine: Machine
 }
 
 /** Does some work with the directors of the site file. That file then has an agent on each real server. */
-export function askWithSite<Answer>(
+export async function askWithSite<Answer>(
   session: Session,
   { path, site }: SiteFile,
   directors: readonly NamedDirector[],
@@ -35,7 +41,7 @@ export function askWithSite<Answer>(
 ): Promise<Answer> {
   const matched = site && matchDirectors(site, directors)
   const find = (address: string) => (matched?.get(address) ?? findDirector(directors, address))?.machine
-  return session.ask(find, work, new Map([[path, removeAgentMarks(readText(path))]]))
+  return session.ask(find, work, new Map([[path, removeAgentMarks(await session.readText(path))]]))
 }
 
 /** Asks the directors for the addresses of their real servers. That needs our package there. */
@@ -85,10 +91,14 @@ export function listServers(
       return runInTurns(addresses.toSorted(), async address => {
         const full: string | undefined = hostNames.get(address)
         const names: string[] = full === undefined ? [] : [full, full.split('.', 1).join()]
-        const own = aliases.filter(({ target }) => [address, ...names].includes(target))
-        const host: string = (own.length === 1 ? own[0]?.alias : await findKnown(names, context)) ?? address
+        const named: string[] = aliases.flatMap(({ alias, target }) =>
+          [address, ...names].includes(target) ? alias : [],
+        )
+        const candidates: string[] = named.length === 1 ? named : await listKnown(names, context)
+        const host: string = (await findLeading(candidates, address, context)) ?? address
+        const login: Login = { host, user, port }
         const title: string = host === address ? address : `${host} (${address})`
-        return { address, title, machine: session.connections.open({ host, user, port }) }
+        return { address, title, login, machine: session.connections.open(login) }
       })
     },
   )
@@ -96,7 +106,17 @@ export function listServers(
 
 /** The names in ~/.ssh/config, each with the host that it stands for. */
 function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
-  const lines = readText(`${homedir()}/.ssh/config`).matchAll(/^[ \t]*Host[ \t=]+(.*)$/gim)
+  const folder = `${homedir()}/.ssh`
+  const main: string = readText(`${folder}/config`)
+  const patterns: string[] = [...main.matchAll(/^[ \t]*Include[ \t=]+(.*)$/gim)].flatMap(([, list = '']) =>
+    list.trim().split(/\s+/),
+  )
+  const included: string[] = globSync(
+    patterns.map(each => resolvePath(folder, each.replace(/^~/, homedir()))),
+  )
+  const lines = [main, ...included.map(path => readText(path))]
+    .join('\n')
+    .matchAll(/^[ \t]*Host[ \t=]+(.*)$/gim)
   const names = [...lines].flatMap(
     ([, list = '']) => list.split(/\s+/).find(each => /^\w[\w.-]*$/.test(each)) ?? [],
   )
@@ -106,11 +126,9 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
   }))
 }
 
-/** The first of these names whose host key ssh knows. */
-async function findKnown(
-  names: readonly string[],
-  { probes, deadline }: Context,
-): Promise<string | undefined> {
+/** Those of these names whose host key ssh knows. */
+async function listKnown(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
+  const known: string[] = []
   for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
     const config = await readSshConfig(name, probes, deadline)
     const entry: string = config.get('port') === '22' ? name : `[${name}]:${config.get('port')}`
@@ -118,9 +136,22 @@ async function findKnown(
       ' ',
     )) {
       const search = await probes.command('ssh-keygen', ['-F', entry, '-f', file], deadline)
-      if (search.ok && search.value.exitCode === 0 && config.get('hostname') === name.toLowerCase())
-        return name
+      if (search.ok && search.value.exitCode === 0) known.push(name)
     }
+  }
+  return known
+}
+
+/** The first of these names with which ssh reaches this address. A short name may belong to a host of another domain. */
+async function findLeading(
+  names: readonly string[],
+  address: string,
+  { probes, deadline }: Context,
+): Promise<string | undefined> {
+  for (const name of names) {
+    const target: string = (await readSshConfig(name, probes, deadline)).get('hostname') ?? name
+    const found = await resolve(target, undefined, withinSeconds(5, deadline))
+    if (found.ok && found.value.includes(address)) return name
   }
   return undefined
 }

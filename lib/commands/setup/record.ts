@@ -1,18 +1,27 @@
 /** What the setup has made on the monitoring host. Each file is written before its change, so an undo finds half-done work too. */
 
-import { readText } from '../objects/publish/survey.ts'
+import * as z from 'zod'
+import { monitoringSystems } from '../../cluster/site/options/monitored.ts'
+import { quotePath, Refusal } from '../../cluster/site/options/refusal.ts'
+import { listFolder, readText } from '../objects/publish/survey.ts'
 
 export const recordFolder: string = '/var/lib/lvs-checks-monitoring'
 
-/** All clusters share these. Each exists if the setup has made that thing. */
+/** All clusters share these. */
 export const sharedRecords = {
+  /** The unit that the setup has switched on. */
   serve: `${recordFolder}/serve`,
+  /** From now on, only the user switches serve on. */
+  serveSettled: `${recordFolder}/serve-settled`,
+  /** The setup has made the CA of Icinga 2. */
   authority: `${recordFolder}/authority`,
 } as const
 
+const startEnding: string = '.json'
+
 export interface Records {
-  /** The monitoring system and the folder of the objects, each in one line. It exists as soon as the setup has begun. */
-  readonly objects: string
+  /** It exists as soon as the setup has begun. */
+  readonly start: string
   /** It is as old as the last reload. */
   readonly reload: string
   /** A copy of the site file, if the setup has written it. */
@@ -20,12 +29,37 @@ export interface Records {
 }
 
 export function locateRecords(cluster: string): Records {
-  const start = `${recordFolder}/${cluster}`
-  return { objects: `${start}.objects`, reload: `${start}.reload`, site: `${start}.site` }
+  const path = `${recordFolder}/${cluster}`
+  return { start: `${path}${startEnding}`, reload: `${path}.reload`, site: `${path}.site` }
 }
 
-/** undefined if no setup of this cluster has begun. */
-export function readObjectsRecord(cluster: string): { format: string; folder: string } | undefined {
-  const [format, folder] = readText(locateRecords(cluster).objects).split('\n')
-  return format && folder ? { format, folder } : undefined
+export function hasOtherCluster(cluster: string): boolean {
+  return listFolder(recordFolder).some(
+    ({ name }) => name.endsWith(startEnding) && name !== `${cluster}${startEnding}`,
+  )
+}
+
+const startSchema = z.object({
+  format: z.enum(monitoringSystems),
+  folder: z.string(),
+  opensDoor: z.boolean(),
+  /** Somebody has made these by hand, before the first setup. */
+  hadObjects: z.boolean(),
+  hadAgents: z.boolean(),
+})
+
+export type Start = z.output<typeof startSchema>
+
+/**
+ * undefined if no setup of this cluster has begun.
+ * @throws Refusal
+ */
+export function readStart(cluster: string): Start | undefined {
+  const path: string = locateRecords(cluster).start
+  const text: string = readText(path)
+  try {
+    return text === '' ? undefined : startSchema.parse(JSON.parse(text))
+  } catch {
+    throw new Refusal(`${quotePath(path)} is damaged: remove it, and run the setup again`)
+  }
 }

@@ -1,5 +1,5 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
-import { once } from 'node:events'
+import { addAbortListener, once } from 'node:events'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -59,6 +59,7 @@ export async function runAsRoot(
     messages += part
     if (!isRoot && messages.includes(greeting)) {
       isRoot = true
+      if (prompts > 0) passwords.confirm(machine.name)
       messages = messages.slice(messages.indexOf(greeting) + greeting.length)
       child.stdin.end(call.input ?? '')
     }
@@ -66,7 +67,7 @@ export async function runAsRoot(
     else if (messages.length > messageLimit) child.kill()
     else if (messages.split(prompt).length - 1 > prompts) void answer(prompts++)
   })
-  call.signal?.addEventListener('abort', () => child.kill(), { once: true })
+  using _ = call.signal && addAbortListener(call.signal, () => child.kill())
   const result = await collect(child)
   if (isRoot) return { ...result, stderr: messages }
   const message: string = messages.replaceAll(prompt, '\n')

@@ -4,13 +4,12 @@ import { existsSync } from 'node:fs'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
-import { listFolder } from '../objects/publish/survey.ts'
 import { serveOptions } from '../serve/options.ts'
 import { ownWords } from '../serve/self.ts'
 import { quoteWords } from '../ssh/script.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
 import { icingaData, type Monitoring } from './monitoring.ts'
-import { locateRecords, recordFolder, sharedRecords } from './record.ts'
+import { hasOtherCluster, sharedRecords } from './record.ts'
 import type { Session, Step } from './session.ts'
 
 const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
@@ -40,12 +39,13 @@ export async function planServe(
 ): Promise<Step[]> {
   const unit: string = quoteWord(`lvs-checks@${user}`)
   const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
-  if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serve)) return []
+  if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serveSettled)) return []
   const status: string = quoteWords([...ownWords, 'serve', '--status'])
   const script = `user=${quoteWord(user)}
 ${format === 'icinga2' ? makeAuthority : ''}
 echo ${unit} >${sharedRecords.serve}
 run systemctl enable --now ${unit} || { systemctl disable --now ${unit}; rm ${sharedRecords.serve}; false; }
+touch ${sharedRecords.serveSettled}
 for second in $(seq 20); do answer=$(runuser -u "$user" -- ${status}) && exit; sleep 1; done
 printf '%s\\n' "$answer"`
   const hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
@@ -61,16 +61,13 @@ printf '%s\\n' "$answer"`
 
 /** Nothing while another cluster has a setup. */
 export function planServeUndo(session: Session, cluster: string): Step[] {
-  const others = listFolder(recordFolder).filter(
-    ({ name }) => name.endsWith('.objects') && `${recordFolder}/${name}` !== locateRecords(cluster).objects,
-  )
-  if (others.length > 0 || !Object.values(sharedRecords).some(path => existsSync(path))) return []
+  const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
+  if (!isMade || hasOtherCluster(cluster)) return []
   const script = `[ ! -e ${sharedRecords.serve} ] || run systemctl disable --now "$(cat ${sharedRecords.serve})"
 if [ -e ${sharedRecords.authority} ]; then
   if [ -e /etc/icinga2/features-enabled/api.conf ]; then echo 'The CA stays, because the API of Icinga 2 uses it.'
   else run rm -rf ${authority} ${certificates}; fi
-fi
-rm -f ${sharedRecords.serve} ${sharedRecords.authority}`
+fi`
   const details: string[] = existsSync(sharedRecords.authority)
     ? ['Remove the CA that the setup has made for Icinga 2.']
     : []

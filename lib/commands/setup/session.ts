@@ -1,16 +1,20 @@
 import type { Context, Loaders } from '../../cluster/agent/run-check.ts'
+import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix, type Hint } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { failure, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { startDeadline } from '../../runtime/clock.ts'
+import { readSshConfig } from '../init/ssh-config.ts'
 import { ownWords } from '../serve/self.ts'
 import { quoteWords, writeFunction } from '../ssh/script.ts'
 import { type SetupSurroundings, withoutMemory } from '../ssh/setup.ts'
 import { Connections, thisMachine } from './machines.ts'
 import { Passwords } from './passwords.ts'
 import { listLastLines, type Machine, type RootCall, runAsRoot } from './root-shell.ts'
+import type { ConfigReader } from './ssh-settings.ts'
 import type { Terminal } from './terminal.ts'
 
 export interface Program extends SetupSurroundings {
@@ -28,6 +32,7 @@ export interface Step {
   run(): Promise<void>
 }
 
+const fileLimit: number = 4_000_000
 const askingSeconds: number = 120
 /** For the scripts on this host. Those for other hosts begin with `hostStart`. */
 const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
@@ -46,13 +51,35 @@ export class Session implements Disposable {
 
   constructor(terminal: Terminal, program: Program, signal: AbortSignal) {
     this.terminal = terminal
-    this.program = program
+    this.program = { ...program, probes: this.#addSudo(program.probes) }
     this.signal = signal
     this.#passwords = new Passwords(terminal)
   }
 
   [Symbol.dispose](): void {
     this.connections[Symbol.dispose]()
+  }
+
+  /** The administrator may have closed a site file to all but root and the monitoring system. */
+  #addSudo(probes: Probes): Probes {
+    const readFile: Probes['readFile'] = async (path, ...limits) => {
+      const own = await probes.readFile(path, ...limits)
+      if (own.ok || own.kind !== 'denied' || !path.startsWith(`${siteFolder}/`)) return own
+      const { exitCode, stdout } = await this.runAsRoot(thisMachine, { line: `cat ${quoteWord(path)}` })
+      return exitCode === 0 ? success(Buffer.from(stdout)) : own
+    }
+    return { ...probes, readFile }
+  }
+
+  /** Empty if the file is missing. */
+  async readText(path: string): Promise<string> {
+    const content = await this.program.probes.readFile(path, fileLimit)
+    return content.ok ? content.value.toString() : ''
+  }
+
+  readonly readSshConfig: ConfigReader = async host => {
+    using deadline = startDeadline(askingSeconds, this.signal)
+    return await readSshConfig(host, this.program.probes, deadline)
   }
 
   /** Prints lines below the title of a step. */
@@ -67,7 +94,7 @@ export class Session implements Disposable {
       this.hasChanged = true
       this.report(`+ ${change}`)
     }
-    return runAsRoot(machine, this.#passwords, { onChange, ...call })
+    return runAsRoot(machine, this.#passwords, { onChange, signal: this.signal, ...call })
   }
 
   /** Lets sudo ask for its password, before any time limit runs. */

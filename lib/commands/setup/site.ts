@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameDirectors, undescribed } from '../../cluster/site/file/directors.ts'
 import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
-import { readSite, refuseSkipped } from '../../cluster/site/file/read-site.ts'
+import { refuseSkipped } from '../../cluster/site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '../../cluster/site/file/site.ts'
 import { siteFolder } from '../../cluster/site/file/site-folder.ts'
 import { clusterOptions } from '../../cluster/site/options/options.ts'
@@ -13,16 +13,14 @@ import { quoteWord } from '../../core/shell-word.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
-import type { Draft } from '../init/draft.ts'
-import { examineCluster } from '../init/init.ts'
-import { describeDraft, removeAgentMarks, renderSite } from '../init/render.ts'
-import { listFolder, readText } from '../objects/publish/survey.ts'
+import { removeAgentMarks } from '../init/render.ts'
+import { readText } from '../objects/publish/survey.ts'
 import { refuseOwnKey } from '../ssh/setup.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
-import type { Monitoring } from './monitoring.ts'
-import { findExistingHosts } from './objects.ts'
 import { locateRecords } from './record.ts'
-import type { Session, Step } from './session.ts'
+import type { Session } from './session.ts'
+
+const mostFiles: number = 100_000
 
 /** The site file of the cluster. */
 export interface SiteFile {
@@ -44,8 +42,13 @@ export async function findSiteFile(
   const name: string = cluster ?? emptySite.cluster
   const usual: string = join(siteFolder, `${name}.yaml`)
   const found: SiteFile[] = []
-  for (const entry of listFolder(siteFolder).filter(each => siteEnding.test(each.name))) {
-    const path: string = join(siteFolder, entry.name)
+  const names = await probes.listFolder(siteFolder, mostFiles)
+  if (!names.ok && names.kind !== 'missing')
+    throw new Refusal(names.text, [
+      fix('Let your user read this folder', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
+    ])
+  for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
+    const path: string = join(siteFolder, each)
     const site: Site | undefined = await readSiteFile(path, probes).catch(error => {
       // A broken file may be that of this cluster.
       if (cluster === undefined || path === usual) throw error
@@ -57,7 +60,7 @@ export async function findSiteFile(
   }
   const [first, second] = found
   if (second !== undefined)
-    throw new Refusal(`both ${first?.path} and ${second.path} fit`, [
+    throw new Refusal(`both ${first?.path} and ${second.path} describe this cluster`, [
       fix(cluster === undefined ? 'Use --cluster NAME' : 'Give each cluster a name of its own'),
     ])
   if (first !== undefined) return first
@@ -115,46 +118,9 @@ export function askWithoutSite(cluster: string, directors: readonly NamedDirecto
   return { ...defaultsOf({ ...commonOptions, ...clusterOptions }), cluster, config, ssh: true }
 }
 
-/** All real servers begin without an agent. So the monitoring is right, however far the setup gets. */
-export function planSite(
-  session: Session,
-  { path, cluster }: SiteFile,
-  directors: readonly NamedDirector[],
-  monitoring: Monitoring,
-  mail: readonly string[],
-): Step {
-  return {
-    title: `Ask the directors, and write ${path}`,
-    async run() {
-      const found: Draft = await session.ask(
-        address => findDirector(directors, address)?.machine,
-        context => examineCluster(askWithoutSite(cluster, directors), false, path, context),
-      )
-      const own: string[] = found.directors.map(({ name }) => name)
-      const servers: string[] = found.realServers.map(({ key }) => key).filter(name => !own.includes(name))
-      const existing: string[] = await findExistingHosts(session, monitoring, cluster, [...own, ...servers])
-      const text: string = renderSite({
-        ...found,
-        withoutAgent: servers.filter(name => !found.unreachable.includes(name)),
-        settings: {
-          ...found.settings,
-          ...(mail.length > 0 && { contacts: { mail } }),
-          ...(existing.length > 0 && { 'existing-hosts': existing }),
-        },
-      })
-      readSite(text, path)
-      await session.runHere(`mkdir -p ${siteFolder}; step=${quoteWord(`write ${path}`)}
-[ ! -e ${quoteWord(path)} ] || { echo 'This file exists, but you may not read it.' >&2; false; }
-write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
-write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
-      session.report(...describeDraft(found))
-    },
-  }
-}
-
 /** From then on, the monitoring asks the agent of this real server. The file keeps its owner and its mode. */
 export async function noteAgent(session: Session, { path }: SiteFile, name: string): Promise<void> {
-  const before: string = readText(path)
+  const before: string = await session.readText(path)
   const text: string = removeAgentMarks(before, [name])
   if (text === before) return
   await session.runHere(`step=${quoteWord(`remove ${name} from unreachable-hosts in ${path}`)}; echo "+ $step" >&2
@@ -163,11 +129,14 @@ printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
 }
 
 /** A file that the user has changed is only renamed. One that the setup has not written stays. */
-export function planSiteUndo({ path, cluster }: SiteFile): { title: string; script: string } | undefined {
+export async function planSiteUndo(
+  session: Session,
+  { path, cluster }: SiteFile,
+): Promise<{ title: string; script: string } | undefined> {
   const written: string = readText(locateRecords(cluster).site)
   if (written === '' || !existsSync(path)) return undefined
   const file: string = quoteWord(path)
-  if (removeAgentMarks(written) === removeAgentMarks(readText(path)))
+  if (removeAgentMarks(written) === removeAgentMarks(await session.readText(path)))
     return { title: `Remove ${path}.`, script: `run rm ${file}; rmdir ${siteFolder} 2>/dev/null || true` }
   return {
     title: `Rename ${path} to ${path}.undone, because you have changed it.`,

@@ -2,7 +2,7 @@ import { locateHostKeys, setupFolder } from '../../cluster/site/file/ssh-login.t
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { withVerb } from '../../core/text.ts'
+import { joinWords, withVerb } from '../../core/text.ts'
 import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
 import { keyReading, renderKeyRemoval, type UndoneHost } from '../ssh/script.ts'
 import { askCluster } from '../ssh/setup.ts'
@@ -13,7 +13,14 @@ import { planObjectsUndo } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import type { Plan } from './plan.ts'
 import { type ListedServer, listServers } from './real-servers.ts'
-import { locateRecords, readObjectsRecord, recordFolder } from './record.ts'
+import {
+  hasOtherCluster,
+  locateRecords,
+  readStart,
+  recordFolder,
+  type Start,
+  sharedRecords,
+} from './record.ts'
 import { planServeUndo } from './serve.ts'
 import type { Session, Step } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
@@ -29,16 +36,45 @@ export async function planSetupUndo(
   file: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<Plan> {
-  const { cluster, path, site } = file
-  const record = readObjectsRecord(cluster)
-  if (record === undefined)
+  const { cluster } = file
+  const start: Start | undefined = readStart(cluster)
+  if (start === undefined)
     throw new Refusal(`this host has no record of a setup for the cluster ${cluster}`, [
       fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs agents'),
     ])
+  // Objects that stay need their agents.
+  const keepsAgents: boolean = start.hadAgents || start.hadObjects
+  const monitoring = await findMonitoring(start.format, start.folder).catch(() => undefined)
+  const kept: string[] = [
+    ...(start.hadObjects ? ['the objects'] : []),
+    ...(keepsAgents ? ['the agents'] : []),
+  ]
+  const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs agents`
+  return {
+    title: `undo the setup of ${cluster}`,
+    steps: [
+      ...(start.hadObjects ? [] : [planObjectsUndo(session, start, monitoring, cluster)]),
+      ...planServeUndo(session, cluster),
+      ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
+      await planOwnFiles(session, file, keepsAgents),
+    ],
+    begin: async () => void (await session.runHere('true')),
+    listAdvice: () => (kept.length === 0 ? [] : [advice]),
+  }
+}
+
+/** @throws Refusal */
+async function planAgentsUndo(
+  session: Session,
+  options: SetupOptions,
+  { path, site }: SiteFile,
+  directors: readonly NamedDirector[],
+): Promise<Step[]> {
   const matched = site && matchDirectors(site, directors)
   const own: ListedServer[] = directors.map(director => ({
     address: [...(matched ?? [])].find(([, each]) => each === director)?.[0] ?? director.login.host,
     title: director.machine.name,
+    login: director.login,
     machine: director.machine,
   }))
   const listed: string[] = (await readHostList(path, session.program.probes)) ?? []
@@ -47,15 +83,11 @@ export async function planSetupUndo(
     listed.filter(address => !own.some(each => each.address === address)),
     directors,
   )
+  const titles: string[] = others.map(({ title }) => title)
   if (others.length > 0 && !options['real-servers'])
-    throw new Refusal(
-      `${withVerb(
-        others.map(({ title }) => title),
-        'has',
-        'have',
-      )} an agent too`,
-      [fix('Use --real-servers, so that the undo may log in there')],
-    )
+    throw new Refusal(`${withVerb(titles, 'has', 'have')} an agent too`, [
+      fix('Use --real-servers, so that the undo may log in there'),
+    ])
   const all: ListedServer[] = [...own, ...others]
   const { hosts } = await session.ask(
     address => findDirector(directors, address)?.machine,
@@ -88,35 +120,30 @@ export async function planSetupUndo(
       },
     }
   }
-  return {
-    title: `undo the setup of ${cluster}`,
-    steps: [
-      planObjectsUndo(session, await findMonitoring(record.format, record.folder), cluster),
-      ...planServeUndo(session, cluster),
-      ...all.map(planHost),
-      planOwnFiles(session, file, () => undone.size === all.length),
-    ],
-    begin: async () => void (await session.runHere('true')),
-    listAdvice: () => [],
-  }
-}
-
-function planOwnFiles(session: Session, file: SiteFile, areHostsUndone: () => boolean): Step {
-  const site = planSiteUndo(file)
-  const script = `${renderKeyRemoval(locateHostList(file.path))}
-${site?.script ?? ''}
-rm -f ${Object.values(locateRecords(file.cluster)).join(' ')}
-rmdir ${recordFolder} 2>/dev/null || true`
-  return {
+  const removeKey: Step = {
     title: 'Remove the key from this host, unless another cluster needs it',
-    details: site === undefined ? [] : [site.title],
     async run() {
-      if (!areHostsUndone())
+      if (undone.size < all.length)
         throw new Refusal('the key and the site file stay, because a host still has its agent', [
-          fix(`If that host is gone, remove it from ${file.path} and ${locateHostList(file.path)}`),
+          fix(`If that host is gone, remove it from ${path} and ${locateHostList(path)}`),
           fix(`Then remove its file in ${setupFolder}`),
         ])
-      session.report(await session.runHere(script))
+      session.report(await session.runHere(renderKeyRemoval(locateHostList(path))))
     },
+  }
+  return [...all.map(planHost), removeKey]
+}
+
+async function planOwnFiles(session: Session, file: SiteFile, keepsSite: boolean): Promise<Step> {
+  const site = keepsSite ? undefined : await planSiteUndo(session, file)
+  const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
+  const script = `${site?.script ?? ''}
+step=${quoteWord(`remove the records in ${recordFolder}`)}; echo "+ $step" >&2
+rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
+rmdir ${recordFolder} 2>/dev/null || true`
+  return {
+    title: 'Remove the records of the setup',
+    details: site === undefined ? [] : [site.title],
+    run: async () => void (await session.runHere(script)),
   }
 }

@@ -45,14 +45,16 @@ export const grantFunctions: string = String.raw`  list_packages() {
     for each in $2; do
       case $each in ${packages.join('|')}) ;; *) refuse ;; esac
     done
-    note_packages run "$1" install -y $2
+    step="$1 install -y $2"; note_packages "$1" install -y $2
   }
-  # Runs an installer, and notes its new packages. needrestart must not restart keepalived afterwards.
+  # Runs an installer, and notes the new packages that it names: somebody else may install others meanwhile.
+  # It writes to a file, so that a broken connection does not end it. needrestart must not restart keepalived afterwards.
   note_packages() {
+    printf '+ %s\n' "$step" >&2
     list_packages >$record/packages
-    export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
-    result=0; "$@" </dev/null || result=$?
-    for each in $(list_packages | grep -vxFf $record/packages); do note package "$each"; done
+    result=0; DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 "$@" </dev/null >$record/log 2>&1 || result=$?
+    for each in $(list_packages | grep -vxFf $record/packages); do ! grep -qwF -e "$each" $record/log || note package "$each"; done
+    [ $result = 0 ] || cat $record/log >&2
     return $result
   }
   refuse() { echo 'This script does not show this change, so it does not make it. Use the same version on all hosts.' >&2; exit 1; }
@@ -91,8 +93,12 @@ ${grantFunctions}
   has_user || run useradd --system --create-home --shell /bin/sh --password '*' "$user"
 
   step="write ~$user/.ssh/authorized_keys"
+  # The administrator may have limited the key to the address of the monitoring host.
+  current=$(list_keys | grep -F "$key") || true
+  from=$(printf '%s\n' "$current" | grep -o 'from="[^"]*"' | head -n 1)
   entry=$(printf 'restrict,command="%s ssh-command%s" %s' "$program" "$allow" "$key")
-  [ "$(list_keys | grep -F "$key")" = "$entry" ] || { echo "+ $step" >&2; printf '%s\n' "$entry" | as_user '
+  [ "$(printf '%s\n' "$current" | sed 's/from="[^"]*",//; s/,from="[^"]*"//')" = "$entry" ] ||
+    { echo "+ $step" >&2; printf '%s\n' "${'$'}{from:+$from,}$entry" | as_user '
     cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
     { grep -vF "$0" authorized_keys || test $? = 1; cat; } >authorized_keys.new; mv authorized_keys.new authorized_keys'; }
 

@@ -12,7 +12,7 @@ async function grant(lines: readonly string[]): Promise<Run> {
   const script = `set -e; user=lvs-checks record=${folder.path}
 ${grantFunctions}
 run() { echo "$*"; }
-note() { :; }; list_packages() { :; };
+note() { :; }; note_packages() { echo "$*"; }
 ${lines.map(line => `grant ${quoteWord(line)}`).join('\n')}`
   return await runProgram(['sh', '-c', script])
 }
