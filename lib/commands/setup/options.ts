@@ -34,7 +34,7 @@ export const setupOptions = {
     section: 'Cluster',
   }),
   package: many(file, {
-    help: 'Install this .deb or .rpm where the package is missing or older. Repeatable, for other systems and processors.',
+    help: 'Install this .deb or .rpm where the package is missing or older. Name one for each system and processor.',
     section: 'Cluster',
   }),
   'no-door': flag({
@@ -42,7 +42,7 @@ export const setupOptions = {
     section: 'Cluster',
   }),
   mail: many(address, {
-    help: 'For a new site file: send the alarms to this address. Default: the group admins or icingaadmins. Repeatable.',
+    help: 'For a new site file: send the alarms to this address. Default: the group admins or icingaadmins.',
     section: 'Monitoring system',
   }),
   monitoring: single(choice(...monitoringSystems), {

@@ -8,7 +8,7 @@ const manual = join(import.meta.dirname, '../../../docs')
 
 test.each([
   ['guide', 'guide.md'],
-  ['setup', 'guide.md'],
+  ['setup', 'setup.md'],
   ['peers', 'reference/peers.md'],
   ['site-file.md#mistakes', 'site-file.md'],
   ['site.schema', 'site.schema.json'],
