@@ -13,6 +13,7 @@ import {
   expectServed,
   installAsAdmin,
   page,
+  readPage,
   step,
   stepSeconds,
   typeStep,
@@ -196,5 +197,29 @@ need(...bootNeeds, 'debian13')('lvs-checks setup, without a login for root', () 
     await directors[0]?.shell('test ! -e /etc/lvs-checks-door')
     expect(await run('lvs1 lvs2 --undo')).toContain('The undo has kept the objects and the agents')
     await monitor.shell(`ls ${site} /etc/nagios4/conf.d/lvs-shop.cfg /var/lib/lvs-checks-ssh/key`)
+  })
+
+  test('gets through a jump host with the steps of the manual', { timeout }, async () => {
+    await using cluster = await makeStockCluster('debian-12', false)
+    const { monitor } = cluster
+    await installAsAdmin(cluster, nagios)
+    // The monitoring host plays the jump host.
+    await monitor.shell(`cd ~admin/.ssh; cp id_ed25519.pub authorized_keys
+      printf '%s\\n' 'Host lb*' 'ProxyJump gate' 'Host gate' 'HostName 192.0.2.22' >config
+      for n in 1 2; do printf '%s\\n' "Host lb$n" "HostName 192.0.2.$((n + 1))" "HostKeyAlias lvs$n"; done >>config
+      echo "192.0.2.22 $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >>known_hosts`)
+    const command = 'lvs-checks setup lb1 lb2'
+    const screen: string = await type(cluster, command, 3)
+    expect(screen).toContain('Nagios will use your jump host admin@192.0.2.22')
+    const [limits] = /^restrict,port-forwarding\S+/m.exec(readPage('setup')) ?? []
+    await monitor.shell(
+      `echo '${limits}' $(cat /var/lib/lvs-checks-ssh/key.pub) >>~admin/.ssh/authorized_keys`,
+    )
+    const [accept] = /ssh -o UserKnownHostsFile.*/.exec(screen) ?? expect.fail(screen)
+    await typeAsAdmin(monitor, `sudo ${accept} || true`, [
+      [/\(yes\/no\S*\)\? $/, 'yes'],
+      [/'s password: $/, password],
+    ])
+    expect(await type(cluster, command, 0)).toMatch(/^lvs is OK: lb1 holds/m)
   })
 })

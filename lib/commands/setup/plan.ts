@@ -94,7 +94,7 @@ export async function planSetup(
       const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
       await session.runHere(`mkdir -p ${recordFolder}
 write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
-${isSettled ? `write ${sharedRecords.serveSettled} '' 2>/dev/null` : ''}`)
+${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
     },
     statusUser: monitoring.user,
     listAdvice: () => [
