@@ -6,7 +6,8 @@ export function pgMessage(type: string, body: string): string {
   return `${type}${length.toString('latin1')}${body}`
 }
 
-const pgError = (code: string, text: string): string => pgMessage('E', `SFATAL\0C${code}\0M${text}\0\0`)
+export const pgError = (code: string, text: string): string =>
+  pgMessage('E', `SFATAL\0C${code}\0M${text}\0\0`)
 const loggedIn: string = pgMessage('R', '\0\0\0\0')
 
 export const pgAnswers = {

@@ -65,12 +65,28 @@ function readError(body: string): Standing {
   return classifyPostgresql(find('C'), find('M'))
 }
 
-/** @param code the SQLSTATE. PgBouncer uses 08P01 for all its errors */
+/** PgBouncer uses one SQLSTATE for all its errors, so only their words tell them apart. */
+const ofPooler = {
+  code: '08P01',
+  ours: /no such (?:user|database)|authentication failed|for this user|max_user_/,
+  general:
+    /no more connections|cannot connect|wait_timeout|login has been failing|server_login_retry|shutting down|is disabled|server down|connections exceeded/,
+} as const
+
+/** @param code the SQLSTATE */
 export function classifyPostgresql(code: string, words: string): Standing {
-  const isOurs: boolean =
-    /^(?:28|3D|42501)/.test(code) || /for role|no such (?:user|database)|authentication failed/.test(words)
-  if (isOurs) return describeError('refuses us', words, code)
-  const isGeneral: boolean =
-    /^(?:5[3578]|XX)/.test(code) || /no more connections|cannot connect|wait_timeout/.test(words)
-  return describeError(isGeneral ? 'rejects clients' : 'unclear', words, code)
+  return describeError(findKind(code, words), words, code)
+}
+
+function findKind(code: string, words: string): Standing['kind'] {
+  // PgBouncer repeats the error of its own login to the server. That concerns all its clients.
+  if (code === ofPooler.code && /server_login_retry/.test(words)) return 'rejects clients'
+  // The limit of one role has the same code as a full server.
+  if (/^(?:28|3D|42501)/.test(code) || /too many connections for role/.test(words)) return 'refuses us'
+  if (/^(?:5[3578]|XX)/.test(code)) return 'rejects clients'
+  return ofPooler.ours.test(words)
+    ? 'refuses us'
+    : ofPooler.general.test(words)
+      ? 'rejects clients'
+      : 'unclear'
 }

@@ -62,6 +62,7 @@ the database system is in recovery mode | the database system is not yet accepti
 the database system is not accepting connections | no pg_hba.conf entry | pg_hba.conf rejects connection for host | no encryption
 password authentication failed | is not permitted to log in | is not currently accepting connections | no such user
 no such database | no more connections allowed | max_client_conn | query_wait_timeout | pgbouncer cannot connect to server
+pooler is shutting down | server shutting down | client_login_timeout | server down | client connections exceeded
 terminating connection due to administrator command | server login has been failing | unsupported frontend protocol
 is blocked because of many connection errors | is blocked | is not allowed to connect to this MariaDB server
 is not allowed to connect to this MySQL server | is not allowed to connect | Access denied for user | Server shutdown in progress

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { TLSSocket } from 'node:tls'
 import { afterAll, expect, test } from 'vitest'
 import { makeCertificates } from '../../../support/certificates.ts'
-import { pgAnswers, pgMessage, redisAnswers } from '../../../support/exchanges.ts'
+import { pgAnswers, pgError, pgMessage, redisAnswers } from '../../../support/exchanges.ts'
 import { greetings, mysqlAnswers } from '../../../support/greetings.ts'
 import { type Behaviour, behaviours, startTcp } from '../../../support/tcp-server.ts'
 import { startVipService } from '../../../support/vip-service.ts'
@@ -38,10 +38,33 @@ const pg = (...answers: readonly string[]): Behaviour => play('', 'N', ...answer
 const { pong } = redisAnswers
 const challenge: string = pgMessage('R', '\0\0\0\x0br=a,s=YQ==,i=100000')
 
-test.each<[string, string, Behaviour, RegExp, string[]?]>([
+type Row = [string, string, Behaviour, RegExp, string[]?]
+
+test.each<Row>([
   ['postgresql', 'asks for a password', pg(pgAnswers.password), /OK .* answers as PostgreSQL in/],
   ['postgresql', 'is full', pg(pgAnswers.full), /CRITICAL .*too many clients/],
   ['postgresql', 'is full, with a login', pg(pgAnswers.full), /CRITICAL .*too many clients/, login],
+  ...(
+    [
+      [
+        '53300',
+        'remaining connection slots are reserved for roles with the SUPERUSER attribute',
+        /CRITICAL .*slots/,
+      ],
+      ['53300', 'too many connections for role "monitor"', /UNKNOWN .*for role/],
+      [
+        '08P01',
+        'server login has been failing, try again later (server_login_retry)',
+        /CRITICAL .*been failing/,
+      ],
+      ['08P01', 'pooler is shutting down', /CRITICAL .*shutting down/],
+      ['08P01', 'client_login_timeout (server down)', /CRITICAL .*server down/],
+      ['08P01', 'database "shop" is disabled', /CRITICAL /],
+      ['08P01', 'SASL authentication failed', /UNKNOWN /],
+    ] as const
+  ).map(
+    ([code, text, result]): Row => ['postgresql', `answers ${text}`, pg(pgError(code, text)), result, login],
+  ),
   ['postgresql', 'is starting', pg(pgAnswers.starting), /CRITICAL .*starting up/],
   ['postgresql', 'cannot fork', play('', pgAnswers.noProcess), /CRITICAL .*could not fork/],
   ['postgresql', 'does not know us', pg(pgAnswers.noEntry), /OK .*no pg_hba/s],
