@@ -1,11 +1,14 @@
 /** `what-if --reload` reads the new files, and runs their new health checks. Only then can it predict. */
 
+import { fix } from '../core/action.ts'
 import { groupAlike } from '../core/group-alike.ts'
+import { quoteWord } from '../core/shell-word.ts'
 import { readFiles } from '../parsers/keepalived/read-config.ts'
 import { type KnownChecker, withoutSecrets } from '../parsers/keepalived/without-secrets.ts'
 import { remaining } from '../probe/deadline.ts'
 import { readWhole } from '../probe/host/config-model.ts'
 import { repeatCheck } from '../probe/host/health/repeat.ts'
+import { readTextFile } from '../probe/host/text-file.ts'
 import { makeOutline } from '../simulation/reload/make-outline.ts'
 import { listMistakes } from './agent/describe/mistakes.ts'
 import type { Context } from './agent/run-check.ts'
@@ -25,12 +28,23 @@ import {
 } from './predict/reload/health.ts'
 import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
 import { predictReloads } from './predict/reload/predict.ts'
-import { Refusal } from './site/options/refusal.ts'
+import { quotePath, Refusal } from './site/options/refusal.ts'
+import { isKeepalivedConfig } from './site/options/typed-words.ts'
 
 type Reading = Pick<Context, 'probes' | 'deadline'>
 
 /** Each may be a login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
+const mostBytes: number = 4_000_000
+/** Each with a line that only its files have, and the command that tests one. */
+const proxyFiles = [
+  [
+    'HAProxy',
+    /^[ \t]*(?:(?:global|defaults)[ \t]*\r?$|(?:frontend|backend|listen)[ \t]+[^\s;]+[ \t]*\r?$)/m,
+    'haproxy -c -f',
+  ],
+  ['nginx', /^[ \t]*(?:events|http|stream|server|upstream[ \t]+\S+)[ \t]*\{/m, 'nginx -t -c'],
+] as const
 
 /** @throws Refusal if a file cannot be read */
 export async function askReload(
@@ -70,6 +84,7 @@ async function readSide(
   const read = await readWhole(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
+  if (whole.instances.length + whole.virtualServers.length === 0) await refuseProxyFile(path, probes)
   const { interfaces } = description?.edited ?? description ?? {}
   return {
     model: withoutSecrets(whole),
@@ -77,6 +92,20 @@ async function readSide(
     outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
   }
+}
+
+/** @throws Refusal */
+async function refuseProxyFile(path: string, probes: Reading['probes']): Promise<void> {
+  const read = await readTextFile(path, mostBytes, probes)
+  const text: string = read.ok ? read.value : ''
+  const [name, , test] = proxyFiles.find(([, pattern]) => pattern.test(text)) ?? []
+  if (name === undefined || isKeepalivedConfig(text)) return
+  throw new Refusal(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [
+    fix(
+      `what-if does not predict a reload of ${name}. Test its file on a director`,
+      `${test} ${quoteWord(path)}`,
+    ),
+  ])
 }
 
 async function runHealthChecks(

@@ -59,7 +59,7 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
     if (tracker === undefined) return [{ kind: 'dies', director }]
-    // keepalived does not run this script, so the event changes nothing.
+    // keepalived does not notice this failure, so the event changes nothing.
     const isUnnoticed = unnoticed.some(
       ({ about }) => about.host === director && about.trackers?.includes(tracker.name),
     )
@@ -109,19 +109,28 @@ function judgeLostLink({ host, tracker }: Failure, rest: Cluster): Problem[] {
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): Problem | [] {
+function judgeUnnoticed({ host, tracker }: Failure, { findDirector, problems }: Cluster): Problem | [] {
   const instances = findDirector(host)?.instances.or([]) ?? []
+  const blind = new Set(
+    problems.flatMap(each =>
+      each.rule === 'script-finds-itself' && each.host === host ? (each.values.script ?? []) : [],
+    ),
+  )
   const users = instances.flatMap(({ name, held, standing }) => {
-    const found = standing?.trackers.find(each => each.name === tracker?.name && each.state === 'not run')
+    const own = standing?.trackers.filter(({ kind }) => kind !== 'interface') ?? []
+    // Another tracker may notice what a script that finds itself misses.
+    const found = own.find(
+      each =>
+        each.name === tracker?.name &&
+        (each.state === 'not run' || (own.length === 1 && blind.has(each.program ?? ''))),
+    )
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
   if (users[0] === undefined) return []
   const { name: instance, found } = users[0]
   const vips = users.flatMap(({ held }) => held)
-  const [because, action] = explainStay(
-    { kind: 'not-run', trackers: [found] },
-    { instance, vips, trackers: [] },
-  )
+  const kind = found.state === 'not run' ? 'not-run' : 'finds-itself'
+  const [because, action] = explainStay({ kind, trackers: [found] }, { instance, vips, trackers: [] })
   return {
     rule: 'vip-would-stay',
     state: 'CRITICAL',
@@ -129,7 +138,7 @@ function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): 
     because,
     actions: [elsewhere(action)],
     about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
-    values: { reason: 'not run' },
+    values: { reason: kind === 'not-run' ? 'not run' : 'finds itself' },
   }
 }
 

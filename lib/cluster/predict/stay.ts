@@ -20,7 +20,7 @@ export type Unnoticed =
   | { readonly kind: 'script-unused'; readonly script: string }
   | { readonly kind: 'no-sync-group'; readonly other: string; readonly director: string }
   | {
-      readonly kind: 'not-run' | 'not-yet' | 'hangs' | 'succeeds' | 'no-failure'
+      readonly kind: 'not-run' | 'not-yet' | 'hangs' | 'finds-itself' | 'succeeds' | 'no-failure'
       readonly trackers: Trackers
     }
 
@@ -54,6 +54,11 @@ export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Tol
     case 'not-yet':
     case 'hangs':
       return explainScript(reason.kind, reason.trackers[0])
+    case 'finds-itself':
+      return [
+        `${nameTrackers(reason.trackers)} finds itself among the processes, so it succeeds without the service`,
+        fix(`Let ${reason.trackers[0].name} search for the exact name of the process, with pgrep -x`),
+      ]
     case 'succeeds':
     case 'no-failure':
       return explainBlind(reason.trackers, reason.kind === 'succeeds')

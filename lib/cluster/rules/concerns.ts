@@ -46,6 +46,7 @@ export type ReasonId =
   | Obstacle['kind']
   | 'alone'
   | 'filter unseen'
+  | 'finds itself'
   | 'gateway unseen'
   | 'SNAT unseen'
   | 'load unseen'

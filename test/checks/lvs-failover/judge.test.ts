@@ -56,6 +56,16 @@ const unready = reportOf(
   },
 )
 
+const findsItself = reportOf(
+  { host: '', check: 'check_keepalived_config' },
+  'script-finds-itself',
+  'it finds itself',
+  {
+    state: 'WARNING',
+    values: { script: '/usr/bin/true' },
+  },
+)
+
 testScenarios(check, import.meta.dirname, {
   'a healthy pair': { ...on(pair(tracking(-60))), state: 'OK', names: ['each of 6 single failures'] },
   'a healthy pair with real servers': { ...on(pair(balancing())), state: 'OK' },
@@ -120,6 +130,11 @@ testScenarios(check, import.meta.dirname, {
     rules: ['vip-would-vanish'],
   },
   'a silent standby': unknown(pair(tracking(-60), {}, { isSilent: true }), 'cannot-predict', 'lvs2'),
+  'a script that finds itself': warning(
+    pair(tracking(-60), { reports: [findsItself] }),
+    'vip-would-stay',
+    'finds itself',
+  ),
   'a program that nothing tracks': {
     ...on(pair(instance), program),
     state: 'OK',

@@ -32,6 +32,16 @@ const failScript = ['--fail', 'lvs1:chk_haproxy']
 /** The files, the question and the exit code. */
 const cases: Record<string, readonly [Record<string, string>, readonly string[], number]> = {
   'a healthy pair': [healthy, [], 0],
+  'a file of HAProxy': [
+    { ...healthy, 'new.cfg': 'global\n daemon\nlisten shop\n bind :80\n' },
+    ['--reload', 'lvs2=@new.cfg'],
+    3,
+  ],
+  'a file of nginx': [
+    { ...healthy, 'new.conf': 'events {}\nhttp {\n}\n' },
+    ['--reload', 'lvs2=@new.conf'],
+    3,
+  ],
   'the MASTER dies': [healthy, ['--fail', 'lvs1'], 0],
   'its interface goes down': [healthy, ['--fail', 'lvs1:eth0'], 0],
   'a real server dies': [healthy, ['--fail', '192.0.2.21'], 0],

@@ -78,6 +78,7 @@ export const hostRules = {
   },
   'script-finds-itself': {
     state: 'WARNING',
+    values: declareValues<{ script?: string }>(),
     breaks: [],
     when: 'a tracked script searches for a process with pgrep or ps, but always finds itself',
     silence: 'keepalived does not look into scripts: it only sees that the script succeeds.',

@@ -24,6 +24,7 @@ const ofTracker: readonly (ReasonId | undefined)[] = [
   'preempt delay',
   'tracker ignored',
   'not run',
+  'finds itself',
 ]
 
 interface Sighting {
