@@ -29,5 +29,10 @@ export interface Balancer {
   /** The file to which it usually logs its errors, unless that is the journal. */
   readonly errorLog?: string
   /** A proxy runs as a process with this name. Only an agent loads its reader. */
-  readonly proxy?: { readonly process: string; loadReader(): Promise<ProxyReader> }
+  readonly proxy?: {
+    readonly process: string
+    /** The beginning of its command line, also if its file has another name. */
+    readonly title?: string
+    loadReader(): Promise<ProxyReader>
+  }
 }

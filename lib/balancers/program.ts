@@ -36,8 +36,16 @@ export interface ProgramFacts extends OwnProgram, Tree {
   /** The limits of connections that it has reached, at two looks in a row. */
   readonly full?: readonly { readonly services: readonly string[]; readonly limit: number }[]
   readonly change?: FailedChange | undefined
+  readonly rivals?: readonly Rival[] | undefined
   /** A notify script may start it. */
   readonly isScripted?: boolean
+}
+
+/** A second proxy listens for these services too. */
+export interface Rival {
+  /** The first process of each, the older one first. */
+  readonly pids: readonly number[]
+  readonly services: readonly string[]
 }
 
 /** The files of a proxy differ from those that it has loaded, and it does not accept them. */

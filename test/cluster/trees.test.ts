@@ -94,6 +94,15 @@ describe('a website without a usable server', () => {
   })
 
   test.each([
+    ['follower', 'OK,WARNING'],
+    ['leader', 'CRITICAL,OK'],
+  ] as const)('if it needs a %s, has never had one, and its servers have the other role', (needs, states) => {
+    const other = { inUse: 'no', whyUnused: 'other role', role: 'unknown' } as const
+    const own = tree(www, pool('shop', [other], { ...never, needs }))
+    expect(statesOf(lookWith(own, own))).toBe(states)
+  })
+
+  test.each([
     ['works', up, 'OK,WARNING'],
     ['is dead too', dead(), 'CRITICAL,OK'],
   ])('if the pool that stands in for it %s', (_, server, states) => {

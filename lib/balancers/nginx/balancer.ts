@@ -13,5 +13,9 @@ export const nginx: Balancer = {
     return fix(`On ${directors}, ${edit} the ${place}, then run`, 'systemctl reload nginx')
   },
   errorLog: '/var/log/nginx/error.log',
-  proxy: { process: 'nginx', loadReader: async () => (await import('./reader.ts')).reader },
+  proxy: {
+    process: 'nginx',
+    title: 'nginx: master process',
+    loadReader: async () => (await import('./reader.ts')).reader,
+  },
 }

@@ -11,7 +11,7 @@ import { failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FailedChange } from '../program.ts'
-import type { ProxyConfig, RunningProxy } from './proxy.ts'
+import type { LocatedConfig, RunningProxy } from './proxy.ts'
 import { findProxies } from './running.ts'
 
 const mostNeeds: number = 100
@@ -20,21 +20,30 @@ const tolerance: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
 const reloadMs: number = 3_000
 
-/** The last change since the start of the worker. Its time is 0 if a file is missing. */
+/**
+ * The last change since the start of the worker. Its time is 0 if a file is missing.
+ * `isOfConfig`: the files may name servers that the proxy does not use yet. A folder also changes for the swap file of an editor.
+ */
 export async function findEdit(
   { loaded }: RunningProxy,
-  { files, needs }: ProxyConfig & { readonly files: readonly string[] },
+  { files, listed, needs }: LocatedConfig,
   probes: Probes,
 ): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
-  const listTimes = async (paths: readonly string[]): Promise<number[]> =>
-    (await Promise.all(paths.map(each => probes.describeFile(each)))).flatMap(each => {
-      if (!each.ok) return each.kind === 'missing' ? 0 : []
-      return each.value.modified > loaded + tolerance ? each.value.modified : []
+  const describe = (paths: readonly string[]) => Promise.all(paths.map(each => probes.describeFile(each)))
+  const isNew = (time: number = Number.POSITIVE_INFINITY): boolean => time > loaded + tolerance
+  const listChanged = async (paths: readonly string[]) =>
+    (await describe(paths)).flatMap(each => {
+      if (!each.ok) return each.kind === 'missing' ? { modified: 0, type: 'missing' } : []
+      return isNew(each.value.modified) ? each.value : []
     })
-  const [own, others] = [await listTimes(files), await listTimes(needs.slice(0, mostNeeds))]
-  return own.length + others.length === 0
-    ? undefined
-    : { time: Math.max(...own, ...others), isOfConfig: own.length > 0 }
+  const [own, others] = [await listChanged(files), await listChanged(needs.slice(0, mostNeeds))]
+  if (own.length + others.length === 0) return undefined
+  const hasNewEntry = async (): Promise<boolean> =>
+    (await describe(listed)).some(each => !each.ok || isNew(each.value.entered))
+  return {
+    time: Math.max(...[...own, ...others].map(({ modified }) => modified)),
+    isOfConfig: own.some(({ type }) => type !== 'directory') || (own.length > 0 && (await hasNewEntry())),
+  }
 }
 
 export async function testChange(

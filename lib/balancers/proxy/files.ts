@@ -2,20 +2,26 @@ import { formatCount, formatSize, limits } from '../../core/limits.ts'
 import { findDistrust, limitSight } from '../../probe/distrust.ts'
 import { matches } from '../../probe/files/glob.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
-import { type Failure, failure } from '../../probe/outcome.ts'
+import { type Failure, failure, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 
 const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 
+/** Even an empty file costs time, so its includes must end. */
+const leastBytes: number = 40
+
 /** Reads the files of one proxy within the limits, and keeps the first failure. */
 export class ProxyFiles {
-  /** A change of one of them needs a reload. */
-  readonly paths: string[] = []
+  /** A change of one of them needs a reload. The time of a folder shows that a file was added or removed. */
+  readonly paths = new Set<string>()
+  /** Those that a pattern has found in a folder. */
+  readonly listed = new Set<string>()
   problem: Failure | undefined
   /** See RunningProxy. It applies to all files after the first one that another user may change. */
   distrust: Failure | undefined
   runsCode: boolean = false
   readonly #own: Probes
+  readonly #texts = new Map<string, string>()
   #left: number = limits.proxyConfig
 
   constructor(probes: Probes, distrust?: Failure) {
@@ -27,15 +33,20 @@ export class ProxyFiles {
     return limitSight(this.#own, this.distrust)
   }
 
+  /** A file counts once for the limit of files, but each time for that of bytes. */
   async read(path: string): Promise<string> {
-    if (this.paths.push(path) > limits.proxyFiles) this.#exceed()
-    const text = this.problem ?? (await readTextFile(path, limits.proxyConfig, this.#probes))
-    if (text.ok) this.distrust ??= await findDistrust(path, this.#own)
+    if (this.paths.add(path).size > limits.proxyFiles) this.#exceed()
+    const known: string | undefined = this.#texts.get(path)
+    const text =
+      this.problem ??
+      (known === undefined ? await readTextFile(path, limits.proxyConfig, this.#probes) : success(known))
+    if (text.ok && known === undefined) {
+      this.#texts.set(path, text.value)
+      this.distrust ??= await findDistrust(path, this.#own)
+    }
     this.runsCode ||= text.ok && code.test(text.value)
-    this.#left -= text.ok ? text.value.length : 0
-    if (!text.ok) this.problem = text
-    else if (this.#left < 0)
-      this.problem = failure('malformed', `its files exceed the limit of ${formatSize(limits.proxyConfig)}`)
+    if (text.ok) this.#spend(Math.max(leastBytes, text.value.length))
+    else this.problem = text
     return text.ok ? text.value : ''
   }
 
@@ -54,11 +65,14 @@ export class ProxyFiles {
       return undefined
     }
     this.distrust ??= await findDistrust(folder || '/', this.#own)
-    // Its time shows that a file was added or removed.
-    if (this.paths.push(folder || '/') > limits.proxyFiles) this.#exceed()
-    return names.value
+    if (this.paths.add(folder || '/').size > limits.proxyFiles) this.#exceed()
+    // A pattern in a snippet may list a folder again and again.
+    this.#spend(leastBytes * (1 + names.value.length))
+    const found: string[] = names.value
       .toSorted()
       .flatMap(name => (!name.startsWith('.') && matches(pattern, name) ? `${folder}/${name}` : []))
+    for (const path of found) this.listed.add(path)
+    return found
   }
 
   /** The files that an absolute path names. Each of its parts may have wildcards. */
@@ -75,6 +89,12 @@ export class ProxyFiles {
       found = next
     }
     return found
+  }
+
+  #spend(bytes: number): void {
+    this.#left -= bytes
+    if (this.#left < 0)
+      this.problem ??= failure('malformed', `its files exceed the limit of ${formatSize(limits.proxyConfig)}`)
   }
 
   #exceed(): void {

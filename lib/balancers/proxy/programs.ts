@@ -16,10 +16,11 @@ import {
   type ConfiguredPool,
   type Entrance,
   type ListedServer,
+  type LocatedConfig,
   type ProxyConfig,
-  type RunningProxy,
   recentMs,
 } from './proxy.ts'
+import { findRivals } from './rivals.ts'
 import { type FoundProxy, findProxies } from './running.ts'
 
 /** A TCP service of this director. */
@@ -84,8 +85,8 @@ function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | 
 }
 
 async function gatherProxy(
-  proxy: RunningProxy,
-  config: ProxyConfig & { readonly files: readonly string[] },
+  proxy: FoundProxy,
+  config: LocatedConfig,
   ports: readonly OwnPort[],
   probes: Probes,
   deadline: Deadline,
@@ -106,9 +107,10 @@ async function gatherProxy(
   })
   const edit = await findEdit(proxy, config, probes)
   const request = { proxy, config, pools: cutPools(used, name, probes), isEdited: edit?.isOfConfig === true }
-  const [{ pools: watched, full = new Map(), ...rest }, change] = await Promise.all([
+  const [{ pools: watched, full = new Map(), ...rest }, change, rivals] = await Promise.all([
     proxy.reader.observe(request, probes, deadline),
     edit && testChange(proxy, edit.time, probes, deadline),
+    findRivals(proxy.family, proxy.others, ports, probes, deadline),
   ])
   const pools: Pool[] = cutPools(watched, name, probes).map(pool => ({
     ...pool,
@@ -130,6 +132,7 @@ async function gatherProxy(
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),
     change,
+    rivals: rivals.length === 0 ? undefined : rivals,
     ...rest,
     full: [...full].flatMap(([frontend, limit]) => {
       const services = [...entrances].flatMap(([key, own]) =>

@@ -55,6 +55,13 @@ export interface ProxyConfig {
   readonly isQuiet?: true | undefined
 }
 
+/** With the files and folders that it was read from. */
+export interface LocatedConfig extends ProxyConfig {
+  readonly files: readonly string[]
+  /** Those that a pattern has found in a folder. */
+  readonly listed: readonly string[]
+}
+
 /** An address with ports on which the proxy listens. */
 export interface Entrance {
   /** The frontend of HAProxy. */

@@ -21,13 +21,19 @@ import type { Balancer } from '../balancer.ts'
 import { balancers } from '../balancers.ts'
 import { listPoolNames } from '../tree.ts'
 import { ProxyFiles } from './files.ts'
-import type { ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
+import type { Entrance, LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
+import type { Family } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
-  readonly config: Outcome<ProxyConfig & { readonly files: readonly string[] }>
+  readonly config: Outcome<LocatedConfig>
+  readonly family: Family
+  /** All other proxies of this host, also older ones with the same files. */
+  readonly others: readonly Family[]
 }
 
 const mostProxies: number = 10
+const mostFamilies: number = 20
+const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
 const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
 
 /** Those of this network namespace. Checks that run together share the result. */
@@ -35,11 +41,14 @@ export function findProxies(probes: Probes, deadline: Deadline): Promise<FoundPr
   return readShared('proxies', () => readProxies(probes, deadline), probes)
 }
 
-/** The ports on each address that lead to pools. */
-export async function listProxiedPorts(probes: Probes, deadline: Deadline): Promise<number[]> {
-  const all = (await findProxies(probes, deadline)).flatMap(({ config }) =>
+export async function listEntrances(probes: Probes, deadline: Deadline): Promise<Entrance[]> {
+  return (await findProxies(probes, deadline)).flatMap(({ config }) =>
     config.ok ? config.value.entrances : [],
   )
+}
+
+/** The ports on each address that lead to pools. */
+export function listProxiedPorts(all: readonly Entrance[]): number[] {
   const ports = all.flatMap(({ address, websites, ports: [port] }) =>
     address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,
   )
@@ -47,10 +56,15 @@ export async function listProxiedPorts(probes: Probes, deadline: Deadline): Prom
 }
 
 async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
-  const known = new Map(balancers.flatMap(each => (each.proxy ? [[each.proxy.process, each] as const] : [])))
-  const all = await listProcesses(probes)
-  const own: Process[] = (all.ok ? all.value : [])
-    .filter(each => known.has(each.name) && isAlive(each))
+  const read = await listProcesses(probes)
+  const all: Process[] = (read.ok ? read.value : []).filter(isAlive)
+  const known = new Map<number, Balancer>(await findRenamed(all, probes))
+  for (const { pid, name } of all) {
+    const balancer: Balancer | undefined = balancers.find(({ proxy }) => proxy?.process === name)
+    if (balancer !== undefined) known.set(pid, balancer)
+  }
+  const own: Process[] = all
+    .filter(({ pid }) => known.has(pid))
     .toSorted((one, other) => other.started - one.started)
   const uptime = own.length === 0 ? undefined : await readUptime(probes)
   if (!uptime?.ok) return []
@@ -62,13 +76,43 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundPro
   // Processes that only have the name of a proxy must not displace the real one.
   masters.sort((one, other) => Number(other.isGenuine) - Number(one.isGenuine))
   const found = new Map<string, FoundProxy>()
-  for (const master of masters.slice(0, mostProxies)) {
-    const children: Process[] = own.filter(({ parent }) => parent === master.pid)
-    const proxy = await readProxy(known.get(master.name), master, children, boot, probes)
+  const listChildren = (master: Process): Process[] => own.filter(({ parent }) => parent === master.pid)
+  const toFamily = (master: Process): Family => ({
+    pid: master.pid,
+    members: [master, ...listChildren(master)].map(({ pid }) => pid),
+    started: boot + master.started * 1000,
+  })
+  const chosen: Master[] = masters.slice(0, mostProxies)
+  for (const master of chosen) {
+    const proxy = await readProxy(known.get(master.pid), master, listChildren(master), boot, probes)
+    const others: Family[] = chosen.filter(each => each !== master).map(toFamily)
     // After a reload, an older HAProxy finishes its connections.
-    if (proxy !== undefined) found.getOrInsert(proxy.paths.join(), proxy)
+    if (proxy !== undefined)
+      found.getOrInsert(proxy.paths.join(), { ...proxy, family: toFamily(master), others })
   }
   return [...found.values()]
+}
+
+/** The processes of a proxy under another name, such as OpenResty. Only root may start one, because each user can choose a title. */
+async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pid: number, Balancer][]> {
+  const byPid = new Map(all.map(each => [each.pid, each]))
+  const isWorker = ({ name, parent }: Process): boolean =>
+    byPid.get(parent)?.name === name &&
+    !forksItself.test(name) &&
+    !balancers.some(({ proxy }) => proxy?.process === name)
+  const found: [number, Balancer][] = []
+  for (const [master, workers] of [...Map.groupBy(all.filter(isWorker), ({ parent }) => parent)].slice(
+    0,
+    mostFamilies,
+  )) {
+    const [title = ''] = await readCommandLine(master, probes)
+    const balancer = balancers.find(
+      ({ proxy }) => proxy?.title !== undefined && title.startsWith(proxy.title),
+    )
+    if (balancer !== undefined && (await isStartedByRoot(master, probes)))
+      for (const pid of [master, ...workers.map(each => each.pid)]) found.push([pid, balancer])
+  }
+  return found
 }
 
 /** The first process of a proxy. */
@@ -98,7 +142,7 @@ async function readProxy(
   children: readonly Process[],
   boot: number,
   probes: Probes,
-): Promise<FoundProxy | undefined> {
+): Promise<Omit<FoundProxy, 'family' | 'others'> | undefined> {
   const { pid, unit, isGenuine } = master
   const reader: ProxyReader | undefined = await balancer?.proxy?.loadReader()
   const command = reader?.readCommand(await readCommandLine(pid, probes))
@@ -114,7 +158,7 @@ async function readProxy(
     : await readConfig(reader, paths, files)
   return {
     name: balancer.name,
-    process: master.name,
+    process: balancer.proxy?.process ?? '',
     reader,
     unit,
     words,
@@ -149,5 +193,5 @@ async function readConfig(
       fix('Start it with the whole path of its file'),
     ])
   const config: ProxyConfig = await reader.readConfig(paths, files)
-  return files.problem ?? success({ ...config, files: files.paths })
+  return files.problem ?? success({ ...config, files: [...files.paths], listed: [...files.listed] })
 }

@@ -1,4 +1,4 @@
-import { listProxiedPorts } from '../../balancers/proxy/running.ts'
+import { listEntrances, listProxiedPorts } from '../../balancers/proxy/running.ts'
 import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { worst } from '../../core/state.ts'
@@ -26,7 +26,7 @@ export async function findLocalCall(
   const keys = listBoundServices(
     idle,
     listeners,
-    services.length === 0 ? await listProxiedPorts(probes, deadline) : [],
+    services.length === 0 ? listProxiedPorts(await listEntrances(probes, deadline)) : [],
   )
   return keys.length === 0 ? undefined : ['check_lvs_realserver', '--local-service', keys.join(',')]
 }

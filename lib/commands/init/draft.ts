@@ -1,9 +1,10 @@
+import type { WithoutDefault } from '../../balancers/proxy/defaults.ts'
 import type { Context } from '../../cluster/agent/run-check.ts'
 import { type Director, listVirtualServices } from '../../cluster/site/file/directors.ts'
 import { parseSiteKey } from '../../cluster/site/file/service-key.ts'
 import { emptySite, type Site } from '../../cluster/site/file/site.ts'
 import { listRealServers, listVips } from '../../cluster/site/plan/hosts.ts'
-import { listLocalPorts } from '../../cluster/site/plan/listeners.ts'
+import { type LocalPort, listLocalPorts } from '../../cluster/site/plan/listeners.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { findOwnAddresses } from './directors.ts'
@@ -47,7 +48,7 @@ export async function draftSite(
     listVips(directors, [], site).slice(0, mostEntries),
     new Set(balanced.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     directors.flatMap(({ description }) => description?.listening ?? []),
-  )
+  ).map(each => ({ ...each, way: findWay(each, directors) }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
   const agents: string[] = directors.map(({ address }) => address)
   const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
@@ -78,6 +79,16 @@ export async function draftSite(
     services,
     isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > mostEntries,
   }
+}
+
+/** The kernel prefers a socket on the VIP to one on each address. */
+function findWay(
+  { vip, port, isBound }: LocalPort,
+  directors: readonly Director[],
+): WithoutDefault | undefined {
+  return directors
+    .flatMap(({ description }) => description?.withoutDefault ?? [])
+    .find(each => each.port === port && each.address === (isBound ? vip : undefined))
 }
 
 function listSettings(site: Site, monitoring: readonly string[]): Draft['settings'] {

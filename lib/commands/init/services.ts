@@ -1,6 +1,7 @@
+import type { WithoutDefault } from '../../balancers/proxy/defaults.ts'
 import type { Context } from '../../cluster/agent/run-check.ts'
 import type { VirtualService } from '../../cluster/site/file/directors.ts'
-import type { SiteService } from '../../cluster/site/file/site.ts'
+import type { SiteOptions, SiteService } from '../../cluster/site/file/site.ts'
 import type { LocalPort } from '../../cluster/site/plan/listeners.ts'
 import { toLocalService } from '../../cluster/site/plan/local-services.ts'
 import { asksForPage, callOverTcp, endpointOf, findPath } from '../../cluster/site/plan/virtual-services.ts'
@@ -11,10 +12,13 @@ import { chooseExchange } from './exchanges.ts'
 import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
 import { examineQuestion } from './questions.ts'
 
+/** `way`: its proxy has no website for a request without a name. */
+type ProxyPort = LocalPort & { readonly way?: WithoutDefault | undefined }
+
 /** Connects to each service, and chooses the check that fits its answer. */
 export async function findServices(
   balanced: readonly VirtualService[],
-  local: readonly LocalPort[],
+  local: readonly ProxyPort[],
   context: Context,
 ): Promise<FoundService[]> {
   const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
@@ -55,11 +59,18 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
   return { key, value: { ...value, 'ask-real-servers': false }, note: notes.join(' '), answersAt: door.vip }
 }
 
-async function examineLocalPort(local: LocalPort, context: Context): Promise<FoundService | undefined> {
+async function examineLocalPort(local: ProxyPort, context: Context): Promise<FoundService | undefined> {
   const key: string = formatEndpoint(local.vip, local.port)
-  const responder: Responder = await identify(local, context)
+  const { name: hostname, path: url } = local.way ?? {}
+  if (local.way !== undefined && (hostname ?? url) === undefined)
+    return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }
+  const door: Door = { ...local, hostname, url }
+  const responder: Responder = await identify(door, context)
   if (responder.kind === 'ssh' && !local.isBound) return undefined
-  if (responder.kind !== 'silent') return { key, ...chooseCheck(responder, local), answersAt: local.vip }
+  if (responder.kind !== 'silent') {
+    const request = { ...(hostname && { hostname }), ...(url && { url }) }
+    return { key, ...chooseCheck(responder, door, request), answersAt: local.vip }
+  }
   const note = `A director listens there, but it did not answer: ${responder.reason}. Add it if clients use it.`
   return { key, value: undefined, note }
 }
@@ -74,13 +85,19 @@ async function examineNameServer(
   return found?.answersAt === undefined ? undefined : found
 }
 
-function chooseCheck(responder: Responder, { url = '/' }: Door): { value: SiteService; note?: string } {
+/** @param request the options that the check would not choose itself */
+function chooseCheck(
+  responder: Responder,
+  { url = '/' }: Door,
+  request: SiteOptions = {},
+): { value: SiteService; note?: string } {
   if (responder.kind === 'exchange') return chooseExchange(responder)
   if (!('status' in responder)) return { value: { check: 'tcp' } }
   const { kind: check, status, isUntrusted, proxyProtocol } = responder
   // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
   const isRefusal: boolean = check !== 'kubernetes' && status >= 400 && status < 500
   const options: NonNullable<SiteService['options']> = {
+    ...request,
     ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
     ...(isRefusal && { expect: `${status}` }),
     ...(isUntrusted && { 'no-verify': true }),

@@ -106,6 +106,8 @@ function readEndpoint(kind: 'tcp' | 'udp', text: string): Socket | undefined {
 
 /** Who has a listening TCP socket. Only root sees the processes of other users, but every user sees the unit. */
 export interface Listener {
+  /** As ss prints it: `0.0.0.0`, `*`, `[::1]`. */
+  readonly address: string
   readonly port: number
   readonly processes: readonly { readonly name: string; readonly pid: number }[]
   readonly unit?: string
@@ -114,14 +116,16 @@ export interface Listener {
 /** The lines of `ss -Hlntp`, with or without `--cgroup`. */
 export function parseListeners(text: string): Listener[] {
   return text.split('\n').flatMap(line => {
-    const [, port] = /:(\d{1,5})$/.exec(line.trim().split(/\s+/, 4)[3] ?? '') ?? []
+    const [, address = '', port] = /^(.*):(\d{1,5})$/.exec(line.trim().split(/\s+/, 4)[3] ?? '') ?? []
     const processes = [...line.matchAll(/\("([^"]{0,64})",pid=(\d{1,10}),/g)].map(([, name = '', pid]) => ({
       name,
       pid: Number(pid),
     }))
     const [, unit] =
       / cgroup:\/system\.slice\/(?:[\w.-]{1,200}\/)?(\w[\w.@-]{0,200}\.service)$/.exec(line.trimEnd()) ?? []
-    return port === undefined ? [] : [{ port: Number(port), processes, ...(unit !== undefined && { unit }) }]
+    return port === undefined
+      ? []
+      : [{ address, port: Number(port), processes, ...(unit !== undefined && { unit }) }]
   })
 }
 

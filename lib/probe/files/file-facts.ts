@@ -19,6 +19,8 @@ export interface FileFacts {
   readonly size: number
   /** Milliseconds since the epoch. */
   readonly modified: number
+  /** When it got its name or its mode, or later. A new link to an old file is new here. Absent for the file of a container. */
+  readonly entered?: number | undefined
   /** In /proc, it identifies a namespace: see readNetwork(). */
   readonly inode: number
   /** In latin1, with its line end, at most 256 bytes; undefined if nobody may run the file, or if this user cannot read it. */
@@ -58,6 +60,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
       group: about.gid,
       size: about.size,
       modified: about.mtimeMs,
+      entered: root === '' ? lstatSync(absolute).ctimeMs : undefined,
       inode: about.ino,
       firstLine:
         type === 'file' && (about.mode & 0o111) !== 0

@@ -44,6 +44,12 @@ export const proxyScenarios: Scenarios = {
     rules: ['back-end-down'],
     hints: ['is running: it passes'],
   },
+  'the director forbids the connection to a back end': {
+    ...proxy({ pools: [pool('app', dead({ kind: 'no connection', detail: 'permission denied' }), {})] }),
+    state: 'WARNING',
+    rules: ['back-end-down'],
+    hints: ['SELinux'],
+  },
   'one of two back ends is down': {
     ...proxy({ pools: [pool('app', {}, refused)] }),
     state: 'WARNING',
@@ -117,6 +123,12 @@ export const proxyScenarios: Scenarios = {
     state: 'WARNING',
     rules: ['proxy-would-not-start'],
     names: ['maxcon'],
+  },
+  'an old proxy still listens': {
+    ...proxy({ rivals: [{ pids: [700, 812], services }] }),
+    state: 'WARNING',
+    rules: ['proxy-runs-twice'],
+    names: ['700', '812'],
   },
   'a reload has not got its port': {
     ...proxy({ change: { test, error: undefined, reload: { seconds: 9, error: 'cannot bind socket' } } }),

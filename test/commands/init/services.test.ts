@@ -52,6 +52,23 @@ async function findLocal(port: number, isBound = false): Promise<FoundService | 
   )[0]
 }
 
+test('a proxy without a default website gets a request for one that it has, and a port without any gets none', async () => {
+  await using server = await startWeb(503)
+  const { port } = server
+  const find = (way: object) =>
+    within(30, deadline =>
+      findServices([], [{ vip, port, isBound: false, way: { port, ...way } }], {
+        checks,
+        probes: world,
+        deadline,
+      }),
+    )
+  expect(await find({ name: 'vip.example.com', path: '/health' })).toMatchObject([
+    { value: { check: 'http', options: { hostname: 'vip.example.com', url: '/health' } }, answersAt: vip },
+  ])
+  expect(await find({})).toMatchObject([{ value: undefined, note: expect.stringContaining('no website') }])
+})
+
 async function findVirtual(
   port: number,
   checker: string,

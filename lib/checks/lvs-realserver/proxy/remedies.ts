@@ -67,6 +67,18 @@ export const proxyRemedies = {
     fix: [{ run: 'systemctl reload SERVICE', text: 'Correct the file first, or restore the missing one.' }],
     never: 'Do not restart the proxy before the test passes.',
   },
+  'proxy-runs-twice': {
+    means:
+      'Somebody has started the proxy by hand, or a reload has not ended the old one. The other process may have old back ends and certificates.',
+    confirm: [{ run: 'ss -lntp', text: 'It shows the port twice, with different processes.' }],
+    fix: [
+      {
+        run: 'kill -USR1 PID',
+        text: 'This lets an HAProxy finish its connections, and end. For nginx, use -QUIT.',
+      },
+    ],
+    never: 'Do not end the process that systemctl status shows: nothing would restart the other one.',
+  },
   'proxy-reload-failed': {
     means: 'The proxy has not accepted its new files, although systemctl may have reported success.',
     confirm: [

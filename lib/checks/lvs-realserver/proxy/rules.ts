@@ -64,6 +64,12 @@ export const proxyRules = {
     when: 'with --local-service: clients wait, because HAProxy or its back ends have reached their limit of connections',
     reads,
   },
+  'proxy-runs-twice': {
+    state: 'WARNING',
+    breaks,
+    when: 'with --local-service: two instances of HAProxy or nginx listen on the same address and port, so each gets some of the clients',
+    reads: ['proxy'],
+  },
   'proxy-would-not-start': {
     state: 'WARNING',
     breaks: [],

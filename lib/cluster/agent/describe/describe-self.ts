@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
-import { listProxiedPorts } from '../../../balancers/proxy/running.ts'
+import { listWithoutDefault } from '../../../balancers/proxy/defaults.ts'
+import { listEntrances, listProxiedPorts } from '../../../balancers/proxy/running.ts'
 import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
 import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
 import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
@@ -81,7 +82,8 @@ export async function describeSelf(
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
   const interfaces =
     devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
-  const proxied: number[] = await listProxiedPorts(probes, deadline)
+  const entrances = await listEntrances(probes, deadline)
+  const [proxied, withoutDefault] = [listProxiedPorts(entrances), listWithoutDefault(entrances)]
   const isPublic = (address: string) => !isOfLoopback(address) && !address.startsWith('fe80:')
   return success({
     file,
@@ -97,6 +99,7 @@ export async function describeSelf(
       .map(({ address, port }) => ({ address, port }))
       .slice(0, mostListed.listening),
     proxied: proxied.length === 0 ? undefined : proxied.slice(0, mostListed.listening),
+    withoutDefault: withoutDefault.length === 0 ? undefined : withoutDefault.slice(0, mostListed.listening),
     model: withoutSecrets(model),
     interfaces,
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),

@@ -54,6 +54,16 @@ export const sentSchema = z.object({
   listening: list(z.object({ address, port }), mostListed.listening),
   /** Those ports on each address that HAProxy or nginx leads to back ends. Absent before 0.11.0. */
   proxied: list(port, mostListed.listening).optional(),
+  /**
+   * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
+   * Without both, the port has no website at all, as one for statistics. Absent before 0.12.0.
+   */
+  withoutDefault: list(
+    z.object({ address: address.optional(), port, name: word.optional(), path: word.optional() }),
+    mostListed.listening,
+  )
+    .optional()
+    .catch(undefined),
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
   /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */

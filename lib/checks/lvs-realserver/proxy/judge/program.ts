@@ -14,7 +14,28 @@ import { describeAbout, listNames, nameServices } from './words.ts'
 /** @param held the services whose VIP this director has */
 export function judgeProgram(program: ProgramFacts, held: ReadonlySet<string>): Finding[] {
   const { empty, others } = judgePools(program, findBalancer(program.name), { held })
-  return [...empty, ...judgeLimits(program, held), ...others, ...[judgeChange(program)].flat()]
+  return [
+    ...empty,
+    ...judgeRivals(program),
+    ...judgeLimits(program, held),
+    ...others,
+    ...[judgeChange(program)].flat(),
+  ]
+}
+
+function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
+  return rivals.map(({ pids, services }) => {
+    const about: About = describeAbout([{ services }])
+    const text = say`${name} runs twice on ${thisHost}: processes ${joinWords(pids.map(String))} share the clients of ${joinWords(nameServices(about), 2)}`
+    return report('proxy-runs-twice', text, {
+      about,
+      values: { role: 'proxy' },
+      actions: [
+        look('See when and how each was started', `ps -o pid,lstart,unit,args -p ${pids.join()}`),
+        fix('End the one that should not run, usually the older one'),
+      ],
+    })
+  })
 }
 
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {

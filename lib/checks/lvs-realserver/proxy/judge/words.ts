@@ -59,6 +59,12 @@ export function adviseOnDefect(
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
   if (isBlocked(defect?.detail ?? ''))
     return place(unblock(isHere ? 'the database server' : joinWords(hosts, 3)))
+  // The kernel of the director gives these errors before it sends a packet.
+  if (/permission denied|not permitted/.test(defect?.detail ?? '') && failure === 'way')
+    return look(
+      'The director itself forbids the connection. Check SELinux or AppArmor, its packet filter, and its routing policy',
+      'ip rule',
+    )
   if (failure === 'program') return place(look(`Read the log of ${service}`))
   const passes = (each: Server): boolean =>
     isUsable(each) && !each.isUnchecked && locate(each.address).host === host

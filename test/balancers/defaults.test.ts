@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
+import { listWithoutDefault } from '../../lib/balancers/proxy/defaults.ts'
+
+const pools = 'backend shop\n server a 192.0.2.21:80\nbackend api\n server b 192.0.2.22:80\n'
+
+test.each([
+  ['a default backend', 'use_backend api if { hdr(host) -i api.example }\n default_backend shop', []],
+  ['a redirect', 'http-request redirect scheme https', []],
+  ['an unreadable map', 'use_backend %[req.hdr(host),map(/etc/haproxy/hosts.map)]', []],
+  ['only a wildcard', 'use_backend shop if { hdr_end(host) -i .example }', []],
+  ['statistics', 'stats enable\n stats uri /stats', [{ port: 80 }]],
+  ['only a path', 'use_backend api if { path_beg /api }', [{ port: 80, path: '/api' }]],
+  [
+    'only names',
+    'use_backend api if { hdr(host) -i api.example } { path_beg /v1 }\n use_backend shop if { hdr(host) -i shop.example }',
+    [{ port: 80, name: 'shop.example' }],
+  ],
+])('a frontend with %s', (_, rules, expected) => {
+  const { entrances } = parseHaproxyConfig(`frontend in\n mode http\n bind :80\n ${rules}\n${pools}`)
+  expect(listWithoutDefault(entrances)).toEqual(expected)
+})
