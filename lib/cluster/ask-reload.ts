@@ -4,11 +4,11 @@ import { fix } from '../core/action.ts'
 import { groupAlike } from '../core/group-alike.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { readFiles } from '../parsers/keepalived/read-config.ts'
+import type { ConfigFiles } from '../parsers/keepalived/sources.ts'
 import { type KnownChecker, withoutSecrets } from '../parsers/keepalived/without-secrets.ts'
 import { remaining } from '../probe/deadline.ts'
 import { readWhole } from '../probe/host/config-model.ts'
 import { repeatCheck } from '../probe/host/health/repeat.ts'
-import { readTextFile } from '../probe/host/text-file.ts'
 import { makeOutline } from '../simulation/reload/make-outline.ts'
 import { listMistakes } from './agent/describe/mistakes.ts'
 import type { Context } from './agent/run-check.ts'
@@ -35,7 +35,6 @@ type Reading = Pick<Context, 'probes' | 'deadline'>
 
 /** Each may be a login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
-const mostBytes: number = 4_000_000
 /** Each with a line that only its files have, and the command that tests one. */
 const proxyFiles = [
   [
@@ -84,7 +83,7 @@ async function readSide(
   const read = await readWhole(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
-  if (whole.instances.length + whole.virtualServers.length === 0) await refuseProxyFile(path, probes)
+  if (whole.instances.length + whole.virtualServers.length === 0) refuseProxyFile(path, files.value)
   const { interfaces } = description?.edited ?? description ?? {}
   return {
     model: withoutSecrets(whole),
@@ -95,9 +94,8 @@ async function readSide(
 }
 
 /** @throws Refusal */
-async function refuseProxyFile(path: string, probes: Reading['probes']): Promise<void> {
-  const read = await readTextFile(path, mostBytes, probes)
-  const text: string = read.ok ? read.value : ''
+function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
+  const text: string = sources.main.map(each => each.text).join('\n')
   const [name, , test] = proxyFiles.find(([, pattern]) => pattern.test(text)) ?? []
   if (name === undefined || isKeepalivedConfig(text)) return
   throw new Refusal(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [

@@ -27,6 +27,8 @@ export interface System {
   readonly installer: string
   /** The words of the installer that upgrade one package. */
   readonly upgrade: string
+  /** The ending of its packages, and the words of the installer that install such a file without a question. */
+  readonly file: { readonly format: 'deb' | 'rpm'; readonly install: string }
   /** The package of each program. */
   readonly packages: Readonly<Record<Tool, string>>
   readonly plugins: string
@@ -64,6 +66,7 @@ export const systems: Readonly<Record<Family, System>> = {
     ids: ['debian', 'ubuntu'],
     installer: 'apt-get',
     upgrade: 'install --only-upgrade',
+    file: { format: 'deb', install: 'install -y --no-remove -o DPkg::Lock::Timeout=120' },
     packages: {
       ...sameNames,
       arping: 'iputils-arping',
@@ -91,6 +94,7 @@ export const systems: Readonly<Record<Family, System>> = {
     ids: ['rhel', 'fedora', 'centos', 'rocky', 'almalinux', 'ol', 'amzn', 'openeuler', 'euleros', 'anolis'],
     installer: 'dnf',
     upgrade: 'upgrade',
+    file: { format: 'rpm', install: 'install -y' },
     packages: {
       ...sameNames,
       arping: 'iputils',

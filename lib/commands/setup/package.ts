@@ -4,6 +4,7 @@ import { setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { quotePath, Refusal, refuseAfter } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { systems } from '../../core/systems.ts'
 import { version } from '../../runtime/version.ts'
 import { grantFunctions, hostStart } from '../ssh/host-steps.ts'
 import { runAsAdmin } from './machines.ts'
@@ -31,15 +32,11 @@ export interface PackageFile {
 const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
 /** The words for each processor in the names of packages. */
 const processors: Readonly<Record<string, RegExp>> = { x86_64: /amd64|x86_64/, aarch64: /arm64|aarch64/ }
-const installers = {
-  deb: 'apt-get install -y --no-remove -o DPkg::Lock::Timeout=120',
-  rpm: 'dnf install -y',
-} as const
 
 /** A profile of the shell may print other lines. */
 const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
 echo "fact processor $(uname -m)"
-command -v apt-get >/dev/null && echo 'fact format deb'
+command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'
 sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
 
 /** @throws Refusal if the login fails */
@@ -99,13 +96,15 @@ export async function installPackage(session: Session, machine: Machine, file: P
   const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
   if (folder === undefined)
     throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
+  const { installer, file: own } =
+    file.format === systems.debian.file.format ? systems.debian : systems.redhat
   const script = `user=${setupUser} key= folder=${quoteWord(folder)}
 {
 ${hostStart}
 ${grantFunctions}
   start_record
   step=${quoteWord(`install ${basename(file.path)}`)}
-  note_packages ${installers[file.format]} "$folder/lvs.${file.format}" || { rm -r "$folder"; exit 1; }
+  note_packages ${installer} ${own.install} "$folder/lvs.${file.format}" || { rm -r "$folder"; exit 1; }
   rm -r "$folder"
 } </dev/null`
   await session.runScript(machine, script, [

@@ -51,7 +51,7 @@ printf '%s\\n' "$answer"`
   const hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
   return [
     {
-      title: 'Switch lvs-checks serve on, which runs the checks in one process',
+      title: 'Enable the service lvs-checks serve, which runs all checks in one process',
       details: format === 'icinga2' ? ['If Icinga 2 has no CA, make one for it. That opens no port.'] : [],
       mayFail: true,
       run: async () => session.report(...(await session.runHere(script, hint)).split('\n')),
@@ -73,7 +73,7 @@ fi`
     : []
   return [
     {
-      title: 'Switch lvs-checks serve off',
+      title: 'Disable the service lvs-checks serve',
       details,
       run: async () => session.report(await session.runHere(script)),
     },

@@ -73,8 +73,7 @@ export const proxyRemedies = {
     confirm: [{ run: 'ss -lntp', text: 'It shows the port twice, with different processes.' }],
     fix: [
       {
-        run: 'kill -USR1 PID',
-        text: 'This lets an HAProxy finish its connections, and end. For nginx, use -QUIT.',
+        text: 'Send SIGUSR1 to the needless HAProxy, or SIGQUIT to an nginx. It then finishes its connections, and ends.',
       },
     ],
     never: 'Do not end the process that systemctl status shows: nothing would restart the other one.',
