@@ -160,6 +160,6 @@ ${design.site ?? ''}`
 
 /** The restricted agent, unless the scene has its own user. Older releases have no door. */
 export function loginOf({ isUnprivileged }: Design): string {
-  const usual: string = process.env.LAB_LOGIN ?? (process.env.LAB_PROGRAM === undefined ? setupUser : 'root')
-  return isUnprivileged ? 'monitor' : usual
+  const usual: string = process.env.LAB_PROGRAM === undefined ? setupUser : 'root'
+  return process.env.LAB_LOGIN ?? (isUnprivileged ? 'monitor' : usual)
 }

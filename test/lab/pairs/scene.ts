@@ -1,8 +1,9 @@
 import { readdirSync } from 'node:fs'
+import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
 import type { Followed, Reader } from '../follow.ts'
-import type { Design } from './configs.ts'
+import { type Design, loginOf } from './configs.ts'
 import { Pair } from './pair.ts'
 import { followInPair } from './stage.ts'
 import { anyName } from './words.ts'
@@ -59,7 +60,10 @@ export async function listScenes(): Promise<ListedScene[]> {
   return (await Promise.all(sets)).flat()
 }
 
-/** Plays a scene in a pair of its own, and asks `status` once. Then it follows the steps for a fault, if `follows` is set. */
+/**
+ * Plays a scene in a pair of its own, and asks `status` once. For a fault, root must get the same cause as the restricted agent.
+ * Then it follows the steps for a fault, if `follows` is set.
+ */
 export async function playScene(scene: ListedScene, follows: boolean): Promise<Result> {
   try {
     await using pair = await Pair.start(scene.design, scene.prepare)
@@ -67,13 +71,36 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
     const argv = scene.argv ?? []
     // Older releases cannot save a look.
     const asked: Promise<Run & { look?: Look }> = follows ? pair.askStatus(argv) : pair.runStatus(argv)
-    const [{ exitCode, stdout, stderr, look }] = await Promise.all([asked, scene.meanwhile?.(pair)])
+    const isCompared: boolean = scene.cause !== undefined && loginOf(scene.design) === setupUser
+    const [{ exitCode, stdout, stderr, look }, ofRoot] = await Promise.all([
+      asked,
+      isCompared ? pair.runStatus([...argv, '--ssh-option', 'User=root']) : undefined,
+      scene.meanwhile?.(pair),
+    ])
+    const { score, falseStatements } = scoreOutput(scene, exitCode, stdout)
+    const isSame: boolean = ofRoot === undefined || nameCause(ofRoot) === nameCause({ exitCode, stdout })
+    const differences: string[] = isSame ? [] : [`root gets another answer: ${ofRoot?.stdout}`]
     const fail = (error: unknown): Followed => ({ outcome: 'failed', note: `${error}` })
     const followed = look && scene.cause && (await followInPair(pair, scene, look).catch(fail))
-    return { scene, ...scoreOutput(scene, exitCode, stdout), output: stdout + stderr, look, followed }
+    return {
+      scene,
+      score,
+      falseStatements: [...falseStatements, ...differences],
+      output: stdout + stderr,
+      look,
+      followed,
+    }
   } catch (error) {
     return { scene, score: 'not played', falseStatements: [], output: `${error}\n` }
   }
+}
+
+/** The state, and for the first fault its rule and the hosts of its advice. */
+function nameCause({ exitCode, stdout }: Pick<Run, 'exitCode' | 'stdout'>): string {
+  const [hosts, rule] = [/^(?:fix it|look next)( on [^:]+)?:/m, /lvs-checks explain (.+)/].map(
+    each => each.exec(stdout)?.[1],
+  )
+  return `${exitCode} ${rule} ${hosts}`
 }
 
 export function scoreOutput(
