@@ -8,13 +8,8 @@ import { findProgram } from '../lib/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
 import { measureFootprint } from './bench/footprint/measure.ts'
-import {
-  allVariants,
-  type Footprints,
-  manyClusters,
-  renderFootprint,
-  type Variant,
-} from './bench/footprint/report.ts'
+import { type Footprints, renderFootprint } from './bench/footprint/report.ts'
+import { allVariants, manyClusters, type Variant } from './bench/footprint/variants.ts'
 import { launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
@@ -49,9 +44,10 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --help       this text
 
 With --footprint:
-  --only NAME      only this variant and the idle hosts; repeatable: ${allVariants.slice(1).join(', ')}
+  --only NAME      only this variant and the idle hosts; repeatable:
+                   ${allVariants.slice(1).join(', ')}
   --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
-  --release FILE   the built program of release 0.10.0; by default, the first run builds it from git
+  --release FILE   the built program of release 0.11.0; by default, the first run builds it from git
 `
 const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
 /** The last chapter of a run: whether it has reached our own goals for speed. The page has only the results. */

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { listDisturbances } from '../../scripts/bench/footprint/nagios.ts'
+import { listDisturbances, type Result } from '../../scripts/bench/footprint/monitoring.ts'
 import { type Footprint, renderFootprint } from '../../scripts/bench/footprint/report.ts'
 import { planFirstRuns } from '../../scripts/bench/footprint/schedule.ts'
-import { type Checked, parseStatus } from '../daemons/status.ts'
 
 /** The standby costs half as much as the master. */
 const cost = (logins: number, lines: number, cpuSeconds: number, monitorCpuSeconds: number): Footprint => ({
@@ -12,16 +11,15 @@ const cost = (logins: number, lines: number, cpuSeconds: number, monitorCpuSecon
   ],
   monitorCpuSeconds,
 })
-const [idle, release, today] = [cost(0, 0, 20, 10), cost(900, 20_000, 400, 810), cost(60, 2_200, 50, 170)]
+const [idle, release, today] = [cost(0, 0, 20, 10), cost(60, 2_200, 45, 210), cost(60, 2_200, 50, 170)]
 
 test('each ratio is judged with and without the cost of the idle hosts', () => {
   const page: string = renderFootprint({ alone: { idle, release, today }, loaded: {} })
   expect(page).toContain('| this version | 60 / 60 | 2,200 / 1,100 | 50 / 25 (30 / 15) | 170 (160) |')
-  expect(page).toContain('| director: logins a minute | 1 | 1.00 met | 1.00 met |')
-  expect(page).toContain('| director: lines in the journal | 0.1 | 0.110 **missed** | 0.110 **missed** |')
-  expect(page).toContain('| director: CPU time | 0.1 | 0.125 **missed** | 0.079 met |')
-  expect(page).toContain('| monitoring host: CPU time | 0.25 | 0.210 met | 0.200 met |')
-  expect(page).not.toMatch(/serve|clusters/)
+  expect(page).toContain('| this version, director: logins a minute | 1 | 1.00 met | 1.00 met |')
+  expect(page).toContain('| this version, director: CPU time | 1 | 1.11 **missed** | 1.20 **missed** |')
+  expect(page).toContain('| this version, monitoring host: CPU time | 1 | 0.81 met | 0.80 met |')
+  expect(page).not.toMatch(/Icinga|clusters/)
 })
 
 test('many clusters share one idle monitoring host, but not their directors', () => {
@@ -34,19 +32,23 @@ test('many clusters share one idle monitoring host, but not their directors', ()
   expect(page).toMatch(/20 clusters, monitoring host: .* \| 1\.06 met \| 1\.13 \*\*missed/)
 })
 
-function makeService(state: number, lastCheck: number): Checked[] {
-  const values = `host_name=a service_description=b has_been_checked=1 check_interval=1.0 plugin_output=text current_state=${state} last_check=${lastCheck}`
-  return parseStatus(`servicestatus {\n${values.replaceAll(' ', '\n')}\n\t}\n`).services
+const green: Result = {
+  name: 'a!b',
+  state: 0,
+  output: 'text',
+  lastCheck: 1_100,
+  lastChange: 990,
+  intervalMinutes: 1,
 }
 
 test.each([
-  ['green', makeService(0, 1_100), '[990] SERVICE ALERT: a;b;OK;SOFT;2;text', []],
-  ['red', makeService(2, 1_100), '', ['a!b: text']],
-  ['stalled', makeService(0, 1_000), '', ['a!b has not run in time']],
-  ['recovered', makeService(0, 1_100), '[1010] SERVICE ALERT: a;b;OK', ['SERVICE ALERT: a;b;OK']],
-  ['missing', [], '', ['Nagios has no services']],
-])('a window with a %s service', (_, checks, log, expected) => {
-  expect(listDisturbances(checks, log, [1_000, 1_120])).toEqual(expected)
+  ['green', [green], []],
+  ['red', [{ ...green, state: 2 }], ['a!b: text']],
+  ['stalled', [{ ...green, lastCheck: 1_000 }], ['a!b has not run in time']],
+  ['recovered', [{ ...green, lastChange: 1_010 }], ['a!b has changed its state']],
+  ['missing', [], ['the monitoring system has no services']],
+])('a window with a %s service', (_, results, expected) => {
+  expect(listDisturbances(results, [1_000, 1_120])).toEqual(expected)
 })
 
 test('each cluster begins with Clients, and each other check within its interval', () => {

@@ -5,6 +5,7 @@ import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad } from '../../../test/support/hosts/host.ts'
 import { Network } from '../../../test/support/hosts/network.ts'
 import { type BootedHost, type BootedNetwork, systemd } from '../../../test/support/hosts/systemd.ts'
+import { defaultSystem, type System } from '../../../test/support/systems.ts'
 import { until } from '../../../test/support/until.ts'
 
 export interface Pair {
@@ -60,6 +61,10 @@ export class Hosts implements AsyncDisposable {
     return this.network.find('monitor')
   }
 
+  get web(): BootedHost {
+    return this.network.find('web')
+  }
+
   /** The master and the standby of the measured pair. */
   get directors(): BootedHost[] {
     return makePair(0).directors.map(({ name }) => this.network.find(name))
@@ -67,13 +72,13 @@ export class Hosts implements AsyncDisposable {
 
   /**
    * Returns when each VIP answers, and root of the monitoring host may log in to each director.
+   * @param system that of the monitoring host
    * @param layer files that replace those of our package
    */
-  async boot(layer?: string): Promise<void> {
-    await settleAll(['web', 'monitor'].map(name => this.bootHost(name, layer)))
-    const web: BootedHost = this.network.find('web')
-    writeFileSync(web.path('/etc/nginx/sites-available/default'), backEnds)
-    await web.shell('systemctl start nginx')
+  async boot(system: System, layer?: string): Promise<void> {
+    await settleAll([this.bootHost('web', layer), this.bootHost('monitor', layer, system)])
+    writeFileSync(this.web.path('/etc/nginx/sites-available/default'), backEnds)
+    await this.web.shell('systemctl start nginx')
     const turns = new Turns(pairsAtOnce)
     const directors = await settleAll(this.pairs.map(pair => turns.run(() => this.start(pair, layer))))
     await allowLogins(this.monitor, directors.flat())
@@ -90,8 +95,12 @@ export class Hosts implements AsyncDisposable {
     return this.ended
   }
 
-  private async bootHost(name: string, layer: string | undefined): Promise<BootedHost> {
-    const host: BootedHost = await this.network.boot(name, { layer })
+  private async bootHost(
+    name: string,
+    layer: string | undefined,
+    system: System = defaultSystem,
+  ): Promise<BootedHost> {
+    const host: BootedHost = await this.network.boot(name, { layer, system })
     // All hosts of the benchmark share one load, which the checks would report.
     await hideLoad(host)
     return host

@@ -2,19 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { Hosts, settleAll } from './hosts.ts'
-import {
-  askServe,
-  installNagios,
-  listDisturbances,
-  readChecks,
-  readLog,
-  startChecks,
-  startNagios,
-  startServe,
-} from './nagios.ts'
+import { icinga } from './icinga.ts'
+import { askServe, listDisturbances, type MonitoringSystem, startServe } from './monitoring.ts'
+import { nagios } from './nagios.ts'
 import { makeReleaseLayer } from './release.ts'
-import { type Footprint, type Footprints, manyClusters, type Variant } from './report.ts'
+import type { Footprint, Footprints } from './report.ts'
 import { followHandbook, followSetup } from './setups.ts'
+import { manyClusters, setups, type Variant } from './variants.ts'
 
 export interface FootprintOrder {
   readonly variants: readonly Variant[]
@@ -31,7 +25,8 @@ const say = (text: string) => process.stderr.write(`${new Date().toTimeString().
 /** @throws an error that lists the services that were not green, unless it can return the figures of the first window */
 export async function measureFootprint({ variants, minutes, release }: FootprintOrder): Promise<Footprints> {
   if (process.getuid?.() !== 0) throw new Error('--footprint boots hosts: run it as root')
-  const layer: string | undefined = variants.includes('release') ? await makeReleaseLayer(release) : undefined
+  const needsRelease: boolean = variants.some(variant => setups[variant].checks === 'release')
+  const layer: string | undefined = needsRelease ? await makeReleaseLayer(release) : undefined
   await using stack = new AsyncDisposableStack()
   const running = new Map<Variant, Hosts>()
   const start = async (added: readonly Variant[]): Promise<void> => {
@@ -42,7 +37,9 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
     for (const [variant, hosts] of own) running.set(variant, hosts)
     await forEach(own, (variant, hosts) => setUp(variant, hosts, layer))
     say('starting the checks')
-    await forEach(own, (variant, { monitor }) => (variant === 'idle' ? undefined : startChecks(monitor)))
+    await forEach(own, (variant, { monitor }) =>
+      variant === 'idle' ? undefined : systemOf(variant).startChecks(monitor),
+    )
     await sleep(settleMs)
   }
 
@@ -73,14 +70,20 @@ function forEach<T>(
   return settleAll([...running].map(async ([variant, hosts]) => work(variant, hosts)))
 }
 
-/** Leaves a Nagios that waits for `startChecks`. */
-async function setUp(variant: Variant, hosts: Hosts, layer?: string): Promise<void> {
-  await hosts.boot(variant === 'release' ? layer : undefined)
-  if (variant === 'idle') return
-  await installNagios(hosts.monitor)
-  await (variant === 'handbook' ? followHandbook : followSetup)(hosts)
-  await startNagios(hosts.monitor)
-  if (variant === 'serve') await startServe(hosts.monitor)
+function systemOf(variant: Variant): MonitoringSystem {
+  return { nagios, icinga }[setups[variant].system]
+}
+
+/** Leaves a monitoring system that waits for `startChecks`. */
+export async function setUp(variant: Variant, hosts: Hosts, releaseLayer?: string): Promise<void> {
+  const { checks, hasServe } = setups[variant]
+  const system: MonitoringSystem = systemOf(variant)
+  await hosts.boot(system.debian, checks === 'release' ? releaseLayer : undefined)
+  if (checks === 'none') return
+  await system.install(hosts.monitor)
+  await (checks === 'plugins in C' ? followHandbook(hosts) : followSetup(hosts, system))
+  await system.prepare?.(hosts.monitor)
+  if (hasServe) await startServe(hosts.monitor)
 }
 
 async function measureWindow(
@@ -96,9 +99,9 @@ async function measureWindow(
 
   const disturbances = await forEach(running, async (variant, { monitor }) => {
     const found: string[] =
-      variant === 'idle' ? [] : listDisturbances(readChecks(monitor), readLog(monitor), [from, to])
-    const status: string | undefined = variant === 'serve' ? await askServe(monitor) : undefined
-    if (status !== undefined && !/has sent [1-9]\d* checks$/m.test(status)) found.push(status)
+      variant === 'idle' ? [] : listDisturbances(await systemOf(variant).readResults(monitor), [from, to])
+    const status: string | undefined = setups[variant].hasServe ? await askServe(monitor) : undefined
+    if (status !== undefined && !/has sent [1-9]\d* checks/.test(status)) found.push(status)
     return found.slice(0, 10).map(each => `\n  ${variant}: ${each}`)
   })
   if (disturbances.flat().length > 0)

@@ -5,10 +5,10 @@ import { promisify } from 'node:util'
 import { root } from '../../build/bundle.ts'
 
 /** The targets compare with this release. */
-export const release = { version: '0.10.0', commit: '7f636650' } as const
+export const release = { version: '0.11.0', commit: 'aeb2916e' } as const
 
 const run = promisify(execFile)
-const cache: string = join(root, 'node_modules/.cache/footprint')
+const cache: string = join(root, 'node_modules/.cache/footprint', release.version)
 
 /** It uses today's libraries. Node.js runs no TypeScript below node_modules, so the source needs another folder. */
 const build: string = `source=$(mktemp -d); trap 'rm -rf "$source"' EXIT

@@ -1,18 +1,5 @@
 import { renderTable } from '../report.ts'
-
-export const manyClusters: number = 20
-
-const titles = {
-  idle: 'no monitoring',
-  handbook: 'plugins in C',
-  release: 'release 0.10.0',
-  today: 'this version',
-  serve: 'this version, with `serve`',
-  clusters: `each of ${manyClusters} clusters`,
-} as const
-
-export type Variant = keyof typeof titles
-export const allVariants = Object.keys(titles) as readonly Variant[]
+import { allVariants, manyClusters, setups, type Variant } from './variants.ts'
 
 /** All figures are for one hour. */
 export interface Footprint {
@@ -42,8 +29,8 @@ const noise: number = 1.1
 /** The figures, and the targets that these variants can show. */
 export function renderFootprint({ alone, loaded }: Footprints): string {
   const rows: string[][] = [
-    ...allVariants.flatMap(variant => renderRow(titles[variant], variant, alone)),
-    ...renderRow(titles.clusters, 'clusters', loaded),
+    ...allVariants.flatMap(variant => renderRow(setups[variant].title, variant, alone)),
+    ...renderRow(setups.clusters.title, 'clusters', loaded),
     ...renderRow('one cluster, at the same time', 'today', loaded),
   ]
   const head: string[] = [
@@ -96,34 +83,43 @@ const directorCpu: Measure = ['director: CPU time', ofDirectors('cpuSeconds')]
 const monitorCpu: Measure = ['monitoring host: CPU time', ({ monitorCpuSeconds }) => [monitorCpuSeconds]]
 const measures: readonly Measure[] = [lines, directorCpu, monitorCpu]
 
+/** The cost of the first is divided by that of the second. */
+type Rivals = readonly [Variant, Variant]
+
+const againstRelease: readonly Rivals[] = [
+  ['today', 'release'],
+  ['today-icinga', 'release-icinga'],
+]
+
 /** Of the two directors, the one with the higher ratio counts. */
 function listTargets(alone: Window, loaded: Window): string[][] {
   const judge = (value: number, limit: number): string =>
-    `${value.toFixed(limit < 1 ? 3 : 2)} ${value <= limit ? 'met' : '**missed**'}`
-  const countLogins = (title: string, cost: Footprint | undefined): string[][] => {
+    `${value.toFixed(2)} ${value <= limit ? 'met' : '**missed**'}`
+  const countLogins = (window: Window, variant: Variant): string[][] => {
+    const cost: Footprint | undefined = window[variant]
     if (cost === undefined) return []
     const verdict: string = judge(Math.max(...ofDirectors('logins')(cost)) / 60, 1)
-    return [[title, '1', verdict, verdict]]
+    return [[`${setups[variant].title}, director: logins a minute`, '1', verdict, verdict]]
   }
-  const compare = (variant: Variant, [title, read]: Measure, limit: number): string[][] => {
-    const [window, base] = variant === 'clusters' ? [loaded, 'today' as const] : [alone, 'release' as const]
+  const compare = (
+    window: Window,
+    [variant, base]: Rivals,
+    [title, read]: Measure,
+    limit: number,
+  ): string[][] => {
     const verdicts: string[] = [false, true].flatMap(isNet => {
       const [own, other] = [readCost(window, variant, isNet), readCost(window, base, isNet)]
       if (own === undefined || other === undefined) return []
       return judge(Math.max(...read(own).map((value, at) => value / (read(other)[at] ?? Number.NaN))), limit)
     })
-    if (verdicts.length === 0) return []
-    if (variant === 'clusters')
-      return [[`${manyClusters} clusters, ${title}`, '1, and 0.1 for noise', ...verdicts]]
-    return [[variant === 'serve' ? `${title}, with \`serve\`` : title, String(limit), ...verdicts]]
+    return verdicts.length === 0 ? [] : [[`${setups[variant].title}, ${title}`, `${limit}`, ...verdicts]]
   }
   return [
-    ...countLogins('director: logins a minute', alone.today),
-    ...compare('today', lines, 0.1),
-    ...compare('today', directorCpu, 0.1),
-    ...compare('today', monitorCpu, 0.25),
-    ...compare('serve', monitorCpu, 0.1),
-    ...countLogins(`${manyClusters} clusters, director: logins a minute`, loaded.clusters),
-    ...measures.flatMap(measure => compare('clusters', measure, noise)),
+    ...againstRelease.flatMap(rivals => [
+      ...countLogins(alone, rivals[0]),
+      ...[directorCpu, monitorCpu].flatMap(measure => compare(alone, rivals, measure, 1)),
+    ]),
+    ...countLogins(loaded, 'clusters'),
+    ...measures.flatMap(measure => compare(loaded, ['clusters', 'today'], measure, noise)),
   ]
 }

@@ -1,19 +1,13 @@
 import type { Checked } from '../../../test/daemons/status.ts'
 
-type Named = Pick<Checked, 'host' | 'service'>
-
 /** Seconds between the first looks at two clusters, and from a look to the next service of its cluster. */
 const pause = { clusters: 2.5, afterLook: 5 } as const
-
-export function nameOf({ host, service }: Named): string {
-  return service === '' ? host : `${host}!${service}`
-}
 
 /**
  * The second in which each check begins. They are spread evenly, as Nagios does it. But each cluster begins with Clients,
  * so its other services find a shared look. After one minute, each check then runs as often as in a steady state.
  */
-export function planFirstRuns<Check extends Named & Pick<Checked, 'all'>>(
+export function planFirstRuns<Check extends Pick<Checked, 'host' | 'service' | 'all'>>(
   checks: readonly Check[],
 ): Map<Check, number> {
   const clusters = Map.groupBy(checks, ({ host }) => /^shop\d+/.exec(host)?.[0])

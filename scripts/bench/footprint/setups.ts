@@ -1,32 +1,33 @@
-/** The ways to monitor the hosts. Each leaves its objects in /etc/nagios4/conf.d. */
+/** The ways to monitor the hosts. Each leaves its objects in the configuration of the monitoring system. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { Turns } from '../../../lib/probe/turns.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { allowKey } from '../../../test/support/sshd.ts'
 import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts.ts'
+import type { MonitoringSystem } from './monitoring.ts'
 
 const siteFile = ({ cluster }: Pair): string => `/etc/lvs-checks/${cluster}.yaml`
 
-/** Steps 4 and 6 of docs/guide.md, by ssh. To save time, further clusters get a copy of the first site file. */
-export async function followSetup({ monitor, pairs }: Hosts): Promise<void> {
+/** The default setup, with the restricted key for ssh. To save time, further clusters get a copy of the first site file. */
+export async function followSetup({ monitor, pairs }: Hosts, system: MonitoringSystem): Promise<void> {
   const first: Pair = makePair(0)
   const names: string = first.directors.map(({ name }) => name).join(' ')
   await monitor.shell(`lvs-checks init ${names} --ssh --cluster ${first.cluster}`)
-  await connect(monitor, first)
+  await connect(monitor, first, system)
   const site: string = readFileSync(monitor.path(siteFile(first)), 'utf8')
   const turns = new Turns(pairsAtOnce)
   await settleAll(
     pairs.slice(1).map(pair => {
       const own: string = site.replaceAll(first.cluster, pair.cluster).replaceAll(first.vip, pair.vip)
       writeFileSync(monitor.path(siteFile(pair)), own)
-      return turns.run(() => connect(monitor, pair))
+      return turns.run(() => connect(monitor, pair, system))
     }),
   )
 }
 
-async function connect(monitor: BootedHost, pair: Pair): Promise<void> {
+async function connect(monitor: BootedHost, pair: Pair, system: MonitoringSystem): Promise<void> {
   await monitor.shell(`lvs-checks ssh-setup --site ${siteFile(pair)} --run
-    lvs-checks objects nagios --site ${siteFile(pair)} -o /etc/nagios4/conf.d`)
+    lvs-checks objects ${system.format} --site ${siteFile(pair)} -o ${system.objectFolder}`)
 }
 
 /** The plugins of monitoring-plugins: ping for each host, a request for each service, and the process of keepalived. */
