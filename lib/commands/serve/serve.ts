@@ -11,6 +11,7 @@ import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import { Stamps, statOf } from '../../probe/files/file-changes.ts'
 import { collectByGrowth } from '../../probe/force-gc.ts'
+import { delegateCommands } from '../../probe/programs/command.ts'
 import { codeOf, explainSystemError } from '../../probe/system-error.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { mayColour } from '../../runtime/main.ts'
@@ -23,14 +24,18 @@ import { endForgottenPause, resumeNagios } from './nagios/pause.ts'
 import { findQuerySocket } from './nagios/query-socket.ts'
 import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
 import type { Front } from './receiver.ts'
+import { Launcher, launchPrograms } from './runner/launcher.ts'
 import { Runner } from './runner/runner.ts'
 import { serveThread } from './runner/thread.ts'
-import { startThread } from './self.ts'
+import { ownWords, startThread } from './self.ts'
 import { askStatus, describeWork, offerStatus, reportToSystemd } from './status.ts'
 
 const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 
-/** `lvs-checks serve`. It also calls itself: with `--thread` in each thread, and with `--heir` and `--resume` after its death. */
+/**
+ * `lvs-checks serve`. It also calls itself: with `--thread` in each thread, with `--launcher` to start programs,
+ * and with `--heir` and `--resume` after its death.
+ */
 export async function runServe(
   words: readonly string[],
   signal: AbortSignal,
@@ -46,6 +51,7 @@ export async function runServe(
     await inheritJobs(words.slice(1), ...prepareProcess(defaultsOf(serveOptions), registry))
     return ended
   }
+  if (words[0] === '--launcher') return launchPrograms().then(() => ended)
   if (words[0] === '--resume') return resume(words[1], words[2]).then(() => ended)
   if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
   const parsed = parseOptions(serveOptions, words)
@@ -64,6 +70,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
   if (signal.aborted) return ended
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
+  delegateCommands(new Launcher([...ownWords, 'serve', '--launcher'], log).run)
   const fronts: Front[] = []
   const describe = () => describeWork(runner, fronts)
   try {

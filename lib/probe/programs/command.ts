@@ -37,16 +37,30 @@ const folders: readonly string[] = [
   '/bin',
 ]
 
+export const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' } as const
+
 /** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
 const quick =
   /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
+
+type RunCommand = (program: string, argv: readonly string[], deadline: Deadline) => Promise<CommandOutcome>
+
+let start: RunCommand = runChild
+
+/** From now on, runCommand() leaves each program of this process to this function. */
+export function delegateCommands(delegate: RunCommand): void {
+  start = delegate
+}
 
 /**
  * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
  * deadline, it kills the whole group.
  * @param program a name in one of the system's folders, or an absolute path
  */
-export async function runCommand(
+export const runCommand: RunCommand = (program, argv, deadline) => start(program, argv, deadline)
+
+/** The same, but always as a child of this process. */
+export async function runChild(
   program: string,
   argv: readonly string[],
   deadline: Deadline,
@@ -56,11 +70,11 @@ export async function runCommand(
   if (deadline.signal.aborted) return explainTimeout(program, deadline)
   // Before version 251, systemctl prints times only with the abbreviation of a time zone, which is ambiguous.
   const zone = program === 'systemctl' && { TZ: 'UTC' }
-  const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C', ...zone }
+  const env = { ...environment, ...zone }
   let child: ChildProcess
   try {
     child = startGuarded(
-      () => spawn(path.value, argv, { env: environment, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
+      () => spawn(path.value, argv, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
       signalFor(program),
     )
   } catch (error) {

@@ -1,6 +1,6 @@
 import type { Signal } from '../../../probe/signal.ts'
 
-/** Functions that the other thread may call. The signal ends them early. */
+/** Functions that the other thread or process may call. The signal ends them early. */
 type Offer = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
 
 /** Calls the functions that the other thread offers. */

@@ -1,6 +1,5 @@
 import { parentPort } from 'node:worker_threads'
 import type { Loaders } from '../../../cluster/agent/run-check.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
 import { collectInThread } from '../../../probe/force-gc.ts'
 import type { PingRequest } from '../../../probe/net/ping.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -8,13 +7,11 @@ import type { Signal } from '../../../probe/signal.ts'
 import { world } from '../../../runtime/real-probes.ts'
 import { type Result, run } from '../../../runtime/run.ts'
 import { openChannel } from './channel.ts'
+import { type Limit, toDeadline, toLimit } from './limit.ts'
 import { type Variables, withVariables } from './order.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
-/** The part of a deadline that can travel to another thread: its seconds, and the milliseconds that have passed. */
-type Limit = readonly [seconds: number, elapsed: number]
-
-/** The main thread starts all programs. Those of a thread that was ended would remain as zombies. */
+/** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
 export const mainOffer = {
   command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
     world.command(program, argv, toDeadline(limit, signal)),
@@ -46,13 +43,4 @@ export function serveThread(registry: Loaders): void {
       main.call('command', deadline.signal, program, argv, toLimit(deadline)),
     ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
   })
-}
-
-function toLimit(deadline: Deadline): Limit {
-  return [deadline.seconds, deadline.elapsed()]
-}
-
-function toDeadline([seconds, elapsed]: Limit, signal: Signal): Deadline {
-  const began = performance.now() - elapsed
-  return { signal, seconds, elapsed: () => performance.now() - began, today: Date.now }
 }

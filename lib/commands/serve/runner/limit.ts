@@ -1,0 +1,14 @@
+import type { Deadline } from '../../../probe/deadline.ts'
+import type { Signal } from '../../../probe/signal.ts'
+
+/** The part of a deadline that can travel to another thread or process: its seconds, and the milliseconds that have passed. */
+export type Limit = readonly [seconds: number, elapsed: number]
+
+export function toLimit(deadline: Deadline): Limit {
+  return [deadline.seconds, deadline.elapsed()]
+}
+
+export function toDeadline([seconds, elapsed]: Limit, signal: Signal): Deadline {
+  const began = performance.now() - elapsed
+  return { signal, seconds, elapsed: () => performance.now() - began, today: Date.now }
+}
