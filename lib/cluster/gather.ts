@@ -23,9 +23,7 @@ export async function gatherCluster(
   if (options.alarm !== undefined) return nothing
   if (options.describe) {
     const { describeSelf } = await import('./agent/describe/describe-self.ts')
-    const { writeDescription } = await import('./wire/description/write.ts')
-    const description = writeDescription(await describeSelf(options.call[0], probes, deadline))
-    return { ...nothing, description }
+    return { ...nothing, description: await describeSelf(options.call[0], probes, deadline) }
   }
   if (options.boot) {
     const { answerBoot } = await import('./agent/boot/answer.ts')

@@ -101,7 +101,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['DNS answers', 'parsers/dns/message mostRecords', 'parsers/dns/message mostBytes'],
   ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],
   ['connections of IPVS', 'probe/host/ipvs sampleSize'],
-  ['lists in a description', ...pick('cluster/wire/description/description mostListed', 0, 1, 2)],
+  ['lists in a description', ...pick('cluster/wire/description/most-listed mostListed', 0, 1, 2)],
   ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],
 ])('docs/security.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))

@@ -29,8 +29,7 @@ export async function answerAll(options: ClusterOptions, context: Context): Prom
     if (splitWords(call)[0] !== 'check_lvs_director')
       return { services: writeAnswer(await gather({ ...options, call: [call], since: undefined })) }
     const { describeSelf } = await import('./describe/describe-self.ts')
-    const { writeDescription } = await import('../wire/description/write.ts')
-    return { describe: writeDescription(await describeSelf(call, probes, deadline)) }
+    return { describe: await describeSelf(call, probes, deadline) }
   }
   const running: Promise<Look> = gather(options, { onResult })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok

@@ -10,9 +10,8 @@ import { quoteWord, splitWords } from '../../../core/shell-word.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
-import { filesOf, readFiles } from '../../../parsers/keepalived/read-config.ts'
+import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
 import type { LogLine } from '../../../parsers/log/event.ts'
 import { findReloads, reloadOf } from '../../../parsers/log/reloads.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -36,19 +35,30 @@ import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { parseCall } from '../../../runtime/extra-opts/expand.ts'
-import { makeOutline } from '../../../simulation/reload/make-outline.ts'
-import { type Description, mostListed, type OwnDescription } from '../../wire/description/description.ts'
-import { listMistakes } from './mistakes.ts'
+import type { Description } from '../../wire/description/description.ts'
+import { mostListed } from '../../wire/description/most-listed.ts'
+import { reuseDescription } from './reuse.ts'
+import type { Self } from './write-self.ts'
 
 /**
- * Describes this director.
+ * Describes this director in one line of JSON.
  * @param call a command line of check_lvs_director. Its options name the file, the process and the log
  */
 export async function describeSelf(
   call: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<OwnDescription>> {
+): Promise<string> {
+  const self: Outcome<Self> = await readSelf(call, probes, deadline)
+  const write = async (): Promise<string> => (await import('./write-self.ts')).writeSelf(self)
+  return self.ok ? reuseDescription(self.value, write, probes.store, deadline.today()) : write()
+}
+
+async function readSelf(
+  call: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Self>> {
   const words = splitWords(call ?? '').slice(1)
   const options = await parseCall('check_lvs_director', directorOptions, words, probes)
   if (!options.ok) return options
@@ -72,7 +82,7 @@ export async function describeSelf(
   if (!files.ok) return mismatch ?? files
   const read = await readComplete(file, files.value)
   if (!read.ok) return mismatch ?? read
-  const { model, parsed } = read.value
+  const { model } = read.value
   const keepalived = await findKeepalivedOf(location.value, pidFile, model.global, probes)
   const own = keepalived.ok ? keepalived.value.running : undefined
   // With `instance`, the other keepalived runs beside this one.
@@ -100,10 +110,8 @@ export async function describeSelf(
       .slice(0, mostListed.listening),
     proxied: proxied.length === 0 ? undefined : proxied.slice(0, mostListed.listening),
     withoutDefault: withoutDefault.length === 0 ? undefined : withoutDefault.slice(0, mostListed.listening),
-    model: withoutSecrets(model),
     interfaces,
-    mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
-    lines: makeOutline(parsed.trees),
+    files: { ...files.value, read: read.value },
   })
 }
 

@@ -9,7 +9,8 @@ import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
 import { type Config, linesOf } from '../../../parsers/keepalived/read-config.ts'
 import { success } from '../../../probe/outcome.ts'
-import { type Mistake, mostListed } from '../../wire/description/description.ts'
+import type { Mistake } from '../../wire/description/description.ts'
+import { mostListed } from '../../wire/description/most-listed.ts'
 
 /**
  * The mistakes of a configuration without their secrets, the worst first.

@@ -3,17 +3,10 @@ import { address, configurationSchema, path, port, word } from '../../../parsers
 import { list, type TypeOf } from '../../../parsers/schema.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
 import { actions, flag, managerSchema, text } from '../fields.ts'
+import { mostListed } from './most-listed.ts'
 
 /** A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
-
-export const mostListed = {
-  addresses: 100,
-  listening: 200,
-  interfaces: 500,
-  mistakes: 40,
-  characters: 500,
-} as const
 
 /** check_nrpe cuts an answer shortly before 64 KiB. */
 export const nrpeBytes = 65_000

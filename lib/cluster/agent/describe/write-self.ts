@@ -1,0 +1,27 @@
+import type { KnownFiles } from '../../../parsers/keepalived/read.ts'
+import { readFiles } from '../../../parsers/keepalived/read-config.ts'
+import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
+import { type Outcome, success } from '../../../probe/outcome.ts'
+import { makeOutline } from '../../../simulation/reload/make-outline.ts'
+import type { OwnDescription } from '../../wire/description/description.ts'
+import { writeDescription } from '../../wire/description/write.ts'
+import { listMistakes } from './mistakes.ts'
+
+/** All that a description is made of. The files contain secrets. */
+export interface Self extends Omit<OwnDescription, 'model' | 'mistakes' | 'lines'> {
+  readonly files: KnownFiles
+}
+
+/** The result must only depend on the argument, because reuse.ts keeps it. */
+export function writeSelf(self: Outcome<Self>): string {
+  if (!self.ok) return writeDescription(self)
+  const { files, ...host } = self.value
+  return writeDescription(
+    success({
+      ...host,
+      model: withoutSecrets(files.read.model),
+      mistakes: listMistakes(readFiles(files), host.interfaces, false),
+      lines: makeOutline(files.read.parsed.trees),
+    }),
+  )
+}
