@@ -108,7 +108,8 @@ async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<
 
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshCommand } = await import('../lib/commands/ssh/command.ts')
-  return runSshCommand(words, signal, ownProcess(), registry)
+  const { forwardToDoor } = await import('../lib/commands/ssh/forward.ts')
+  return (await forwardToDoor(words, signal)) ?? runSshCommand(words, signal, ownProcess(), registry)
 }
 
 async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {

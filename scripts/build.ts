@@ -9,6 +9,7 @@ import { registry } from '../plugins/index.ts'
 import {
   bundleAgent,
   bundleCheck,
+  bundleForward,
   bundleKeeper,
   bundleLazyParts,
   bundleProgram,
@@ -17,6 +18,7 @@ import {
   quickScripts,
   root,
 } from './build/bundle.ts'
+import type { Range } from './build/compile-ranges.ts'
 import { findScript } from './build/find-script.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
@@ -55,6 +57,8 @@ interface Options {
 interface Parts {
   /** The program, each check, and the parts that are loaded on demand, by name. */
   readonly scripts: ReadonlyMap<string, string>
+  /** The code caches of the agent contain all functions in these parts of its script. */
+  readonly agentRanges: readonly Range[]
   readonly seaMain: string
 }
 
@@ -123,10 +127,12 @@ async function bundleParts(names: readonly string[]): Promise<Parts> {
     const other: string | undefined = checks.find(each => each !== name)
     scripts.set(name, await bundleCheck(name, other))
   }
-  scripts.set('ssh-command', await bundleAgent())
+  const agent = await bundleAgent()
+  scripts.set('agent', agent.text)
+  scripts.set('ssh-command', await bundleForward())
   scripts.set('keeper', await bundleKeeper())
   for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
-  return { scripts, seaMain: await bundleSeaMain() }
+  return { scripts, agentRanges: agent.ranges, seaMain: await bundleSeaMain() }
 }
 
 /** Describes everything that the result depends on. */
@@ -166,7 +172,7 @@ async function pack(
   writeFileSync(main, parts.seaMain)
   for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
   // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
-  if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, work))
+  if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, parts, work))
   const home = seedPkgHome(node, options.arch)
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
@@ -191,13 +197,18 @@ async function pack(
 }
 
 /** Makes a code cache for each kind of call. Returns the files by the names of their assets. */
-async function makeCaches(names: readonly string[], work: string): Promise<Record<string, string>> {
+async function makeCaches(
+  names: readonly string[],
+  { agentRanges }: Parts,
+  work: string,
+): Promise<Record<string, string>> {
   // The calls mostly wait.
   const turns = new Turns(3)
   const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
     const [name = ''] = key.split(' ', 1)
     const cache = join(work, `cache:${key}`)
-    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, ...calls]
+    const ranges: string = JSON.stringify(name === 'agent' ? agentRanges : [])
+    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, ranges, ...calls]
     // With the lowest priority on a busy machine, a call can take minutes. The checks catch SIGTERM.
     const options = { env: cleanEnv(), timeout: 1_800_000, killSignal: 'SIGKILL' } as const
     await turns.run(() => run(process.execPath, words, options))

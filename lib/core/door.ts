@@ -28,4 +28,6 @@ export interface DoorRequest {
   readonly isNrpe: boolean
   /** The network namespace of the caller. A check is about that one. */
   readonly network?: number | undefined
+  /** The `--allow` of a key for ssh. The reader then only allows the further options that both the key and root allow. */
+  readonly keyAllows?: readonly string[] | undefined
 }

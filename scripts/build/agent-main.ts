@@ -1,15 +1,18 @@
 /**
- * `lvs-checks ssh-command` and the reader behind the door run on each director in each minute. This script has only their code,
+ * The reader behind the door runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
  * so it starts faster than the program.
  */
 import { runSshCommand } from '../../lib/commands/ssh/command.ts'
+import { delegateCommands } from '../../lib/probe/programs/command.ts'
 import { guardSelf } from '../../lib/probe/programs/kill-children.ts'
+import { Starter } from '../../lib/probe/programs/starter.ts'
 import { main, ownProcess } from '../../lib/runtime/main.ts'
 import { registry } from '../../plugins/index.ts'
 
 const [command, ...words] = process.argv.slice(2)
 
 guardSelf()
+delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command') return runSshCommand(words, signal, ownProcess(), registry)
   const { runReader } = await import('../../lib/commands/door/reader.ts')

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
+import type { Range } from './compile-ranges.ts'
+import { unreachedByWarmCalls } from './warm-calls.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
@@ -114,12 +116,28 @@ const loadLate: Plugin = {
   },
 }
 
-export function bundleAgent(): Promise<string> {
-  return bundle({
+/** `ranges` has the places of the files in `unreachedByWarmCalls`. */
+export async function bundleAgent(): Promise<{ readonly text: string; readonly ranges: Range[] }> {
+  const { text, inputs } = await bundleWithInputs({
     plugins: [loadLate],
     ...asFunction,
     entryPoints: [join(root, 'scripts/build/agent-main.ts')],
     external: [...lazyLibraries, ...notForAgent.map(file => `*/${file}`)],
+  })
+  // The helpers of esbuild come before the first file.
+  let end: number = text.lastIndexOf(asFunction.footer.js)
+  const ranges: Range[] = inputs.toReversed().flatMap(([file, bytes]): Range[] => {
+    end -= bytes
+    return unreachedByWarmCalls.some(start => file.startsWith(start)) ? [[end, end + bytes]] : []
+  })
+  return { text, ranges }
+}
+
+export function bundleForward(): Promise<string> {
+  return bundle({
+    ...asFunction,
+    entryPoints: [join(root, 'scripts/build/forward-main.ts')],
+    external: ['agent'],
   })
 }
 
@@ -206,7 +224,21 @@ export function bundleSeaMain(): Promise<string> {
 }
 
 async function bundle(options: BuildOptions): Promise<string> {
-  const text: string = (await build({ ...shared, ...options })).outputFiles?.[0]?.text ?? ''
+  return (await bundleWithInputs(options)).text
+}
+
+/** `inputs` has each file with its bytes in the text, in their order. */
+async function bundleWithInputs(
+  options: BuildOptions,
+): Promise<{ text: string; inputs: [string, number][] }> {
+  const { outputFiles, metafile } = await build({
+    ...shared,
+    ...options,
+    metafile: true,
+    absWorkingDir: root,
+  })
+  const text: string = outputFiles?.[0]?.text ?? ''
   if (!/^[\x00-\x7f]+$/.test(text)) throw new Error('the bundle is empty or has characters other than ASCII')
-  return text
+  const files = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.entries(inputs))
+  return { text, inputs: files.map(([file, { bytesInOutput }]) => [file, bytesInOutput]) }
 }

@@ -30,11 +30,12 @@ function chooseQuick(): string | undefined {
   return words.includes('--relay') ? 'quick-result' : 'quick-look'
 }
 
-/** The agent and the keeper of the door have scripts of their own. */
+/** The forced command of ssh, and the keeper and the reader of the door have scripts of their own. */
 function chooseCommand(): string {
   const start: string = process.argv.slice(2, 4).join(' ')
   if (start === 'door --keep') return 'keeper'
-  return start === 'door --read' || process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
+  if (start === 'door --read') return 'agent'
+  return process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
 }
 
 /** Icinga shows stderr before the first line of a check. Commands keep it, for their advice and their log. */
@@ -62,6 +63,8 @@ function runScript(name: string): unknown {
   const asset = (key: string): Buffer => Buffer.from(getRawAsset(key) as ArrayBuffer)
   // Some options (--tcp, --help) select another path through the check, which has its own cache.
   const paths: string[] = process.argv.map(word => `cache:${name} ${word === '-h' ? '--help' : word}`)
+  if (name === 'agent' && getBuiltinModule('node:fs').existsSync('/proc/net/ip_vs'))
+    paths.push('cache:agent with IPVS')
   const cache: string | undefined = [...paths, `cache:${name}`].find(key => keys.includes(key))
   // V8 silently ignores a cache that does not match the processor or the flags.
   const script = new Script(asset(`script:${name}`).toString('latin1'), {

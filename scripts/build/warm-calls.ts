@@ -12,6 +12,23 @@ const agentCalls: readonly string[] = [
   "--agent -t 5 --call 'check_lvs_realserver --local-service 127.0.0.1:PORT --config CONFIG --config-id lvs1'",
 ]
 
+/** The same for a director without virtual servers. */
+const proxyDirectorCall: string = [
+  "--agent -t 5 --call 'check_lvs_director --config warm-pair.conf --log LOG --firewall'",
+  "--call 'check_keepalived_config --config warm-pair.conf'",
+  "--call 'check_vip_conflict -H 127.0.0.1 -I lo'",
+  "--call 'check_vip_conflict --config warm-pair.conf'",
+  "--with 'check_lvs_director --config warm-pair.conf --no-log'",
+].join(' ')
+
+/** Without --with, an agent also makes a diagnosis. Each director would then read that code in vain. */
+function askBySsh(call: string): string {
+  const files: string[] = ['CONFIG', 'warm-loopback.conf', 'warm-pair.conf'].map(file => `config=${file}`)
+  const allowed: string[] = [...files, 'log=LOG', 'table=TABLE', 'hostname=127.0.0.1']
+  const more: string = "--with 'check_lvs_realserver --vip 127.0.0.2 -p PORT'"
+  return `ssh-command --allow ${allowed.join(' --allow ')} < check_lvs_cluster ${call} ${more}`
+}
+
 const previous: string = '--previous HARD,0,OK,OK,OK,'
 const site: string = '--site SITE --check-nrpe NRPE -t 5'
 
@@ -73,11 +90,29 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': [`status ${site}`],
-  'ssh-command': agentCalls.map(
-    call =>
-      `ssh-command --allow config=CONFIG --allow config=warm-loopback.conf --allow log=LOG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
-  ),
+  agent: [proxyDirectorCall, ...agentCalls.slice(1)].map(askBySsh),
+  'agent with IPVS': agentCalls.map(askBySsh),
 }
+
+/** Each look at a director runs much of these files. No call of the build does, because it has no daemons, no journal and no door. */
+export const unreachedByWarmCalls: readonly string[] = [
+  'lib/balancers/haproxy/',
+  'lib/balancers/nginx/',
+  'lib/balancers/proxy/',
+  'lib/balancers/tree.ts',
+  'lib/checks/lvs-director/daemon/',
+  'lib/checks/lvs-director/roles/',
+  'lib/checks/lvs-realserver/proxy/',
+  'lib/checks/vip-conflict/requests/',
+  'lib/cluster/agent/standing.ts',
+  'lib/commands/door/',
+  'lib/parsers/arp/',
+  'lib/parsers/log/parse-journal.ts',
+  'lib/probe/host/journal.ts',
+  'lib/probe/host/keepalived',
+  'lib/probe/host/log-memory.ts',
+  'lib/probe/host/log-route.ts',
+]
 
 /** A cache for the help of these large scripts would make the .deb too large. Their help uses the usual cache. */
 const withoutHelp: readonly string[] = ['check_lvs_cluster', 'check_lvs_director', 'check_lvs_realserver']
@@ -90,11 +125,7 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
     if (!withoutHelp.includes(name)) caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
-    if (
-      [...names, 'lvs-checks', 'ssh-command', 'quick-look', 'quick-result'].includes(
-        key.split(' ', 1)[0] ?? '',
-      )
-    )
+    if ([...names, 'lvs-checks', 'agent', 'quick-look', 'quick-result'].includes(key.split(' ', 1)[0] ?? ''))
       caches.set(key, calls)
   }
   return caches

@@ -1,8 +1,9 @@
 /**
  * Makes the code cache for some calls of a check. It runs the calls in this process, and saves every function that V8 has compiled.
  *
- *     node scripts/build/warm-up.ts SCRIPT CACHE CALL ...
+ *     node scripts/build/warm-up.ts SCRIPT CACHE RANGES CALL ...
  *
+ * RANGES is JSON: the parts of the script that it also compiles, although no call reaches them.
  * The results of the calls do not matter. The binary compiles code that they do not
  * reach on demand.
  */
@@ -15,11 +16,13 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
 import { quoteWord, splitWords } from '../../lib/core/shell-word.ts'
+import { compileRanges, type Range } from './compile-ranges.ts'
 import { findScript } from './find-script.ts'
 import { warmAgent } from './warm-calls.ts'
 
 const [scriptFile = '', cacheFile = ''] = process.argv.slice(2, 4).map(file => resolve(file))
-const calls: string[] = process.argv.slice(4)
+const ranges: Range[] = JSON.parse(process.argv[4] ?? '')
+const calls: string[] = process.argv.slice(5)
 const load = createRequire(import.meta.url)
 const reallyExit = process.exit.bind(process)
 const server = createServer((request, response) => {
@@ -66,6 +69,7 @@ process.chdir(import.meta.dirname)
 // The cache would remember each function that V8 has turned into machine code, and each start would do that again.
 setFlagsFromString('--no-sparkplug')
 for (const words of calls) await call(words)
+if (ranges.length > 0) await compileRanges(readFileSync(scriptFile, 'latin1'), ranges)
 setFlagsFromString('--sparkplug')
 writeFileSync(cacheFile, script.createCachedData())
 reallyExit(0)

@@ -26,7 +26,7 @@ test('the time limit of one call does not stop the build', async () => {
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const [file, cache] = [join(folder, 'script'), join(folder, 'cache')]
   writeFileSync(file, script)
-  const words = [process.execPath, join(root, 'scripts/build/warm-up.ts'), file, cache, 'quick', 'slow']
+  const words = [process.execPath, join(root, 'scripts/build/warm-up.ts'), file, cache, '[]', 'quick', 'slow']
   expect(await runProgram(words)).toMatchObject({ exitCode: 0, stderr: '' })
   expect(existsSync(cache)).toBe(true)
 })

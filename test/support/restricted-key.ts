@@ -1,5 +1,5 @@
 import { type AgentCall, admitCall } from '../../lib/commands/ssh/allowed.ts'
-import { splitCommand } from '../../lib/commands/ssh/command.ts'
+import { splitCommand } from '../../lib/commands/ssh/forward.ts'
 import { failure } from '../../lib/probe/outcome.ts'
 import { registry } from '../../plugins/index.ts'
 import { probesThatAnswer } from './probes.ts'

@@ -1,6 +1,5 @@
 /** The probes of the reader. It reads files itself, and asks the keeper for all that needs more than that. */
 import { Socket } from 'node:net'
-import { createInterface } from 'node:readline'
 import { findOutputLimit, formatSize, limits } from '../../core/limits.ts'
 import { quote } from '../../core/text.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
@@ -35,10 +34,14 @@ export function makeReaderProbes(own: Probes, decline: (reason: string) => never
       words.every(word => /^\S+$/.test(word)) && findRights(words.join(' ')) !== undefined
     return isFixed ? runFixed(words, ask, deadline) : own.command(program, argv, deadline)
   }
+  // Only root can give such a file away, and several checks read the same one.
+  const ofRoot = new Set<string>()
   const demandRoot = (path: string): void => {
+    if (ofRoot.has(path)) return
     const about = describeFile(path)
     const [changeable] = about.ok ? about.value.changeable : decline(`the owner of ${path} is unknown`)
     if (changeable !== undefined) decline(`another user than root may change ${changeable.path}`)
+    ofRoot.add(path)
   }
   return {
     ...own,
@@ -83,9 +86,13 @@ function listDeciding({ sources: { main, includes } }: ConfigFiles, owner: Owner
 function connectToKeeper(onEnd: () => void): Ask {
   const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
   const waiting = new Map<string, (reply: Reply) => void>()
-  createInterface(channel).on('line', line => {
-    const reply: Reply = JSON.parse(line)
-    waiting.get(reply.id)?.(reply)
+  // To load node:readline would cost more than all orders.
+  let rest: string = ''
+  channel.setEncoding('utf8').on('data', (part: string) => {
+    const lines: string[] = part.split('\n')
+    lines[0] = rest + lines[0]
+    rest = lines.pop() ?? ''
+    for (const reply of lines.map((line): Reply => JSON.parse(line))) waiting.get(reply.id)?.(reply)
   })
   let orders: number = 0
   return async (order, signal) => {

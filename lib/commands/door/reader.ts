@@ -6,7 +6,7 @@ import { exitCodes } from '../../core/state.ts'
 import { guardClosedFiles } from '../../probe/files/closed-files.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
-import { identifyNetwork } from '../../runtime/door.ts'
+import { identifyNetwork } from '../../runtime/ask-door.ts'
 import { type Result, run, type Surroundings } from '../../runtime/run.ts'
 import { admitCall, type Loaders } from '../ssh/allowed.ts'
 import { makeReaderProbes } from './probes.ts'
@@ -25,11 +25,12 @@ export async function runReader(
   const decline = (reason: string): never => (surroundings.exit ?? (() => process.exit(3)))(refuse(reason))
   const probes: Probes = makeReaderProbes(surroundings.probes, decline)
   try {
-    const { words, colour, isNrpe, network } = readRequest()
+    const { words, colour, isNrpe, network, keyAllows } = readRequest()
     if (network !== undefined && network !== identifyNetwork())
       return refuse('its caller is in another network namespace')
-    const allowed: string[] = readAllowed(user)
-    if (allowed.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
+    const byRoot: string[] = readAllowed(user)
+    if (byRoot.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
+    const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await admitCall(words, allowed, 'the door', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
     return await run(check, argv, signal, { ...surroundings, probes, colour })
@@ -60,13 +61,17 @@ function readRequest(): DoorRequest {
 /** @throws RangeError if it is invalid */
 export function parseRequest(text: string): DoorRequest {
   try {
-    const { words, colour, isNrpe, network } = JSON.parse(text)
-    if (Array.isArray(words) && words.every(word => typeof word === 'string'))
-      return { words, colour: colour === true, isNrpe: isNrpe === true, network }
+    const { words, colour, isNrpe, network, keyAllows } = JSON.parse(text)
+    if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
+      return { words, colour: colour === true, isNrpe: isNrpe === true, network, keyAllows }
   } catch {
     // The message would quote the request.
   }
   throw new RangeError('the request is invalid, or longer than the limit of 1 MB')
+}
+
+function isWords(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every(word => typeof word === 'string')
 }
 
 function refuse(text: string): Result {

@@ -84,7 +84,7 @@ interface Trace {
 }
 
 function traceOnHost(absolute: string): Trace {
-  const direct = join(realpathSync(dirname(absolute)), basename(absolute))
+  const direct = join(realpathSync.native(dirname(absolute)), basename(absolute))
   const places = [...placesOn(absolute)]
   return { direct, target: places.at(-1) ?? direct, places: new Map(places.map(place => [place, place])) }
 }

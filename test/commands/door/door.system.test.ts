@@ -103,6 +103,21 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       )
     })
 
+    test('a look needs the permission of both the key and the door for a further option', async () => {
+      const option = 'log=/var/log/vrrp.log'
+      const settings = '/etc/lvs-checks-door/lvs-checks'
+      const look = `check_lvs_cluster --agent -t 60 --call "check_lvs_director --${option}" --call check_keepalived_config`
+      const logIn = (allow: string) =>
+        agent(`env SSH_ORIGINAL_COMMAND='${look}' lvs-checks ssh-command ${allow}`)
+      const onlyKey: string = await logIn(`--allow ${option}`)
+      await d1.shell(`echo ${option} >>${settings}`)
+      const [onlyDoor, both] = [await logIn(''), await logIn(`--allow ${option}`)]
+      await d1.shell(`sed -i '$d' ${settings}`)
+      expect(onlyDoor).toMatch(/^LVS SSH UNKNOWN - this key does not allow the option/)
+      expect(onlyKey).toMatch(/^\{.*permission denied/)
+      expect(both).toMatch(/^\{(?!.*permission denied)/)
+    })
+
     test('another user cannot connect, and is told what it does not see', async () => {
       expect(await knock(d1, 'nobody', ['check_lvs_director'])).toContain('Permission denied')
       expect(await runAs(d1, 'nobody', 'check_keepalived_config')).toMatch(/UNKNOWN - .*permission denied/)

@@ -137,9 +137,13 @@ describe('the orders of a reader', () => {
   })
 })
 
-test.each(['', 'null', '{"words":"a"}', '{"words":[1]}', '{"words":["secret"'])(
-  'the request %j is invalid',
-  text => {
-    expect(() => parseRequest(text)).toThrow(/^the request is invalid[^"]*$/)
-  },
-)
+test.each([
+  '',
+  'null',
+  '{"words":"a"}',
+  '{"words":[1]}',
+  '{"words":[],"keyAllows":"a"}',
+  '{"words":["secret"',
+])('the request %j is invalid', text => {
+  expect(() => parseRequest(text)).toThrow(/^the request is invalid[^"]*$/)
+})

@@ -28,7 +28,7 @@ test('the key allows each usual call of the monitoring host, unchanged', async (
 })
 
 test('the key allows the calls that fill its code cache, because a refused one compiles no check', async () => {
-  const calls: readonly string[] = warmCalls['ssh-command'] ?? []
+  const calls: readonly string[] = [...(warmCalls.agent ?? []), ...(warmCalls['agent with IPVS'] ?? [])]
   expect(calls).not.toEqual([])
   for (const [own = '', asked = ''] of calls.map(call => call.split(' < ')))
     await askKey(asked, ...own.split(' --allow ').slice(1))
