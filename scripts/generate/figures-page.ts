@@ -110,12 +110,13 @@ ${table.join('\n')}
 
 Command: \`npm run bench -- --footprint --write\`. ${measured}
 
-- Each setup has a monitoring host with Nagios, and two directors with keepalived and HAProxy on three ports. Ours follow [the guide](../guide.md), with ssh.
+- Each setup has a monitoring host, and two directors with keepalived and HAProxy on three ports. The hosts have Debian 12 and Nagios. Only Icinga 2.14 runs on Debian 13.
+- "This version" is the default setup: the restricted key for ssh, [the door](../security.md#the-door), and \`serve\`. Release 0.11.0 has the same key, and sudo instead of the door.
 - The plugins in C are check_ping for each host, check_http or check_tcp for each port, and one check_procs by ssh. Each runs once a minute.
-- CPU time is that of the whole host, with Nagios, sshd, sudo, systemd and the journal.
+- CPU time is that of the whole host, with the monitoring system, sshd, sudo, systemd and the journal.
 - The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.
 
-Most of the cost on the monitoring host is the start of Node.js, and [\`lvs-checks serve\`](../serve.md) avoids it.
+Without [\`lvs-checks serve\`](../serve.md), most of the cost on the monitoring host is the start of Node.js.
 [scripts/bench/results.md](../../scripts/bench/results.md) has figures for single checks.`
 }
 
