@@ -14,7 +14,7 @@ let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
 /** `lvs-checks serve` collects after its old objects have grown by so many bytes. V8 would wait much longer. */
-const slowGrowth = { main: 16_000_000, thread: 4_000_000 }
+const slowGrowth = { main: 16_000_000, thread: 8_000_000 }
 
 /** Replaces countGarbage() in `lvs-checks serve`. That process is often above the tight size, so it would collect too often. */
 export function collectByGrowth(): void {

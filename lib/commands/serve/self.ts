@@ -8,10 +8,18 @@ import type { StartThread } from './runner/threads.ts'
 /** The words that run this program: the executable, or Node with the source. */
 export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
 
-/** The executable has no file for a thread. Its code and some libraries are assets: see scripts/build/sea-main.ts. */
+/**
+ * The executable has no file for a thread. Its code and some libraries are assets: see scripts/build/sea-main.ts.
+ * Threads mostly look at clusters, so the code cache of `lvs-checks status` fits them.
+ */
 const runBundle = `const { getAssetKeys, getRawAsset } = require('node:sea')
 const [keys, loaded] = [getAssetKeys(), new Map()]
-const run = key => require('node:vm').runInThisContext(Buffer.from(getRawAsset(key)).toString('latin1'), 'lvs-checks.js')(load)
+const asset = key => Buffer.from(getRawAsset(key))
+const cache = 'cache:lvs-checks status'
+const run = key => new (require('node:vm').Script)(asset(key).toString('latin1'), {
+  filename: 'lvs-checks.js',
+  cachedData: key === 'script:lvs-checks' && keys.includes(cache) ? asset(cache) : undefined,
+}).runInThisContext()(load)
 const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed('script:' + name, run) : require(name)
 load('lvs-checks')`
 
