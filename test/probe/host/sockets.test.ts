@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Socket } from '../../../lib/parsers/host/socket.ts'
-import { countConnections, readNetstat, readSockets } from '../../../lib/probe/host/sockets.ts'
+import { readNetstat } from '../../../lib/probe/host/netstat.ts'
+import { countConnections, readSockets } from '../../../lib/probe/host/sockets.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { CommandResult } from '../../../lib/probe/programs/command.ts'
 import { within } from '../../support/deadline.ts'
