@@ -29,9 +29,9 @@ function findBlock(text: string, title: number | string, word: string): string {
   return `set -o pipefail\n${blocks[0]?.replace('you@example.com', 'reader@localhost')}`
 }
 
-/** A block of the guide. Without a terminal, ssh would read the next lines. */
+/** A block of the guide, for root without a terminal. */
 export const step = (title: number | string, word: string): string =>
-  findBlock(page, title, word).replaceAll('ssh -t ', 'ssh -n ')
+  findBlock(page, title, word).replace(/ssh -t (\S+) sudo/g, 'ssh -n $1')
 
 /** A block of docs/setup.md. */
 export const byHand = (title: number | string, word: string): string =>
