@@ -132,7 +132,7 @@ function findCommands(text: string): string[] {
   ].join('|')
   // A plain word is the value of an option only if the command visibly ends or continues after it.
   const option = String.raw`--?[a-zA-Z46][\w-]*(?: [a-z]+(?=\x60|$| -))?`
-  const operand = String.raw`(?=[A-Z/]|[a-z]*(?:[\d=_]|\.\w|:/))[\w./:=,%@-]*[\w/:%]`
+  const operand = String.raw`(?=[A-Z/]|[a-z]*(?:[\d=_@]|\.\w|:/))[\w./:=,%@-]*[\w/:%]`
   const command = new RegExp(String.raw`(?<![\w/-])(?:${start})\b(?: (?:${option}|${operand}))*`, 'gm')
   const found = [...text.matchAll(command)]
     .map(({ 0: words, index }) => {

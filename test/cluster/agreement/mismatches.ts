@@ -248,7 +248,8 @@ function compareFailures(views: Views): string[] {
   const weaknesses = select(views, 'lvs_cluster_weakness_info').map(({ labels }) => labels.rule)
   const { reserve } = board.verdicts
   return [
-    ...states.flatMap(state =>
+    // After a look that has used all its time, the page makes no prediction.
+    ...(cluster.isLate ? [] : states).flatMap(state =>
       same(`the failures that are ${state}`, {
         'what-if': played.filter(each => stateOf(each) === state).length,
         page: board.forecasts.reduce((sum, each) => sum + (each.state === state ? each.failures : 0), 0),

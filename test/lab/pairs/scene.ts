@@ -74,7 +74,7 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
     const isCompared: boolean = scene.cause !== undefined && loginOf(scene.design) === setupUser
     const [{ exitCode, stdout, stderr, look }, ofRoot] = await Promise.all([
       asked,
-      isCompared ? pair.runStatus([...argv, '--ssh-option', 'User=root']) : undefined,
+      isCompared ? askAsRoot(pair, argv, asked) : undefined,
       scene.meanwhile?.(pair),
     ])
     const { score, falseStatements } = scoreOutput(scene, exitCode, stdout)
@@ -93,6 +93,13 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
   } catch (error) {
     return { scene, score: 'not played', falseStatements: [], output: `${error}\n` }
   }
+}
+
+/** If a fault only hits some requests, any two runs may differ. So root asks again after another answer. */
+async function askAsRoot(pair: Pair, argv: readonly string[], restricted: Promise<Run>): Promise<Run> {
+  const ask = (): Promise<Run> => pair.runStatus([...argv, '--ssh-option', 'User=root'])
+  const first: Run = await ask()
+  return nameCause(first) === nameCause(await restricted) ? first : await ask()
 }
 
 /** The state, and for the first fault its rule and the hosts of its advice. */

@@ -32,8 +32,8 @@ function cannotTest(host: string, id: ReasonId, because: string, ...actions: rea
 export function checkFiles(cluster: Cluster, after: Situation): Hop {
   const describe = (names: string): string => `the next holder of ${names} is unknown`
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
-    if (!keepalived.or(false)) continue
-    if (silence !== undefined) {
+    if (!keepalived.or(true)) continue
+    if (silence !== undefined && keepalived.or(false)) {
       const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
       const update = fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${name}`)
       const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
