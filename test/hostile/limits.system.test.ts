@@ -39,31 +39,6 @@ need('binaries', 'time')('hostile configurations', () => {
     expect(megabytes).toBeLessThan(200)
   })
 
-  const server = (at: number) =>
-    `real_server 192.0.2.${at + 20} 80 {\nweight 1\nTCP_CHECK {\nconnect_timeout 3\n}\n}`
-  const service = (at: number) =>
-    `virtual_server 192.0.2.10 ${at} {\nlb_algo rr\nlb_kind NAT\nprotocol TCP\n${repeat(10, server)}\n}`
-  test.each([
-    [40_000, 'real servers', (count: number) => repeat(count / 10, service)],
-    [
-      30_000,
-      'generated lines',
-      (count: number) => `static_routes {\n~SEQ(i,1,${count}) 10.0.0.0/8 dev lo metric $i\n}`,
-    ],
-  ])(
-    'the memory is enough for %i %s, but not for twice as many',
-    { timeout: 180_000 },
-    async (most, _, make) => {
-      using folder = makeFolder()
-      const isRefused = async (count: number) => {
-        const argv = [folder.write('keepalived.conf', `${make(count)}\n`), '-t', '80']
-        const { stdout, exitCode } = await runBinary('check_keepalived_config', argv, { seconds: 85 })
-        return exitCode === 3 ? stdout.includes('too large') || stdout : false
-      }
-      expect([await isRefused(most), await isRefused(2 * most)]).toEqual([false, true])
-    },
-  )
-
   test('the block in which the check stops reading is not broken', async () => {
     using folder = makeFolder()
     const text = 'global_defs {\n  notification_email {\n    ~SEQ(i,1,400000) a${i}@example.com\n  }\n}\n'

@@ -35,6 +35,14 @@ need(
     expect(await mustType(root, listOurs)).toBe(before)
   }, 600_000)
 
+  test('after the installation of the .deb, every printed command works', async () => {
+    await using root = await makeBareHost()
+    await makePackages(join(root.folder, 'root'), ...options, 'deb')
+    await root.install('libatomic1')
+    await mustType(root, 'dpkg --force-depends --install ~/*.deb')
+    await expectPrintedCommandsWork(root)
+  }, 600_000)
+
   test('after the installation of the .rpm, every printed command works', async () => {
     await using root = await makeBareHost()
     const [rpm = ''] = await makePackages(join(root.folder, 'root'), ...options, 'rpm')

@@ -9,7 +9,7 @@ import { makeHostPackage } from '../support/host-package.ts'
 import { need } from '../support/need.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
-import { expectPrintedCommandsWork, expectStatus } from './printed.ts'
+import { expectStatus } from './printed.ts'
 
 const run = promisify(execFile)
 const config = 'etc/nagios-plugins/config/lvs.cfg'
@@ -68,10 +68,7 @@ need(
     await expectWorks(`/usr/lib/nagios/plugins/${check}`, check, root.enter)
   })
 
-  test('lvs-checks status and every printed command work', async () => {
-    await expectStatus(root)
-    await expectPrintedCommandsWork(root)
-  }, 300_000)
+  test('lvs-checks status works', () => expectStatus(root))
 
   test('an upgrade keeps a changed configuration', () => {
     expect(readFileSync(join(root.folder, config), 'utf8')).toBe(`# Older.\n${change}`)

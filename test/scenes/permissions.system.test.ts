@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { runBinary } from '../support/binary.ts'
 import type { Host } from '../support/hosts/host.ts'
 import { makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
-import { findMissing } from '../support/permissions.ts'
+import { copyEtc, findMissing } from '../support/permissions.ts'
 import { allOptions, expectProblem, expectVerdict, sceneNeeds, see } from '../support/scene.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { startPair } from '../support/vrrp.ts'
@@ -44,6 +45,7 @@ need(
   test.concurrent('keepalived.conf and the log cannot be read: the hints grant access, and the rest is checked', async () => {
     await using lan = await makeLan()
     const { d1 } = lan
+    await copyEtc(d1)
     const pair = await startPair(lan)
     await d1.shell('chmod 640 /etc/keepalived/keepalived.conf /var/log/messages')
     const closed = await see('all-closed', d1, 'check_lvs_director', [], {
@@ -55,12 +57,12 @@ need(
     expect(closed.rules).toEqual(['config-unreadable', 'log-unreadable'])
     expectProblem(closed, 'log-unreadable', '/var/log/messages')
 
-    await follow(d1, commandsIn(closed, setfacl))
     await d1.run(['sh'], { stdin: (await findMissing(d1, '--user', 'nobody')).stdout })
     await see('granted', d1, 'check_lvs_director', [], { state: 'OK', names: ['VI_1', 'VI_2', 'MASTER'] })
 
-    // The folder is closed too: one hint for each.
-    await d1.shell('setfacl -b /etc/keepalived/keepalived.conf; chmod 700 /etc/keepalived')
+    // An admin who refuses the door gets one hint for the folder, and one for the file.
+    await runBinary('lvs-checks', ['door', '--close', '--user', 'nobody'], { inside: d1.enter })
+    await d1.shell('chmod 644 /var/log/messages; chmod 700 /etc/keepalived')
     for (const step of ['folder', 'file']) {
       const next = await ask(d1, 'check_lvs_director')
       expectVerdict(next, {

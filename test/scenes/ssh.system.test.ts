@@ -310,16 +310,28 @@ need(
     expect(await lan.r1.shell('cat ~lvs-checks/.ssh/authorized_keys')).toMatch(/^restrict,command=.*\n$/)
   })
 
+  const again = ['ssh-setup', '--site', shop, '--run'] as const
+  // ssh-setup only writes a file that is outdated.
   test.each([
-    { host: 'm', folder: '/etc/lvs-checks', words: ['init', hosts.d1[4], '--ssh', '-o', shop, '--replace'] },
-    { host: 'm', folder: '/var/lib/lvs-checks-ssh', words: ['ssh-setup', '--site', shop, '--run'] },
-    { host: 'r1', folder: '~lvs-checks/.ssh', words: ['ssh-setup', '--site', shop, '--run'] },
+    {
+      host: 'm',
+      folder: '/etc/lvs-checks',
+      outdate: ':',
+      words: ['init', hosts.d1[4], '--ssh', '-o', shop, '--replace'],
+    },
+    { host: 'm', folder: '/var/lib/lvs-checks-ssh', outdate: 'sed -i 1d *hosts*', words: again },
+    {
+      host: 'r1',
+      folder: '~lvs-checks/.ssh',
+      outdate: 'sed -i s/^restrict,// authorized_keys',
+      words: again,
+    },
   ] as const)(
     '$words.0 fails and keeps the old files if $folder is full',
-    async ({ host, folder, words }) => {
+    async ({ host, folder, outdate, words }) => {
       const listFiles = () => lan[host].shell(`cd ${folder}; sha256sum *`)
       await lan[host].shell(`cp -a ${folder} /run/kept; mount -t tmpfs -o size=256k none ${folder}
-      cp -aT /run/kept ${folder}; rm -r /run/kept; ! cat /dev/zero >${folder}/.fill`)
+      cp -aT /run/kept ${folder}; rm -r /run/kept; cd ${folder}; ${outdate}; ! cat /dev/zero >.fill`)
       try {
         const before: string = await listFiles()
         const { exitCode, stdout, stderr } = await onMonitor(['lvs-checks', ...words])

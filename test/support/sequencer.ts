@@ -6,7 +6,6 @@ const longest: readonly string[] = [
   ...[
     'night/night',
     'docs/guide',
-    'commands/serve/real-icinga',
     // The night and the setup keep the processors busy, so the files beside them mostly wait.
     'daemons/pager',
     'e2e/build',
@@ -21,14 +20,11 @@ const longest: readonly string[] = [
     'scenes/failed-script',
     'scenes/what-if',
     'hostile/sudo',
-    'daemons/harness',
-    'daemons/cluster',
     // These compute more.
     'scenes/ssh',
     'commands/door/door',
     'scenes/harmless',
     'packages/deb',
-    'peers/peers',
     'lab/pairs/pairs',
     'commands/serve/nagios',
     'hostile/limits',
@@ -36,7 +32,6 @@ const longest: readonly string[] = [
     // Otherwise these files would come last, and the processors would be idle at the end.
     'oracle/oracle',
     'cluster/agreement',
-    'contract/pairs/pairs',
     'checks/keepalived-config/secrets',
     'releases/upgrade',
     'releases/corpus',

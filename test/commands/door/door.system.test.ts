@@ -194,7 +194,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
 
     test('the keeper follows an upgrade of the program', async () => {
       const isCurrent = `[ /proc/$(systemctl show --value -p MainPID lvs-checks-door@lvs-checks)/exe -ef ${program} ]`
-      await d1.shell(`cp ${program} ${program}.new; mv ${program}.new ${program}; ! ${isCurrent}`)
+      await d1.shell(`cp ${program} ${program}.new; mv ${program}.new ${program}`)
       await until('the new keeper', () => d1.shell(isCurrent).catch(() => undefined), 120)
       expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     })

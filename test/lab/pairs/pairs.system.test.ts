@@ -24,8 +24,11 @@ const played: readonly string[] = [
 /** The first line does not name these faults. They must still alarm, without a false statement. */
 const notNamed: readonly string[] = []
 
-/** Only a failover can show that these standbys serve. */
-const untestable: readonly string[] = ['started-by-notify']
+/** No request reaches these standbys, not even from root. For one of them, only a failover can show that it serves. */
+const untestable: Readonly<Record<string, readonly string[]>> = {
+  'started-by-notify': ['the standby d2 was not tested', 'failover-tested: ['],
+  'nonlocal-bind': ['the standby d2 was not tested'],
+}
 
 /** These scenes also follow their printed fix, which must survive a reload and a reboot. */
 const followed: readonly string[] = ['nopreempt-ignores-weight', 'default-zone-blocks-adverts']
@@ -41,7 +44,7 @@ need(...pairNeeds)('status in a pair with a proxy', async () => {
     const named = notNamed.includes(scene.name) ? ['noticed', 'named later'] : ['named']
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])
-    const gaps = untestable.includes(scene.name) ? [expect.stringContaining('failover-tested: [')] : []
-    if (scene.cause === undefined) expect(output.match(/.*not (?:checked|tested\n).*/g) ?? []).toEqual(gaps)
+    const gaps = (untestable[scene.name] ?? []).map(each => expect.stringContaining(each))
+    if (scene.cause === undefined) expect(output.match(/.*not (?:checked.*|tested$)/gm) ?? []).toEqual(gaps)
   })
 })

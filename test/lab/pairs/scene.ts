@@ -19,6 +19,8 @@ export interface Scene {
   play(pair: Pair): Promise<unknown>
   /** Runs at the same time as `status`. */
   meanwhile?(pair: Pair): Promise<unknown>
+  /** The fault only hits some requests, so any two runs may differ in their state. */
+  readonly hitsByChance?: true
   /** More options for `status`. */
   readonly argv?: readonly string[]
   /**
@@ -74,11 +76,14 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
     const isCompared: boolean = scene.cause !== undefined && loginOf(scene.design) === setupUser
     const [{ exitCode, stdout, stderr, look }, ofRoot] = await Promise.all([
       asked,
-      isCompared ? askAsRoot(pair, argv, asked) : undefined,
+      isCompared ? pair.runStatus([...argv, '--ssh-option', 'User=root']) : undefined,
       scene.meanwhile?.(pair),
     ])
     const { score, falseStatements } = scoreOutput(scene, exitCode, stdout)
-    const isSame: boolean = ofRoot === undefined || nameCause(ofRoot) === nameCause({ exitCode, stdout })
+    const isSame: boolean =
+      ofRoot === undefined ||
+      (nameCause(ofRoot.stdout) === nameCause(stdout) &&
+        (ofRoot.exitCode === exitCode || scene.hitsByChance === true))
     const differences: string[] = isSame ? [] : [`root gets another answer: ${ofRoot?.stdout}`]
     const fail = (error: unknown): Followed => ({ outcome: 'failed', note: `${error}` })
     const followed = look && scene.cause && (await followInPair(pair, scene, look).catch(fail))
@@ -95,19 +100,12 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
   }
 }
 
-/** If a fault only hits some requests, any two runs may differ. So root asks again after another answer. */
-async function askAsRoot(pair: Pair, argv: readonly string[], restricted: Promise<Run>): Promise<Run> {
-  const ask = (): Promise<Run> => pair.runStatus([...argv, '--ssh-option', 'User=root'])
-  const first: Run = await ask()
-  return nameCause(first) === nameCause(await restricted) ? first : await ask()
-}
-
-/** The state, and for the first fault its rule and the hosts of its advice. */
-function nameCause({ exitCode, stdout }: Pick<Run, 'exitCode' | 'stdout'>): string {
+/** The rule of the first fault, and the hosts of its advice. */
+function nameCause(stdout: string): string {
   const [hosts, rule] = [/^(?:fix it|look next)( on [^:]+)?:/m, /lvs-checks explain (.+)/].map(
     each => each.exec(stdout)?.[1],
   )
-  return `${exitCode} ${rule} ${hosts}`
+  return `${rule} ${hosts}`
 }
 
 export function scoreOutput(

@@ -30,7 +30,7 @@ const scenes: Readonly<Record<string, readonly [Look, ...alerts: string[]]>> = {
   planned: [planned],
   database: [openLook(readRecording('dr-primary-only').healthy?.looks.nrpe ?? '')],
   outage: [recorded('no-master'), 'LvsClientsNotServed'],
-  expired: [recorded('certificate-expired'), 'LvsClientsNotServed'],
+  expired: [recorded('certificate-expired'), 'LvsCertificateExpires', 'LvsClientsNotServed'],
   expiring: [
     ignoreExpiring(withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 }, { ...healthy, ended: Date.now() })),
     'LvsCertificateExpires',

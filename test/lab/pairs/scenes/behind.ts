@@ -171,6 +171,7 @@ export const scenes: readonly Scene[] = [
   {
     name: 'upstream-hangs-for-a-minute',
     title: 'the web server on app2 hangs, so every other client of nginx waits for a minute',
+    hitsByChance: true,
     design: withNginx(),
     async play(pair) {
       await pair.hosts.r1.shell('systemctl kill --signal=STOP web-app2')
