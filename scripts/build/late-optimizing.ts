@@ -6,5 +6,5 @@ export const optimizing = {
   usual:
     '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization',
   late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization',
-  scripts: ['check_lvs_cluster', 'agent'],
+  scripts: ['check_lvs_cluster', 'agent', 'keeper'],
 } as const

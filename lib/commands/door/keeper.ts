@@ -42,7 +42,8 @@ export function keepDoor(user: string): void {
     setInterval(() => {
       if (readers > 0) return
       if (!existsSync(socket)) process.exit(0)
-      if ((inspectProgram(program) ?? inode) !== inode)
+      const isReplaced: boolean = statSync(program, { throwIfNoEntry: false })?.ino !== inode
+      if (isReplaced && inspectProgram(program) !== undefined)
         process.execve?.(program, [program, ...process.argv.slice(2)], {})
     }, upgradeMs)
   })

@@ -104,5 +104,5 @@ export function reportToSystemd(describe: () => string): void {
   report()
   // Before version 246, systemd loses the message of a program that has already ended.
   setTimeout(report, 1_000)
-  setInterval(report, Number(WATCHDOG_USEC ?? 60e6) / 1000 / 6)
+  setInterval(report, Number(WATCHDOG_USEC ?? 60e6) / 1000 / 3)
 }

@@ -84,6 +84,9 @@ interface Trace {
 }
 
 function traceOnHost(absolute: string): Trace {
+  // A look compares these files of the kernel for each process. Nobody can change the way to them.
+  if (/^\/proc\/\w+\/(?:net\/dev|ns\/net)$/.test(absolute))
+    return { direct: absolute, target: absolute, places: new Map() }
   const direct = join(realpathSync.native(dirname(absolute)), basename(absolute))
   const places = [...placesOn(absolute)]
   return { direct, target: places.at(-1) ?? direct, places: new Map(places.map(place => [place, place])) }

@@ -30,7 +30,7 @@ const interrupted: JobResult = {
 export class Link {
   /** Jobs that came after `close`. */
   crossed = 0
-  readonly #closed: Promise<void>
+  readonly closed: Promise<void>
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
@@ -44,7 +44,7 @@ export class Link {
     this.#socket = socket
     this.#journal = journal
     this.#runJob = runJob
-    this.#closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.interrupt())
+    this.closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.interrupt())
     socket.on('error', () => undefined).setEncoding('utf8')
     socket.on('data', (text: string) => this.#receive(text)).resume()
     for (const job of [...journal.open.values()].map(parseJob)) if (job !== undefined) this.#start(job)
@@ -69,7 +69,7 @@ export class Link {
   async close(): Promise<void> {
     this.#send()
     this.#socket.end()
-    await Promise.race([this.#closed, sleep(1_000)])
+    await Promise.race([this.closed, sleep(1_000)])
     this.#socket.destroy()
   }
 

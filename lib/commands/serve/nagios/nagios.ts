@@ -41,7 +41,7 @@ const reasons: Readonly<Record<string, string>> = {
 export function serveNagios(given: string | undefined, folder: string, runner: Runner, log: Log): Front {
   const jobs = new Jobs(runner, log)
   const stopping = new AbortController()
-  const rest = (ms: number) => sleep(ms, 0, { signal: stopping.signal }).catch(() => undefined)
+  const rest = (ms: number, signal = stopping.signal) => sleep(ms, 0, { signal }).catch(() => undefined)
   let path: string | undefined
   let problem: string | undefined = 'not connected yet'
 
@@ -68,8 +68,11 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
       problem = undefined
       log.event(`working for Nagios at ${querySocket}`)
       void endForgottenPause(querySocket, log)
+      const lost = new AbortController()
+      for (const link of links) void link.closed.then(() => lost.abort())
+      const over: AbortSignal = AbortSignal.any([signal, lost.signal])
       // A child of Naemon may keep our connections open after a reload, but the socket is a new file then.
-      while (links.every(link => link.isOpen) && file.areUnchanged() && !signal.aborted) await rest(500)
+      while (file.areUnchanged() && !over.aborted) await rest(5_000, over)
       problem = hasClosed
     } finally {
       await leaveNagios(links, querySocket, log)

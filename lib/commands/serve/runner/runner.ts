@@ -20,6 +20,7 @@ import {
 import type { Log } from '../log.ts'
 import { Recent } from '../recent.ts'
 import { type Order, withVariables } from './order.ts'
+import { Standstill } from './standstill.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
@@ -75,10 +76,8 @@ export class Runner {
 
   /** If this process has stood still, a check may blame the service for the lost time. So it runs once more. */
   async #runFairly(call: Call, order: Order): Promise<Result> {
-    const began = this.#standstill.now()
-    const result = await this.#runInTurn(call, order)
-    if (result.exitCode === 0 || order.signal.aborted || !this.#standstill.hasHappenedSince(began))
-      return result
+    const [result, hasStoodStill] = await this.#standstill.watch(() => this.#runInTurn(call, order))
+    if (result.exitCode === 0 || order.signal.aborted || !hasStoodStill) return result
     this.#log.seldom('this process has stood still for seconds: checks that failed meanwhile run again')
     return this.#runInTurn(call, order)
   }
@@ -167,38 +166,4 @@ function explainEnd(error: unknown, { values }: Call): string | undefined {
   return codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY'
     ? `needed more than ${threadMegabytes} MB of memory`
     : undefined
-}
-
-/** Milliseconds between two signs of life. */
-const beatMs = 1_000
-/** A busy process has shorter pauses. */
-const leastMs = 3_000
-
-/** Notices when the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
-class Standstill {
-  #lastBeat = performance.now()
-  #lastEnd = Number.NEGATIVE_INFINITY
-
-  constructor() {
-    setInterval(() => this.#beat(), beatMs).unref()
-  }
-
-  /** @param time of performance.now() */
-  hasHappenedSince(time: number): boolean {
-    // After a standstill, the timers of the checks may fire before ours.
-    this.#beat()
-    return this.#lastEnd > time
-  }
-
-  /** A standstill that has just ended does not count for work that begins now. */
-  now(): number {
-    this.#beat()
-    return this.#lastBeat
-  }
-
-  #beat(): void {
-    const now = performance.now()
-    if (now - this.#lastBeat > leastMs) this.#lastEnd = now
-    this.#lastBeat = now
-  }
 }
