@@ -21,7 +21,7 @@ import {
   recentMs,
 } from './proxy.ts'
 import { findRivals } from './rivals.ts'
-import { type FoundProxy, findProxies } from './running.ts'
+import type { FoundProxy } from './running.ts'
 
 /** A TCP service of this director. */
 export interface OwnPort {
@@ -37,12 +37,21 @@ const mostUnits: number = 5
 /** The names of one website, and the skipped pools. */
 const mostOfWebsite: number = 20
 
+/** The processes of the proxies, if these serve all ports. */
+export function listProxyProcesses(
+  ports: readonly OwnPort[],
+  proxies: readonly FoundProxy[],
+): number[] | undefined {
+  if (ports.length === 0 || ports.some(port => findOwner(port, proxies) === undefined)) return undefined
+  return proxies.flatMap(({ family, others }) => [family, ...others]).flatMap(({ members }) => members)
+}
+
 export async function gatherPrograms(
   ports: readonly OwnPort[],
+  proxies: readonly FoundProxy[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ProgramFacts[]> {
-  const proxies: FoundProxy[] = await findProxies(probes, deadline)
   const owned = Map.groupBy(ports, port => findOwner(port, proxies))
   const found = [...owned].map(async ([proxy, own]) => {
     if (proxy?.config.ok)

@@ -1,4 +1,5 @@
-import { gatherPrograms } from '../../../balancers/proxy/programs.ts'
+import { gatherPrograms, listProxyProcesses } from '../../../balancers/proxy/programs.ts'
+import { findProxies } from '../../../balancers/proxy/running.ts'
 import { familyOf } from '../../../core/address.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
@@ -56,11 +57,13 @@ export async function gatherOnDirector(
     const isScripted: boolean = model === undefined || runsScriptAsMaster(vip, model)
     return protocol === 'TCP' && !isElsewhere ? { key, vip, port, isScripted } : []
   })
+  const proxies = findProxies(probes, deadline)
+  const suspects = proxies.then(found => listProxyProcesses(ports, found))
   const [sockets, path, filter, programs] = await Promise.all([
     asked,
-    gatherPath(request, probes, deadline),
+    gatherPath({ ...request, suspects }, probes, deadline),
     selectPacketFilter(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
-    gatherPrograms(ports, probes, deadline),
+    proxies.then(found => gatherPrograms(ports, found, probes, deadline)),
   ])
   return {
     from: 'the options',

@@ -1,13 +1,10 @@
 import { familyOf, parseAddress } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
-import { formats } from '../../../../parsers/host/formats.ts'
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
 import { isPermanent } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
-import { listListeners, processLimit } from '../../../../probe/host/listeners.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { readKernelFile } from '../../../../probe/host/sources.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -16,9 +13,10 @@ import { smallestIpv6Mtu } from '../../../kernel/facts.ts'
 import { findSlowLinks, readConntrack, readDisableIpv6, readSetting } from '../../../kernel/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
-import type { Beyond, Ipv6Facts, OpenFiles, PathFacts } from '../facts.ts'
+import type { Beyond, Ipv6Facts, PathFacts } from '../facts.ts'
 import type { Served } from './choose-clients.ts'
 import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
+import { findBusyProcesses } from './open-files.ts'
 import { type BehindNat, gatherWays, type Routing, readRouting } from './ways.ts'
 
 interface PathRequest {
@@ -34,6 +32,8 @@ interface PathRequest {
   readonly isLocal: (vip: string) => boolean
   /** What the check finds out about the sockets in the meantime: it may look for `waitingSeconds`. */
   readonly sockets: Promise<Outcome<SocketFacts>>
+  /** All processes that may serve the ports, if they are known. */
+  readonly suspects?: Promise<readonly number[] | undefined>
 }
 
 /** Follows packets from the interface to the socket, and the answers back to clients. */
@@ -74,7 +74,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     findBeyond([...served, ...redirected], routing, probes),
     findCrowdedConntrack(probes),
     findMissingIpv6(missing, request, [...links], probes),
-    findBusyProcesses(targets, probes, deadline),
+    findBusyProcesses(targets, request.suspects, probes, deadline),
     findSlowLinks(names, probes, deadline),
     findLostAnswers(names, first, probes, whole),
     readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
@@ -208,28 +208,4 @@ async function findMissingIpv6(
     .filter(({ mtu }) => mtu > 0 && mtu < smallestIpv6Mtu)
     .map(({ name, mtu }) => [name, mtu])
   return { vips, disabled: Object.fromEntries(off), narrow: Object.fromEntries(narrow) }
-}
-
-/** The most open files that are counted. */
-const countLimit = 200_000
-
-/** Processes of the service that have hardly any file descriptor left. Only root can see this. */
-async function findBusyProcesses(
-  targets: readonly Target[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<readonly OpenFiles[]> {
-  if (!(await probes.listFolder('/proc/1/fd', countLimit)).ok) return []
-  const ports = new Set(targets.flatMap(({ service }) => (service?.protocol === 'TCP' ? service.port : [])))
-  const processes = (await listListeners(ports, probes, deadline)).flatMap(each => each.processes)
-  const found = new Map(processes.map(({ pid, name }) => [pid, name]))
-  const counted = [...found].slice(0, processLimit).map(async ([pid, name]): Promise<OpenFiles[]> => {
-    const [open, limits] = await Promise.all([
-      probes.listFolder(`/proc/${pid}/fd`, countLimit),
-      readKernelFile(`/proc/${pid}/limits`, 65_536, formats.limits, probes),
-    ])
-    const most = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])
-    return open.ok && open.value.length >= most * 0.9 ? [{ pid, name, open: open.value.length, most }] : []
-  })
-  return (await Promise.all(counted)).flat()
 }

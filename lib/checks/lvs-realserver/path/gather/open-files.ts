@@ -1,0 +1,48 @@
+import { formats } from '../../../../parsers/host/formats.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { listListeners, processLimit } from '../../../../probe/host/listeners.ts'
+import { readKernelFile } from '../../../../probe/host/sources.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { Target } from '../../facts.ts'
+import type { OpenFiles } from '../facts.ts'
+
+/** The most open files that are counted. */
+const countLimit: number = 200_000
+
+/**
+ * Processes of the service that have hardly any file descriptor left. Only root and the door can see this.
+ * @param suspects ss looks at each connection of each process. It need not run if none of these is busy.
+ */
+export async function findBusyProcesses(
+  targets: readonly Target[],
+  suspects: Promise<readonly number[] | undefined> | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly OpenFiles[]> {
+  if (!(await probes.listFolder('/proc/1/fd', countLimit)).ok) return []
+  const known: readonly number[] | undefined = await suspects
+  if (known !== undefined && known.length <= processLimit) {
+    const counts = await Promise.all(known.map(pid => countIfBusy(pid, probes)))
+    if (counts.every(each => each === undefined)) return []
+  }
+  const ports = new Set(targets.flatMap(({ service }) => (service?.protocol === 'TCP' ? service.port : [])))
+  const processes = (await listListeners(ports, probes, deadline)).flatMap(each => each.processes)
+  const found = new Map(processes.map(({ pid, name }) => [pid, name]))
+  const counted = [...found].slice(0, processLimit).map(async ([pid, name]): Promise<OpenFiles[]> => {
+    const files = await countIfBusy(pid, probes)
+    return files === undefined ? [] : [{ pid, name, ...files }]
+  })
+  return (await Promise.all(counted)).flat()
+}
+
+async function countIfBusy(
+  pid: number,
+  probes: Probes,
+): Promise<Pick<OpenFiles, 'open' | 'most'> | undefined> {
+  const [open, limits] = await Promise.all([
+    probes.listFolder(`/proc/${pid}/fd`, countLimit),
+    readKernelFile(`/proc/${pid}/limits`, 65_536, formats.limits, probes),
+  ])
+  const most = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])
+  return open.ok && open.value.length >= most * 0.9 ? { open: open.value.length, most } : undefined
+}
