@@ -1,6 +1,7 @@
 /** Sets the monitoring up as the guide does, and asks it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readerUser } from '../../lib/core/door.ts'
 import type { PublishedFinding } from '../../lib/core/render.ts'
 import { splitWords } from '../../lib/core/shell-word.ts'
 import { parseNrpeConfig } from '../../lib/parsers/host/nrpe-config.ts'
@@ -23,13 +24,13 @@ export function listCommands(shape: Shape, host: string): string[] {
     .filter(name => roles.includes(name === 'check_lvs_realserver' ? 'real server' : 'director'))
 }
 
-/** Root logs in everywhere. NRPE runs as nagios, with our rules for sudo. All hosts share these files. */
+/** Root logs in everywhere. NRPE runs as nagios, with the door. The guest has no useradd for its reader. All hosts share these files. */
 const users: string = `echo nagios:x:102:102::/:/bin/sh >>/etc/passwd
 echo nagios:x:102: >>/etc/group
+echo ${readerUser}:x:103:103::/:/usr/sbin/nologin >>/etc/passwd
+echo ${readerUser}:x:103: >>/etc/group
 echo /bin/bash >/etc/shells
-install -o 0 -m 4755 /usr/libexec/sudo/sudo /usr/bin/sudo
-chown -R 0:0 /usr/libexec/sudo /etc/sudo* ~
-${write('/etc/pam.d/sudo', '')}${write('/etc/sudoers', `Defaults !pam_session, !pam_acct_mgmt, !pam_setcred, !syslog\n${readShipped('sudoers.d/nagios-plugins-lvs')}`)}chmod 440 /etc/sudoers
+chown -R 0:0 ~
 mkdir -p -m 700 ~/.ssh /etc/dropbear
 ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
 cp ~/.ssh/id_ed25519.pub ~/.ssh/authorized_keys
@@ -76,6 +77,8 @@ include=/run/lvs.cfg
     return host(
       name,
     ).shell(`cat /lab/agents/${name}.cfg /lab/agents/${findAddress(shape, name)}.cfg >/run/lvs.cfg || :
+mount -t tmpfs -o mode=755 none /var/cache
+lvs-checks door --open --user nagios
 ${write('/run/nrpe.cfg', settings)}nrpe -c /run/nrpe.cfg -f >/var/log/nrpe.log 2>&1 &
 until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
   }

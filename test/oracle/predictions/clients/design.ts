@@ -95,7 +95,7 @@ export function listTargets({ instances }: Design): string[] {
 export function renderSite(design: Design): string {
   const hosts = directors.map(name => `  - { name: ${name}, address: ${addresses[name]} }\n`)
   const services = listTargets(design).map(target => `  "${target}": { check: http }\n`)
-  return `cluster: shop\ntransport: ssh\nssh: { user: root }\ndirectors:\n${hosts.join('')}services:\n${services.join('')}`
+  return `cluster: shop\ntransport: ssh\nssh: { user: nobody }\ndirectors:\n${hosts.join('')}services:\n${services.join('')}`
 }
 
 export function renderConfig(

@@ -13,7 +13,18 @@ import {
   renderConfig,
   renderSite,
 } from './design.ts'
-import { act, die, file, imitateSsh, type Pair, runOnMonitor, settle, start, startClient } from './stage.ts'
+import {
+  act,
+  die,
+  file,
+  imitateSsh,
+  openDoors,
+  type Pair,
+  runOnMonitor,
+  settle,
+  start,
+  startClient,
+} from './stage.ts'
 
 const stop = 'kill $(cat /run/keepalived.pid); while [ -e /run/keepalived.pid ]; do sleep 0.1; done'
 const killServer = 'kill $(cat /run/web0/pid) || :'
@@ -28,6 +39,7 @@ export async function makePair(design: Design): Promise<Pair> {
   }
   const { m, d1, d2 } = stack.use(await makeHosts(namespaces, plan))
   const hosts = { d1, d2 }
+  await openDoors(hosts)
   for (const name of directors) writeFileSync(hosts[name].path(file), renderConfig(design, name))
   await Promise.all(directors.map(name => act(hosts[name], prepare(design, name))))
   const answers = startClient(m, listTargets(design), stack)

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type Run, runProgram } from '../../../support/binary.ts'
 import type { Host } from '../../../support/hosts/host.ts'
+import { copyEtc } from '../../../support/permissions.ts'
 import { until } from '../../../support/until.ts'
 import { urgently } from '../testbed.ts'
 import { addresses, directors, type Name } from './design.ts'
@@ -105,11 +106,22 @@ export function startClient(
   return answers
 }
 
-/** A real login would double the cost of an event. */
+/** The agent is the user nobody, with the door. */
+export async function openDoors(hosts: Readonly<Record<Name, Host>>): Promise<void> {
+  const open = async (host: Host): Promise<void> => {
+    await copyEtc(host)
+    await host.shell(`${dist}/lvs-checks door --open --user nobody`, 120)
+  }
+  await Promise.all(directors.map(name => open(hosts[name])))
+}
+
+const restrictedKey = 'setpriv --reuid=nobody --regid=nogroup --clear-groups lvs-checks ssh-command'
+
+/** Like the restricted key. A real login would double the cost of an event. */
 export function imitateSsh(hosts: Readonly<Record<Name, Host>>, refused: readonly Name[]): string {
   const cases = directors.map(name => {
     const isRefused = refused.includes(name)
-    const enter = `shift; [ "$1" != -- ] || shift; PATH=${dist}:/usr/sbin:/usr/bin exec ${hosts[name].enter.join(' ')} sh -c "$*"`
+    const enter = `shift; [ "$1" != -- ] || shift; PATH=${dist}:/usr/sbin:/usr/bin SSH_ORIGINAL_COMMAND="$*" exec ${hosts[name].enter.join(' ')} ${restrictedKey}`
     return `  ${addresses[name]} | *@${addresses[name]}) ${isRefused ? 'echo "Permission denied (publickey)." >&2; exit 255' : enter} ;;`
   })
   return `#!/bin/sh\nwhile [ $# -gt 0 ]; do\n  case $1 in\n${cases.join('\n')}\n  esac\n  shift\ndone\nexit 255\n`

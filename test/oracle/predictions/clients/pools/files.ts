@@ -5,7 +5,7 @@ import { addressOf, findServer, type Pool, type PoolsDesign, vip } from './desig
 export function renderSite({ writers }: PoolsDesign): string {
   const hosts = directors.map(name => `  - { name: ${name}, address: ${addresses[name]} }\n`)
   const services = `  "${vip}:80": { check: http }\n${writers ? `  "${vip}:5000": { check: tcp }\n` : ''}`
-  return `cluster: shop\ntransport: ssh\nssh: { user: root }\ndirectors:\n${hosts.join('')}services:\n${services}`
+  return `cluster: shop\ntransport: ssh\nssh: { user: nobody }\ndirectors:\n${hosts.join('')}services:\n${services}`
 }
 
 export function renderKeepalived(name: Name): string {

@@ -3,7 +3,18 @@ import { namespaces } from '../../../../support/hosts/namespaces.ts'
 import { makeHosts } from '../../../../support/hosts/network.ts'
 import { makeFolder } from '../../../../support/temporary.ts'
 import { directors, type Name } from '../design.ts'
-import { act, die, file, imitateSsh, type Pair, runOnMonitor, settle, start, startClient } from '../stage.ts'
+import {
+  act,
+  die,
+  file,
+  imitateSsh,
+  openDoors,
+  type Pair,
+  runOnMonitor,
+  settle,
+  start,
+  startClient,
+} from '../stage.ts'
 import {
   findServer,
   type HostName,
@@ -27,6 +38,7 @@ export async function makeProxyPair(design: PoolsDesign): Promise<Pair> {
   const { servers, blindSpot, event } = design
   const folder = stack.use(makeFolder())
   const hosts = stack.use(await makeHosts(namespaces, { m: '192.0.2.100', ...hostAddresses }))
+  await openDoors(hosts)
   await Promise.all(servers.map(each => act(hosts[each.host], startServer(design, each))))
   await Promise.all(directors.map(name => act(hosts[name], startDirector(design, name))))
   const answers = startClient(hosts.m, listTargets(design), stack)
