@@ -7,6 +7,7 @@ import { askServe, listDisturbances, type MonitoringSystem, startServe } from '.
 import { nagios } from './nagios.ts'
 import { makeReleaseLayer } from './release.ts'
 import type { Footprint, Footprints } from './report.ts'
+import { pause } from './schedule.ts'
 import { followHandbook, followSetup } from './setups.ts'
 import { manyClusters, setups, type Variant } from './variants.ts'
 
@@ -40,7 +41,7 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
     await forEach(own, (variant, { monitor }) =>
       variant === 'idle' ? undefined : systemOf(variant).startChecks(monitor),
     )
-    await sleep(settleMs)
+    await sleep(settleMs + 1000 * (added.includes('clusters') ? manyClusters * pause.clusters : 0))
   }
 
   const single: Variant[] = variants.filter(variant => variant !== 'clusters')

@@ -1,7 +1,7 @@
 import type { Checked } from '../../../test/daemons/status.ts'
 
 /** Seconds between the first looks at two clusters, and from a look to the next service of its cluster. */
-const pause = { clusters: 2.5, afterLook: 5 } as const
+export const pause = { clusters: 2.5, afterLook: 5 } as const
 
 /**
  * The second in which each check begins. They are spread evenly, as Nagios does it. But each cluster begins with Clients,
