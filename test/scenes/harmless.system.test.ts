@@ -10,10 +10,11 @@ import { hosts, type Lan, makeLan, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { sceneNeeds } from '../support/scene.ts'
 import { allowKey, makeRootKey, prepareForSsh, sshNeeds, startSshd, trustHost } from '../support/sshd.ts'
+import { byTier } from '../support/sweep.ts'
 import { until } from '../support/until.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 
-const looks = 200
+const looks = byTier(20, 200)
 /** 7306 is MariaDB too, and 9443 is nginx with TLS. */
 const tcpPorts = [25, 3306, 5432, 6379, 7306, 9443]
 const [vip, r1] = [vips[4], hosts.r1[4]]
@@ -127,7 +128,7 @@ need(
     await lan[Symbol.asyncDispose]()
   })
 
-  test('200 looks reach each service through both directors, and do not connect to sshd', async () => {
+  test(`${looks} looks reach each service through both directors, and do not connect to sshd`, async () => {
     const lines: string[] = await repeat(looks, 'check_lvs_cluster', '--site', '/run/shop.yaml')
     expect(lines.filter(line => / (?:WARNING|CRITICAL) - /.test(line))).toEqual([])
     for (const director of [lan.d1, lan.d2]) {

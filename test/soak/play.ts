@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { overload } from '../../lib/probe/overload.ts'
 import { keepOnLoopback, writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
 import { median } from '../../scripts/bench/statistics.ts'
 import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
@@ -28,6 +29,8 @@ export interface Soaked {
   readonly restarts: number
   /** Results that say that `serve` was stopped. */
   readonly interrupted: number
+  /** Results that say that the check got no processor. They are not lost. */
+  readonly starved: number
   /** Second answers after a crash. Nagios ignores them. */
   readonly ignored: number
   /** Memory in the third and in the last quarter, as medians. */
@@ -106,6 +109,7 @@ export async function soak({ checks, perSecond, interval, lifeSeconds, progress 
     results: tally.results,
     restarts: logs.length - 1,
     interrupted: tally.interrupted,
+    starved: tally.starved,
     ignored: findLines(/Job with id .* doesn't exist/).length,
     megabytes: [median(sizes.slice(0, half)), median(sizes.slice(half))],
     problems: [
@@ -151,6 +155,7 @@ function listKinds(
 class Tally {
   results = 0
   interrupted = 0
+  starved = 0
   readonly problems = new Set<string>()
   readonly #lastBegan = new Map<number, number>()
   readonly #nagios: BusyNagios
@@ -169,6 +174,7 @@ class Tally {
       if (began <= (this.#lastBegan.get(service) ?? 0)) this.problems.add(`${line}: a second result`)
       this.#lastBegan.set(service, began)
       if (output.includes('serve was stopped')) this.interrupted++
+      else if (output.includes(overload.text)) this.starved++
       else if (!expected?.test(output)) this.problems.add(`${line}: ${output}`)
     }
   }

@@ -15,7 +15,9 @@ const problems = [
   ...soaked.problems,
   ...(after > before * 1.05 ? ['the memory has grown by more than 5 %'] : []),
 ]
-console.log(`${soaked.results} results, ${soaked.restarts} restarts`)
+console.log(
+  `${soaked.results} results, ${soaked.restarts} restarts, ${soaked.starved} checks without a processor`,
+)
 console.log(
   `${soaked.interrupted} checks were UNKNOWN because of a restart, and Nagios has ignored ${soaked.ignored} answers`,
 )

@@ -21,7 +21,6 @@ const longest: readonly string[] = [
     'scenes/what-if',
     'hostile/sudo',
     // These compute more.
-    'scenes/ssh',
     'commands/door/door',
     'scenes/harmless',
     'packages/deb',

@@ -161,8 +161,10 @@ need(
   }, 90_000)
 
   test('loses no result in a short soak', async () => {
-    const soaked = await soak({ checks: 500, perSecond: 25, interval: 8, lifeSeconds: 3 })
+    // While serve is away, each check is a process. More checks in a second would starve the other tests.
+    const soaked = await soak({ checks: 160, perSecond: 8, interval: 8, lifeSeconds: 3 })
     expect(soaked.problems).toEqual([])
+    expect(soaked.starved).toBeLessThan(soaked.results / 2)
     expect(soaked.restarts).toBeGreaterThan(0)
   }, 180_000)
 })

@@ -1,25 +1,30 @@
 import { expect, test } from 'vitest'
 import { Turns } from '../../../lib/probe/turns.ts'
 import { need } from '../../support/need.ts'
+import { byTier } from '../../support/sweep.ts'
 import { pairNeeds } from './pair.ts'
 import { chooseScenes } from './report.ts'
 import { playScene } from './scene.ts'
 
-/** A quick scene of each kind. All scenes take minutes: `npm run lab -- pairs`. */
-const played: readonly string[] = [
-  'upstream-hangs-for-a-minute',
-  'standby-cannot-reach-back-end',
-  'firewall-reload-closes-port',
-  'standby-certificate-expired',
-  'nopreempt-ignores-weight',
-  'default-zone-blocks-adverts',
-  'no-master-for-long',
-  'started-by-notify',
-  'nonlocal-bind',
-  'routed-vip',
-  'vmac-not-in-filter',
-  'unicast-behind-iptables',
-]
+/** A quick scene of each kind, one half in the gate, and the other in the slow tier. All scenes take minutes: `npm run lab -- pairs`. */
+const played: readonly string[] = byTier(
+  [
+    'standby-cannot-reach-back-end',
+    'standby-certificate-expired',
+    'nopreempt-ignores-weight',
+    'firewall-reload-closes-port',
+    'nonlocal-bind',
+    'routed-vip',
+  ],
+  [
+    'upstream-hangs-for-a-minute',
+    'default-zone-blocks-adverts',
+    'no-master-for-long',
+    'started-by-notify',
+    'vmac-not-in-filter',
+    'unicast-behind-iptables',
+  ],
+)
 
 /** The first line does not name these faults. They must still alarm, without a false statement. */
 const notNamed: readonly string[] = []
