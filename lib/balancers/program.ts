@@ -18,6 +18,10 @@ export interface OwnProgram {
   readonly hasUnknownPools?: true | undefined
   /** The pools that only serve the renewal of certificates. No check looks at them. */
   readonly skippedPools?: readonly string[] | undefined
+  /** The regular expressions that choose websites. No check knows their names. */
+  readonly namePatterns?: readonly string[] | undefined
+  /** Its files have changed since it has loaded them, so it may not serve all their websites yet. */
+  readonly isEdited?: true | undefined
   /** The last one of the last minutes. */
   readonly error?: LoggedError | undefined
 }

@@ -92,6 +92,30 @@ export interface Route {
   readonly pool?: string | undefined
 }
 
+/** `tls`: the proxy passes on the connection, so only its certificate is known to be there. */
+export const webProtocols = ['http', 'https', 'tls'] as const
+
+/** Why the request of a stranger would only leave an error in a log. */
+export const obstacles = ['client certificate', 'PROXY protocol', 'HTTP/2', 'no answer', 'unknown'] as const
+
+/** How a client reaches a website through one service. */
+export interface Access {
+  readonly service: string
+  readonly protocol: (typeof webProtocols)[number]
+  readonly usesProxyHeader?: true | undefined
+  readonly obstacle?: (typeof obstacles)[number] | undefined
+  /** A path for each of its pools, and `/` if the proxy has an answer for that. */
+  readonly pages: readonly Page[]
+}
+
+export interface Page {
+  readonly path: string
+  /** Only if each request for this path goes there. */
+  readonly pool?: string | undefined
+}
+
+export const mostPages: number = 10
+
 export interface Website {
   /** Empty if clients may ask for any name. */
   readonly names: readonly string[]
@@ -99,6 +123,14 @@ export interface Website {
   readonly routes: readonly Route[]
   /** It also gets the requests for unknown names. */
   readonly isDefault?: true | undefined
+  /** Absent for IPVS, for other protocols, and from agents before 0.12.0. */
+  readonly access?: readonly Access[] | undefined
+}
+
+/** @param pattern the name of a website, which may begin or end with `*` */
+export function matchesName(pattern: string, name: string): boolean {
+  if (pattern.startsWith('*')) return name.endsWith(pattern.slice(1))
+  return pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name
 }
 
 export interface Tree {

@@ -3,7 +3,7 @@
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
-import { askingOptions, type ClusterOptions } from './site/options/options.ts'
+import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
 import type { Look } from './wire/look.ts'
 
@@ -71,6 +71,7 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
     lapses: look.lapses?.filter(({ kind }) => kind !== 'silent agent'),
     views: [],
     direct: undefined,
+    websites: undefined,
     skipped: undefined,
     isOnlyConfiguration: true,
   }
@@ -78,8 +79,9 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
 
 async function lookAndStore(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
   const { watchStore } = await import('./look/unstored.ts')
-  const isService: boolean = (options.shared ?? options.generated ?? options.previous) !== undefined
-  return watchStore(context.probes, isService, probes => lookAgain(place, options, { ...context, probes }))
+  return watchStore(context.probes, isService(options), probes =>
+    lookAgain(place, options, { ...context, probes }),
+  )
 }
 
 async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {

@@ -36,6 +36,24 @@ export function listNameLists(line: Line): string[] {
   return line.some(fetchesName) ? line.filter((_, at) => line[at - 1] === '-f') : []
 }
 
+/** The regular expressions and parts of names in the tests of a line. */
+export function listNamePatterns(line: Line): string[] {
+  const start: number = line.findIndex(fetchesName)
+  const end: number = line.indexOf('}', start)
+  if (start < 0) return []
+  const [sample = '', ...rest] = line.slice(start, end < 0 ? undefined : end)
+  return /^(?:reg|sub)$/.test(findMethod(sample, rest) ?? '') ? listValues(rest) : []
+}
+
+function findMethod(sample: string, rest: Line): string | undefined {
+  const [, ofHeader, ofSni] = ofName.exec(sample) ?? []
+  return rest.includes('-m') ? rest[rest.indexOf('-m') + 1] : (ofHeader ?? ofSni)
+}
+
+function listValues(rest: Line): string[] {
+  return rest.filter((word, at) => !word.startsWith('-') && !/^-[fmu]$/.test(rest[at - 1] ?? ''))
+}
+
 /** Returns the reader for the rules of a section. Its result is empty if no request on this bind line meets a rule. */
 export function readConditions(
   { lines }: Section,
@@ -97,13 +115,11 @@ function readTest(
   bind: Bind | undefined,
   lists: ReadonlyMap<string, string>,
 ): Match[] {
-  const values: string[] = rest.filter(
-    (word, at) => !word.startsWith('-') && !/^-[fmu]$/.test(rest[at - 1] ?? ''),
-  )
+  const values: string[] = listValues(rest)
   const other: Match[] = [{ ...everything, isCertain: false }]
-  const [isName, ofHeader, ofSni] = ofName.exec(sample) ?? []
-  const method: string | undefined = rest.includes('-m') ? rest[rest.indexOf('-m') + 1] : (ofHeader ?? ofSni)
-  if (isName !== undefined) {
+  if (sample.startsWith('ssl_fc_sni') && bind?.usesTls === false) return []
+  if (fetchesName(sample)) {
+    const method: string | undefined = findMethod(sample, rest)
     const listed = listNameLists([sample, ...rest]).flatMap(
       file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
     )

@@ -10,6 +10,7 @@ import {
   parseListening,
 } from '../proxy/proxy.ts'
 import type { Pool } from '../tree.ts'
+import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
 import type { Bind } from './conditions.ts'
 import { inherit, type Line, readSections, type Section, select } from './sections.ts'
 import { answersAll, type Detours, followRules, listDetours, type Targets, type Way } from './websites.ts'
@@ -43,6 +44,7 @@ export function parseHaproxyConfig(
     entrances: fronts.flatMap(each => readEntrances(each, targets)),
     pools,
     needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
+    lists: lists.size === 0 ? undefined : [...lists.keys()],
     statistics: [...fronts.flatMap(readPages), ...sockets],
     isQuiet: isQuiet || undefined,
   }
@@ -197,7 +199,18 @@ function readEntrances(section: Section, targets: Targets): Entrance[] {
     if (listening === undefined) return []
     if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
-    const way: Way = ways.getOrInsertComputed(JSON.stringify(bind), () => followRules(section, bind, targets))
+    const way: Way = ways.getOrInsertComputed(JSON.stringify([bind, options]), () => {
+      const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
+        readCertificateList(targets.lists.get(file) ?? ''),
+      )
+      const found: Way = followRules(
+        section,
+        bind,
+        targets,
+        certificates.map(({ names }) => names),
+      )
+      return { ...found, websites: addAccess(found.websites, section, options, certificates) }
+    })
     return { name: section.name, ...listening, ...way }
   })
 }

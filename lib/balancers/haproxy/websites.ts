@@ -1,8 +1,9 @@
 /** Follows the rules of a frontend to its websites and their pools. */
 
 import { formatCount, limits } from '../../core/limits.ts'
-import { type Entrance, isForAcme, readPath } from '../proxy/proxy.ts'
-import { mostDetours, type Route } from '../tree.ts'
+import { choosePages, type Entrance, isForAcme, type ListedWebsite, readPath } from '../proxy/proxy.ts'
+import { mostDetours, type Page, type Route } from '../tree.ts'
+import { listCertificateFiles } from './access.ts'
 import {
   type Bind,
   everything,
@@ -10,13 +11,14 @@ import {
   fetchesPath,
   isEverything,
   listNameLists,
+  listNamePatterns,
   type Match,
   readConditions,
   readName,
 } from './conditions.ts'
 import { inherit, type Line, readSections, type Section, select } from './sections.ts'
 
-export type Way = Pick<Entrance, 'websites' | 'forAcme' | 'gaps'>
+export type Way = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
 
 export interface Targets {
   /** The names of all backends, and of those that are pools. */
@@ -31,6 +33,8 @@ export interface Targets {
 /** Without a backend, HAProxy answers itself. */
 interface Choice extends Match {
   readonly backend?: string | undefined
+  /** It ends the connection without a proper answer. */
+  readonly isDropped?: boolean | undefined
 }
 
 /** `be_%[req.hdr(host),lower,map_dom(/etc/haproxy/hosts.map,www)]` */
@@ -41,7 +45,11 @@ export function listNameFiles(text: string): string[] {
   const files = readSections(text).flatMap(({ lines }) =>
     lines.flatMap(line => {
       const [, , sample = '', , file] = (line[0] === 'use_backend' && mapped.exec(line[1] ?? '')) || []
-      return [...listNameLists(line), ...(file && (fetchesName(sample) || fetchesPath(sample)) ? [file] : [])]
+      return [
+        ...listNameLists(line),
+        ...listCertificateFiles(line),
+        ...(file && (fetchesName(sample) || fetchesPath(sample)) ? [file] : []),
+      ]
     }),
   )
   return [...new Set(files)].filter(each => each.startsWith('/'))
@@ -96,13 +104,21 @@ export function listDetours(fronts: readonly Section[]): Detours {
   return detours
 }
 
-export function followRules(section: Section, bind: Bind, targets: Targets): Way {
+/** @param certified the names of each certificate in its crt-list */
+export function followRules(
+  section: Section,
+  bind: Bind,
+  targets: Targets,
+  certified: readonly (readonly string[])[],
+): Way {
   const readRule = readConditions(section, bind, targets.lists)
   const gaps: Way['gaps'][number][] = []
   const addGap = (reason: string) => gaps.push({ subject: `the websites of ${section.name}`, reason })
   // Only a rule for whole names shows that a website needs no pool.
   const choices: Choice[] = listAnswers(section).flatMap(rule =>
-    readRule(rule).filter(each => each.isCertain && each.path === undefined),
+    readRule(rule)
+      .filter(each => each.isCertain && each.path === undefined)
+      .map(each => ({ ...each, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
   )
   for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
     const { found, isKnown } = readTarget(target, targets)
@@ -122,7 +138,24 @@ export function followRules(section: Section, bind: Bind, targets: Targets): Way
     )
   )
     addGap('the environment of HAProxy decides about some rules')
-  return { ...groupWebsites(dropUnreached(choices), targets), gaps }
+  const isAnswered: boolean = choices.some(each => isEverything(each) && each.backend === undefined)
+  const acls = new Set(select(isAnswered ? [] : section.lines, 'acl').map(([name = '']) => name))
+  const tested = [...acls].flatMap(name => readRule(['if', name]).map(({ names }) => names))
+  const patterns: string[] = section.lines.flatMap(line => [
+    ...listNamePatterns(line),
+    ...listPatternMap(line),
+  ])
+  return {
+    ...groupWebsites(dropUnreached(choices), [...certified, ...tested], targets),
+    namePatterns: patterns.length === 0 ? undefined : patterns,
+    gaps,
+  }
+}
+
+/** The file of a map whose keys are regular expressions. */
+function listPatternMap([key, target = '']: Line): string[] {
+  const [, , sample = '', method = '', file = ''] = (key === 'use_backend' && mapped.exec(target)) || []
+  return fetchesName(sample) && /^(?:reg|sub)/.test(method) ? [file] : []
 }
 
 function listDefault(section: Section, { pools }: Targets): Choice[] {
@@ -163,7 +196,7 @@ function readTarget(target: string, { all, lists }: Targets): { found: Choice[];
   const entries = [...text.matchAll(/^[ \t]*([^\s#]+)[ \t]+(\S+)/gm)].map(([, key = '', value]): Choice => {
     const name: string | undefined = fetchesName(sample) ? readName(key, method) : undefined
     const path: string | undefined = fetchesPath(sample) ? key : undefined
-    const isCertain: boolean = (name ?? path) !== undefined
+    const isCertain: boolean = (name ?? path) !== undefined && !/:\d+$/.test(key)
     return { backend: start + value, names: name === undefined ? [] : [name], path, isCertain }
   })
   const rest: Choice[] = usual ? [{ ...everything, backend: start + usual }] : []
@@ -187,7 +220,12 @@ function dropUnreached(choices: readonly Choice[]): Choice[] {
 /** The rules for a path that count for each website. */
 const mostSharedPaths: number = 20
 
-function groupWebsites(choices: readonly Choice[], { pools, empty }: Targets): Omit<Way, 'gaps'> {
+/** @param mentioned these names are websites too, although no rule may choose a pool for them */
+function groupWebsites(
+  choices: readonly Choice[],
+  mentioned: readonly (readonly string[])[],
+  { pools, empty }: Targets,
+): Omit<Way, 'gaps'> {
   const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
     isForAcme(path, backend) ? 'acme' : 'usual',
   )
@@ -203,15 +241,34 @@ function groupWebsites(choices: readonly Choice[], { pools, empty }: Targets): O
     .filter(({ names, path }) => names.length === 0 && readPath(path ?? '') !== undefined)
     .slice(0, mostSharedPaths)
   const rest: Choice[] = usual.filter(isEverything)
-  const websites = [...Map.groupBy(usual, ({ names }) => names.join()).values()].map(same => {
-    const names: readonly string[] = same[0]?.names ?? []
+  const describe = (names: readonly string[], same: readonly Choice[]): ListedWebsite => {
     // Until a rule takes all requests for these names, they go where all others go.
     const last: Choice | undefined = same.find(({ isCertain, path }) => isCertain && path === undefined)
     const shared: Choice[] = forAllNames.filter(
       each => (places.get(each) ?? 0) < (places.get(last ?? each) ?? 0) || !last,
     )
-    const routes: Route[] = [...shared, ...same, ...(last ? [] : rest)].map(toRoute)
-    return { names, routes: [...new Map(routes.map(each => [JSON.stringify(each), each])).values()] }
-  })
+    const all: Choice[] = [...shared, ...same, ...(last ? [] : rest)]
+    const routes: Route[] = [...new Map(all.map(toRoute).map(each => [JSON.stringify(each), each])).values()]
+    const root: Choice | undefined = last ?? rest[0]
+    // Nothing shows that the default pool knows a name without a rule. Another rule may refuse some clients.
+    const isSure: boolean = same.length > 0 && same.every(each => each.path !== undefined || isPool(each))
+    const toPage = (choice: Choice): Page => ({
+      path: choice.path ?? '/',
+      pool: isSure || choice !== root ? toRoute(choice).pool : undefined,
+    })
+    const ofPaths: Choice[] = all.filter(({ isCertain, path }) => isCertain && path !== undefined)
+    const pages: Page[] = choosePages([...ofPaths, ...(root ? [root] : [])].map(toPage))
+    const obstacle = root?.isDropped ? 'no answer' : undefined
+    return { names, routes, access: { protocol: 'http', obstacle, pages } }
+  }
+  const websites: ListedWebsite[] = [...Map.groupBy(usual, ({ names }) => names.join()).values()].map(same =>
+    describe(same[0]?.names ?? [], same),
+  )
+  const known = new Set(usual.flatMap(({ names }) => names))
+  for (const all of mentioned) {
+    const names: string[] = all.filter(name => !known.has(name))
+    for (const name of names) known.add(name)
+    if (names.length > 0 && websites.length <= limits.websites) websites.push(describe(names, []))
+  }
   return { websites, forAcme: acme.flatMap(({ backend = '' }) => (pools.has(backend) ? backend : [])) }
 }

@@ -2,6 +2,7 @@
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import {
   type ConfiguredPool,
+  choosePages,
   type Entrance,
   isForAcme,
   type ListedServer,
@@ -10,13 +11,9 @@ import {
   readHostName,
   readPath,
 } from '../proxy/proxy.ts'
-import { mostDetours, type Route, type Server } from '../tree.ts'
-
-export interface Directive {
-  readonly words: readonly string[]
-  /** undefined unless it has a block. */
-  readonly block?: Directive[]
-}
+import { mostDetours, type Page, type Route, type Server } from '../tree.ts'
+import { findAccess } from './access.ts'
+import { type Directive, select } from './directives.ts'
 
 const deepest: number = 30
 
@@ -63,14 +60,15 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
     const upstreams = new Map(select(block, 'upstream').map(each => [each.words[1], each.block ?? []]))
     const hasSource: boolean = select(block, 'proxy_bind').length > 0
     const taken = new Set(pools.keys())
+    const mapped: Module['mapped'] = readNameMaps(block)
     const own = select(block, 'server').flatMap(server =>
       listEntrances(
         server,
         module,
-        readServerBlock(server.block ?? [], { upstreams, hasSource, taken }, pools),
+        readServerBlock(server.block ?? [], { upstreams, hasSource, taken, mapped }, pools),
       ),
     )
-    entrances.push(...markDefaults(own))
+    entrances.push(...joinByPort(own, module))
   }
   const logs = [...modules.map(({ block = [] }) => block), top].flatMap(each => select(each, 'error_log'))
   const needs: string[] = flatten(top).flatMap(({ words: [key = '', path = ''] }) =>
@@ -83,10 +81,6 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
     statistics: [],
     errorLog: logs[0]?.words[1] ?? '/var/log/nginx/error.log',
   }
-}
-
-function select(directives: readonly Directive[], key: string): Directive[] {
-  return directives.filter(({ words }) => words[0] === key)
 }
 
 function flatten(directives: readonly Directive[]): Directive[] {
@@ -112,13 +106,35 @@ function listPasses(
   })
 }
 
-type Way = Pick<Entrance, 'websites' | 'forAcme' | 'gaps'>
+type Way = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
 
 interface Module {
   readonly upstreams: ReadonlyMap<string | undefined, readonly Directive[]>
   readonly hasSource: boolean
   /** The pools of `http`. An upstream of `stream` may have the same name. */
   readonly taken: ReadonlySet<string>
+  /** The names in each map, by its variable. The first server block that uses a map takes them. */
+  readonly mapped: Map<string, readonly string[]>
+}
+
+function readNameMaps(module: readonly Directive[]): Module['mapped'] {
+  const maps: Directive[] = select(module, 'map').filter(({ words: [, source = ''] }) =>
+    /^\$(?:host|http_host|ssl_(?:preread_)?server_name)$/.test(source),
+  )
+  const listKeys = (entries: readonly Directive[]): string[] =>
+    entries.flatMap(({ words: [key = '', value] }) => (value === undefined || key === 'default' ? [] : key))
+  return new Map(maps.map(({ words, block = [] }) => [words[2] ?? '', listKeys(block)]))
+}
+
+/** The names in the maps that choose the target of a server block. */
+function takeMappedNames(passes: readonly Pass[], { mapped }: Module): string[] {
+  return passes
+    .flatMap(({ target }) => target.match(/\$\w+/g) ?? [])
+    .flatMap(variable => {
+      const keys: readonly string[] = mapped.get(variable) ?? []
+      mapped.delete(variable)
+      return keys
+    })
 }
 
 /** How a server block connects to its pools. */
@@ -134,9 +150,10 @@ function readServerBlock(
   pools: Map<string, ConfiguredPool>,
 ): Way {
   const all: Directive[] = flatten(block)
-  const names: string[] = select(block, 'server_name').flatMap(({ words }) =>
-    words.slice(1).flatMap(word => readHostName(word.replace(/^\./, '')) ?? []),
-  )
+  const readNames = (words: readonly string[]): string[] =>
+    words.flatMap(word => readHostName(word.replace(/^\./, '')) ?? [])
+  const written: string[] = select(block, 'server_name').flatMap(({ words }) => words.slice(1))
+  const names: string[] = readNames(written)
   const passes: Pass[] = listPasses(block)
   const isOn = (key: string): boolean => select(all, key).some(({ words }) => words[1] === 'on')
   const connecting: Connecting = {
@@ -158,6 +175,7 @@ function readServerBlock(
     })
   }
   const routes: Route[] = []
+  const pages: Page[] = []
   const forAcme: string[] = []
   const gaps: Way['gaps'][number][] = []
   for (const { location, target, detour } of passes) {
@@ -175,10 +193,24 @@ function readServerBlock(
       addPool(pool, other)
       if (other !== undefined) addPool(other, pool)
       routes.push({ path: location[0]?.startsWith('~') ? undefined : readPath(path), pool: pool.name })
+      if (!location[0]?.startsWith('~')) pages.push({ path, pool: pool.name })
     }
   }
   const servesRest: boolean = gaps.length === 0 && routes.every(({ path }) => path !== undefined)
-  return { websites: [{ names, routes: servesRest ? [...routes, {}] : routes }], forAcme, gaps }
+  const access = { protocol: 'http', pages: choosePages([...pages, { path: '/' }]) } as const
+  const keys: string[] = names.every(name => name.includes('*')) ? takeMappedNames(passes, module) : []
+  const patterns: string[] = [...written, ...keys].filter(word => word.startsWith('~'))
+  const own: Route[] = servesRest ? [...routes, {}] : routes
+  return {
+    websites: [names, ...readNames(keys).map(name => [name])].map(each => ({
+      names: each,
+      routes: own,
+      access,
+    })),
+    namePatterns: patterns.length === 0 ? undefined : patterns,
+    forAcme,
+    gaps,
+  }
 }
 
 /** undefined if the file does not name its servers. */
@@ -222,28 +254,40 @@ function readServer([written = '', ...options]: readonly string[], usualPort: nu
   }
 }
 
-type Listening = Entrance & { readonly isDefault: boolean }
+type Listening = Entrance & { readonly server: Directive; readonly options: readonly string[] }
 
-function listEntrances({ block = [] }: Directive, module: Directive, way: Way): Listening[] {
+function listEntrances(server: Directive, module: Directive, way: Way): Listening[] {
+  const { block = [] } = server
   const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
   const lines = given.length === 0 && module.words[0] === 'http' ? [['80']] : given
   return lines.flatMap(([written = '', ...options]) => {
     if (written.startsWith('unix:') || options.includes('udp') || options.includes('quic')) return []
     const listening = parseListening(/^[\d-]+$/.test(written) ? `:${written}` : written)
     const own = listening ?? parseListening(`${written}:80`)
-    const isDefault: boolean = options.includes('default_server') || options.includes('default')
-    return own === undefined ? [] : { name: '', ...own, ...way, isDefault }
+    return own === undefined ? [] : { name: '', ...own, ...way, server, options }
   })
 }
 
 /** Without default_server, the first server block of a port gets the requests for unknown names. */
-function markDefaults(all: readonly Listening[]): Entrance[] {
+function joinByPort(all: readonly Listening[], module: Directive): Entrance[] {
+  const settings: Directive = {
+    ...module,
+    block: module.block?.filter(({ words }) => words[0]?.startsWith('ssl')),
+  }
   return [...Map.groupBy(all, ({ address, ports }) => `${address} ${ports}`).values()].flatMap(same => {
-    const chosen = (same.find(({ isDefault }) => isDefault) ?? same[0])?.websites
-    return same.map(({ isDefault: _, ...each }) =>
-      each.websites === chosen
-        ? { ...each, websites: each.websites.map(website => ({ ...website, isDefault: true as const })) }
-        : each,
-    )
+    const chosen =
+      same.find(({ options }) => options.includes('default_server') || options.includes('default')) ?? same[0]
+    const options = new Set(same.flatMap(each => each.options))
+    return same.map(({ server, options: _, ...each }) => {
+      const common = findAccess(server, settings, options)
+      const websites = each.websites.map(({ access, ...website }, at) => ({
+        ...website,
+        ...(server === chosen?.server && at === 0 && { isDefault: true as const }),
+        ...(common && {
+          access: { ...common, pages: common.protocol === 'tls' ? [] : (access?.pages ?? []) },
+        }),
+      }))
+      return { ...each, websites }
+    })
   })
 }

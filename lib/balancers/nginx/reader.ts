@@ -4,7 +4,8 @@ import { readCommandLine } from '../../probe/host/processes.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { ProxyFiles } from '../proxy/files.ts'
 import type { ProxyReader } from '../proxy/proxy.ts'
-import { type Directive, parseNginxFile, readNginxConfig } from './config.ts'
+import { parseNginxFile, readNginxConfig } from './config.ts'
+import type { Directive } from './directives.ts'
 import { observeNginx } from './observe.ts'
 
 export const reader: ProxyReader = {

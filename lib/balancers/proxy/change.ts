@@ -46,6 +46,16 @@ export async function findEdit(
   }
 }
 
+/** The proxy only reads a map or a list at its start. Its operator may have made the same change through its socket. */
+export async function hasEditedList(
+  { loaded }: RunningProxy,
+  { lists = [] }: LocatedConfig,
+  probes: Probes,
+): Promise<boolean> {
+  const described = await Promise.all(lists.map(each => probes.describeFile(each)))
+  return described.some(each => each.ok && each.value.modified > loaded + tolerance)
+}
+
 export async function testChange(
   proxy: RunningProxy,
   edited: number,

@@ -2,6 +2,7 @@
 
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatCount, limits } from '../../core/limits.ts'
+import { clean, shorten } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { limitSight } from '../../probe/distrust.ts'
 import { noteGap } from '../../probe/gaps.ts'
@@ -10,8 +11,8 @@ import { findLastError, readUnitLog } from '../../probe/host/unit-log.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
-import { listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
-import { findEdit, testChange } from './change.ts'
+import { type Access, listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
+import { findEdit, hasEditedList, testChange } from './change.ts'
 import {
   type ConfiguredPool,
   type Entrance,
@@ -34,7 +35,7 @@ export interface OwnPort {
 }
 
 const mostUnits: number = 5
-/** The names of one website, and the skipped pools. */
+/** The names of one website, the skipped pools, and the regular expressions. */
 const mostOfWebsite: number = 20
 
 /** The processes of the proxies, if these serve all ports. */
@@ -129,6 +130,7 @@ async function gatherProxy(
   const skipped: string[] = [...new Set(reached.flatMap(({ forAcme }) => forAcme))].filter(
     each => !leading.has(each),
   )
+  const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
   const isCut: boolean = websites.length > limits.websites
   if (isCut) noteGap(`some websites of ${name}`, exceed(limits.websites), probes)
   return {
@@ -140,6 +142,11 @@ async function gatherProxy(
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),
+    namePatterns:
+      patterns.length === 0
+        ? undefined
+        : patterns.slice(0, mostOfWebsite).map(each => shorten(clean(each), 80)),
+    isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
     change,
     rivals: rivals.length === 0 ? undefined : rivals,
     ...rest,
@@ -156,22 +163,26 @@ async function gatherProxy(
 
 /** A website that several services reach in the same way is listed once. @param entrances by the keys of services */
 function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Website[] {
-  const found = new Map<string, Website & { readonly services: string[] }>()
+  const found = new Map<string, Website & { readonly services: string[]; access?: Access[] }>()
   for (const [key, own] of entrances)
-    for (const whole of own.flatMap(({ websites }) => websites)) {
+    for (const { access, ...whole } of own.flatMap(({ websites }) => websites)) {
       const routes = [...new Map(whole.routes.map(each => [`${each.path} ${each.pool}`, each])).values()]
-      const website = {
-        ...whole,
-        names: whole.names.slice(0, mostOfWebsite),
-        routes: routes.slice(0, limits.backEnds),
+      for (const names of splitNames(whole.names)) {
+        if (found.size > limits.websites) break
+        const website = { ...whole, names, routes: routes.slice(0, limits.backEnds) }
+        const known = found.getOrInsertComputed(JSON.stringify(website), () => ({ ...website, services: [] }))
+        if (known.services.includes(key)) continue
+        known.services.push(key)
+        if (access !== undefined) known.access = [...(known.access ?? []), { service: key, ...access }]
       }
-      const { services } = found.getOrInsertComputed(JSON.stringify(website), () => ({
-        ...website,
-        services: [],
-      }))
-      if (!services.includes(key)) services.push(key)
     }
   return [...found.values()]
+}
+
+/** A file may list hundreds of names for one pool. They count as several websites, so that none is lost. */
+function splitNames(names: readonly string[]): (readonly string[])[] {
+  const length: number = Math.max(1, Math.ceil(names.length / mostOfWebsite))
+  return Array.from({ length }, (_, at) => names.slice(at * mostOfWebsite, (at + 1) * mostOfWebsite))
 }
 
 /** A server of HAProxy without a port gets that of the client. */

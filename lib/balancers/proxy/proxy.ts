@@ -7,7 +7,7 @@ import type { LoggedError } from '../../probe/host/unit-log.ts'
 import type { Statistics } from '../../probe/net/statistics.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { Pool, Server, Website } from '../tree.ts'
+import { type Access, mostPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
 
 /** The part of an adapter that runs on a director. */
@@ -47,6 +47,8 @@ export interface ProxyConfig {
   readonly pools: readonly ConfiguredPool[]
   /** Other files that the proxy needs for a start, such as certificates. */
   readonly needs: readonly string[]
+  /** The maps and lists with names of websites. */
+  readonly lists?: readonly string[] | undefined
   /** `isAdmin`: the socket also takes orders about servers. */
   readonly statistics: readonly (Statistics & { readonly isAdmin?: boolean })[]
   /** The file to which it logs its errors. */
@@ -69,11 +71,17 @@ export interface Entrance {
   /** undefined: each address. */
   readonly address: string | undefined
   readonly ports: readonly [from: number, to: number]
-  readonly websites: readonly Omit<Website, 'services'>[]
+  readonly websites: readonly ListedWebsite[]
+  /** The regular expressions that choose more websites. */
+  readonly namePatterns?: readonly string[] | undefined
   /** The pools that only serve the renewal of certificates. */
   readonly forAcme: readonly string[]
   /** The parts of its way that the files do not show. */
   readonly gaps: readonly Omit<Gap, 'actions'>[]
+}
+
+export interface ListedWebsite extends Omit<Website, 'services' | 'access'> {
+  readonly access?: Omit<Access, 'service'> | undefined
 }
 
 export interface ConfiguredPool extends Omit<Pool, 'services' | 'servers'> {
@@ -131,6 +139,14 @@ export function readHostName(word: string): string | undefined {
 /** A path may contain a secret, so only up to two plain words of it leave the director. */
 export function readPath(word: string): string | undefined {
   return /^(?:\/\.?[a-z][a-z_-]{0,19}\d?){1,2}(?=\/?$)/.exec(word)?.[0]
+}
+
+/** The first page of each pool. `/` stands for its own. */
+export function choosePages(pages: readonly Page[]): Page[] {
+  const { root = [], others = [] } = Object.groupBy(pages, ({ path }) => (path === '/' ? 'root' : 'others'))
+  const usable: Page[] = others.filter(({ path, pool }) => pool !== undefined && readPath(path) !== undefined)
+  const byPool = Map.groupBy([...root.slice(0, 1), ...usable], ({ pool }) => pool)
+  return [...byPool.values()].flatMap(([first]) => first ?? []).slice(0, mostPages)
 }
 
 /** `*:80`, `:::80`, `[::1]:80`, `192.0.2.10:80-89`. A name counts as each address. undefined without a port. */

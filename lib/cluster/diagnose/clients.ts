@@ -1,5 +1,5 @@
 import type { Parts, Service } from '../model/parts.ts'
-import type { Statement } from '../model/problem.ts'
+import { isOfWebsite, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Fault, Harm, Target } from './fault.ts'
 
@@ -30,7 +30,13 @@ export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harm
         const known = harms.get(target)
         const isSeen = statement.place === 'service'
         if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
-          harms.set(target, { target, state, statement, isSeen, part: findPart(target) })
+          harms.set(target, {
+            target,
+            state,
+            statement,
+            isSeen,
+            part: isOfWebsite(statement) ? { websites: statement.about.websites } : findPart(target),
+          })
       }
     }
     for (const each of seen) {

@@ -3,7 +3,7 @@ import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { doesHurt, isOutage, places, type Statement } from '../model/problem.ts'
+import { doesHurt, isOfWebsite, isOutage, places, type Statement } from '../model/problem.ts'
 import { indexHarms } from './clients.ts'
 import type { Fault } from './fault.ts'
 import { traceOrigins } from './trace.ts'
@@ -109,6 +109,7 @@ function keyOf(statement: Statement): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = statement
   if (rule === 'agent-silent' || rule === 'not-checked' || rule === 'description-missing')
     return `${rule} ${values.reason}`
+  if (isOfWebsite(statement)) return `${rule} ${variant} ${statement.host} ${values.downtime}`
   if (place === 'real server') return `${place} ${rule}`
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`

@@ -1,7 +1,7 @@
 import { isProven } from '../../probe/host/health/verdict.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
-import { doClientsNotice, type Statement } from '../model/problem.ts'
+import { doClientsNotice, isOfWebsite, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '../wire/layout.ts'
@@ -10,6 +10,7 @@ import type { CheckGap, Disagreement, Fault } from './fault.ts'
 /** Compares the health checks of a fault with what the monitoring host has asked as a client. */
 export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
   const { cause, alike, consequences, uncertain } = fault
+  if (isOfWebsite(cause)) return undefined
   if (cause.check === 'check_ipvs_drift') return findWrong(cause, cluster)
   const certain = [...alike, ...consequences].filter(each => !uncertain.has(each))
   // This health check sees the failure, but keepalived does not react.

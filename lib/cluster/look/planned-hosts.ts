@@ -13,7 +13,7 @@ import type { SentProgram } from '../wire/program.ts'
  */
 export function findPlannedHosts(
   { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
-  { layout, views }: Pick<Look, 'layout' | 'views'>,
+  { layout, views, websites: asked }: Pick<Look, 'layout' | 'views' | 'websites'>,
 ): Pick<Look, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
@@ -29,12 +29,13 @@ export function findPlannedHosts(
     ),
     ...hosts.map(({ name }) => [name, name] as const),
   ])
-  const websites = new Set(
-    programs.flatMap(({ websites = [], pools }) => [
+  const websites = new Set([
+    ...programs.flatMap(({ websites = [], pools }) => [
       ...websites.flatMap(each => each.names),
       ...pools.map(({ name }) => name),
     ]),
-  )
+    ...(asked?.visits.map(({ name }) => name) ?? []),
+  ])
   const findAll = (word: string): string[] => {
     const addresses = [word, ...(own.find(({ name }) => name === names.get(word))?.addresses ?? [])]
     // A monitoring system may know a back end with its domain. Several of them may run on one host.

@@ -69,8 +69,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
     const asking = { ...context, probes, site, options, survey, once }
     if (options.configuration) await survey.finish()
-    const { plan, gathered } = await runRounds(survey, asking)
-    if (plan === undefined) return { look: finish(gathered) }
+    const { plan, gathered: ofChecks } = await runRounds(survey, asking)
+    if (plan === undefined) return { look: finish(ofChecks) }
+    const gathered: Gathered = await addWebsites(ofChecks, plan, asking)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources, new Set())
     const found: AskedCluster = { directors, plan, asking }
@@ -101,6 +102,17 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
   } catch (error) {
     return { look: finish(refuse(error, given)) }
   }
+}
+
+/** Only the answers of the agents show the websites. */
+async function addWebsites(gathered: Gathered, plan: Plan, asking: Asking): Promise<Gathered> {
+  const programs: SentProgram[] = gathered.views.flatMap(each => each.programs ?? [])
+  const hasAny: boolean =
+    asking.site.websites !== undefined || programs.some(({ websites }) => websites?.some(each => each.access))
+  if (!hasAny || asking.options.configuration) return gathered
+  using _ = asking.progress?.waitFor('the websites')
+  const websites = await (await import('./websites/ask-websites.ts')).askWebsites(gathered, plan, asking)
+  return websites === undefined ? gathered : { ...gathered, websites }
 }
 
 /**

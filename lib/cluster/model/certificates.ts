@@ -1,9 +1,11 @@
+import { groupAlike } from '../../core/group-alike.ts'
 import type { State } from '../../core/state.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate, Chain } from '../wire/certificate.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { DirectAnswer, Look } from '../wire/look.ts'
+import { findLimits, isExpiring } from '../wire/website-answers.ts'
 
 /** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */
 export const rememberedDays: number = 3
@@ -42,6 +44,21 @@ export function listCertificates(look: Look, chosen?: State): Certificate[] {
   })
 }
 
+/** Each certificate of the websites once for each place, with the first name that it serves. */
+export function listWebsiteCertificates({ websites, ended }: Look, chosen?: State): Certificate[] {
+  const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
+    if (answer?.certificate === undefined || answer.certificate.isForeign) return []
+    // Its issuer may have renewed it since.
+    if (isExpiring(answer, ended) && !isExpiring(answer, answer.time)) return []
+    const { subject, end, issuer } = answer.certificate
+    const limits = { ...findLimits(answer.certificate), state: chosen }
+    return { service, host: standby, website: name, limits, chain: { subject, end, issuer }, time: ended }
+  })
+  const identify = ({ service, host, chain }: Certificate): string =>
+    `${service} ${host} ${chain?.subject} ${chain?.end}`
+  return groupAlike(all, identify).map(([first]) => first)
+}
+
 type Sighting = Pick<Certificate, 'host' | 'chain'>
 
 function listOnDirectors(
@@ -73,5 +90,10 @@ export function ignoreExpiring(look: Look): Look {
     // An agent before 0.10.0 does not send the date, so listCertificates() lacks it.
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
-  return { ...look, reports: look.reports.map(forgiveReport), direct: look.direct?.map(forgiveAnswer) }
+  return {
+    ...look,
+    reports: look.reports.map(forgiveReport),
+    direct: look.direct?.map(forgiveAnswer),
+    websites: look.websites && { ...look.websites, ignoresExpiring: true },
+  }
 }

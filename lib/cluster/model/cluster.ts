@@ -8,7 +8,7 @@ import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
 import type { Look } from '../wire/look.ts'
-import { listCertificates } from './certificates.ts'
+import { listCertificates, listWebsiteCertificates } from './certificates.ts'
 import { listHosts } from './hosts.ts'
 import { findLeaderships } from './leaderships.ts'
 import type { Parts, Service } from './parts.ts'
@@ -22,7 +22,7 @@ import { indexVips } from './vips.ts'
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
   extends Parts,
-    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age'>,
+    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age' | 'websites'>,
     Required<Pick<Look, 'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes'>> {
   /** Why nothing was checked. */
   readonly failure: Look['problem']
@@ -58,11 +58,14 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
     age,
+    websites: look.websites,
     unusedPools: look.unusedPools ?? [],
     failure: look.problem,
     problems,
     results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),
-    certificates: listCertificates(look, chosen.get('certificate-expires')),
+    certificates: [listCertificates, listWebsiteCertificates].flatMap(list =>
+      list(look, chosen.get('certificate-expires')),
+    ),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
     ),

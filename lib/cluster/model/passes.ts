@@ -23,6 +23,7 @@ import { isLeftToScript } from './problems/table-scripts.ts'
 import { judgeTrees } from './problems/trees.ts'
 import { compareTunnels } from './problems/tunnels.ts'
 import { addOwnership } from './problems/vip-ownership.ts'
+import { addWebsites } from './problems/websites.ts'
 import { addWitnesses } from './problems/witnesses.ts'
 
 /** One check sees one host. These passes correct what it could not know. */
@@ -84,6 +85,8 @@ export function listProblems(
     all => addLocalServices(all, look, parts, states),
     // It removes problems that explain the failure of a standby, so it comes after that search.
     all => addWitnesses(all, parts),
+    // No other pass may take a website for its whole service.
+    all => addWebsites(all, look, parts, states),
   ]
   return passes.reduce<readonly Statement[]>(
     (known, pass) => pass(known),

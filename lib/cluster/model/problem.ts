@@ -83,6 +83,11 @@ export function doesHurt(
   return place !== 'real server' || !others.some(isRemoval)
 }
 
+/** A request for the name of a website has shown it, and not that of its service. */
+export function isOfWebsite({ check, about }: Statement): boolean {
+  return check === 'check_lvs_cluster' && about.websites !== undefined
+}
+
 /** A standby has no server in a pool that works on the director with the clients. */
 export function lacksPool({ rule, values }: Statement): boolean {
   return rule === 'no-back-end' && values.role === 'standby'

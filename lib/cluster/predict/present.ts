@@ -6,7 +6,7 @@ import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement, nameService } from '../model/names.ts'
-import { doClientsNotice, doesHurt, type Problem, type Statement } from '../model/problem.ts'
+import { doClientsNotice, doesHurt, isOfWebsite, type Problem, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause } from './words.ts'
@@ -111,6 +111,8 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
     // judgeVips() reports a VIP without exactly one holder.
     if (holder === undefined || second !== undefined) return 'cured'
     if (holders.length === 1 && holders[0] === holder) return 'lasts'
+    if (isOfWebsite(problem) && rule === 'certificate-expires')
+      return problem.values.witnesses?.split(' ').includes(holder) ? 'cured' : 'lasts'
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
     return holders.length > 1 && shows === 'sole holder'
       ? 'cured'

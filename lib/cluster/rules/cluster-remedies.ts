@@ -257,6 +257,22 @@ export const clusterRemedies = {
       { text: 'To work without a store, set LVS_CHECKS_CACHE=/dev/null for the monitoring system.' },
     ],
   },
+  'website-failed': {
+    means:
+      'The check has asked the VIP for this website by its name, and got an error or no answer. The health checks of its servers do not show a fault.',
+    confirm: [
+      {
+        run: 'check_vip_service -I ADDRESS -H NAME -p PORT',
+        text: 'Use the VIP and the name of the website. Add -S for HTTPS.',
+      },
+    ],
+    fix: [
+      { text: 'Read the log of the application behind this website.' },
+      {
+        text: 'If it works for clients, give it a url under websites in the site file, or exclude it with check: none.',
+      },
+    ],
+  },
   'standby-failed': {
     means:
       'The standby got the same request as the VIP, and has failed it. Clients do not use it yet, but would get this answer after a failover.',

@@ -60,8 +60,16 @@ export const clusterRules = {
     breaks: [],
     traits: ['of monitoring'],
   },
+  'website-failed': {
+    state: 'CRITICAL',
+    cases: { 'for 4xx at a URL of the site file': 'WARNING' },
+    clients: 'all fail',
+    when: 'a website answers with 5xx, or has stopped answering, although its pool has a server',
+    breaks: [],
+  },
   'standby-failed': {
     state: 'WARNING',
+    values: declareValues<{ isHarmful?: boolean }>(),
     when: 'a standby serves a VIP itself, and fails the request that the director with the VIP passes',
     breaks: [],
   },

@@ -4,6 +4,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { mentionGaps } from '../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
+import { shortenKey } from '../../core/service.ts'
 import { type State, severity } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
 import { forReaders } from '../../core/values.ts'
@@ -36,14 +37,23 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
 /** The verdict for `--certificates only`. Its first line is the whole notification. */
 export function judgeCertificates(cluster: Cluster): Finding {
   const rated: RatedCertificate[] = rateCertificates(cluster)
-  const expiring = groupAlike(rated, ({ service }) => service).filter(([{ state }]) => state !== 'OK')
+  // The request of a service may have met the certificate of one of its websites.
+  const ofServices = new Set(
+    rated.flatMap(({ service, website, chain }) => (website ? [] : `${service} ${chain.end}`)),
+  )
+  const distinct = rated.filter(
+    ({ service, website, chain }) => !website || !ofServices.has(`${service} ${chain.end}`),
+  )
+  const expiring = groupAlike(distinct, ({ service, website }) => `${service} ${website}`).filter(
+    ([{ state }]) => state !== 'OK',
+  )
   const [worst, ...others] = expiring
   if (worst !== undefined) {
     const more: string = others.length === 0 ? '' : ` (and ${others.length} more)`
     const children = others.slice(0, mostListed).map(each => reportExpiring(each, cluster))
     return { ...reportExpiring(worst, cluster, more), children }
   }
-  const seen = new Set(rated.map(({ service }) => service))
+  const seen = new Set(rated.flatMap(({ service, website }) => (website ? [] : service)))
   const unseen: Certificate[] = cluster.certificates.filter(({ chain }) => chain === undefined)
   const [first] = rated.toSorted((one, other) => one.days - other.days)
   const unknown = unseen.find(({ service }) => !seen.has(service))
@@ -83,7 +93,7 @@ function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more 
   return {
     ...state(worst.state, makeRobust(text)),
     rule: 'certificate-expires',
-    about: { services: [worst.service] },
+    about: { services: [worst.service], ...(worst.website && { websites: [worst.website] }) },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',
     values: forReaders({ daysLeft: Math.floor(worst.days) }),
   }
@@ -97,14 +107,14 @@ function nameCertificate(
 ): string {
   const { subject, issuer } = certificate.chain
   const place: string = namePlace(certificate, cluster)
-  const owner: string = subject || place
+  const owner: string = (issuer ? subject : (certificate.website ?? subject)) || place
   const where: string = hosts.length > 0 ? ` on ${joinWords(hosts, 3)}` : subject && ` at ${place}`
   return `${issuer ? `${issuer} ` : ''}certificate of ${owner}${where}`
 }
 
 function namePlace({ service }: Certificate, { index }: Cluster): string {
   const [{ vip, port } = {}] = index.findServices(service)
-  return vip === undefined ? service : formatEndpoint(vip, port)
+  return vip === undefined ? shortenKey(service) : formatEndpoint(vip, port)
 }
 
 function describeEnd({ days, time }: RatedCertificate, { ended }: Cluster): string {

@@ -29,6 +29,7 @@ import { describeCause, describeEvidence, describeVacancy } from './words/senten
 import { adviseStay, describeStay } from './words/stay.ts'
 import { listSteps, type NextStep } from './words/steps.ts'
 import { adviseOnServices } from './words/unchecked-services.ts'
+import { describeWebsites } from './words/websites.ts'
 
 /** What is wrong with a cluster. */
 export interface Story {
@@ -104,6 +105,7 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
       ...describeShares(cluster),
       ...adviseOnServices(cluster),
       ...describeUnchecked(cluster),
+      ...describeWebsites(cluster),
       ...describeSkipped(cluster.directors.flatMap(({ programs }) => programs)),
       ...(causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : []),
     ],

@@ -24,6 +24,8 @@ export const certificateSchema = z.object({
   service: name,
   /** A real server or a director. undefined: the VIP. */
   host: name.optional(),
+  /** Only for that of a website. undefined: the request of the service has seen it. */
+  website: name.optional(),
   limits: limitsSchema,
   /** undefined if no check has seen it. */
   chain: chainSchema.optional(),

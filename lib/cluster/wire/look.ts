@@ -6,6 +6,7 @@ import { descriptionSchema } from './description/description.ts'
 import { actions, flag, name, names, port, rule, states, type TypeOf, text, time } from './fields.ts'
 import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
+import { websitesSchema } from './websites.ts'
 
 const source = z.object({
   name,
@@ -87,6 +88,8 @@ export const lookSchema = z.object({
   views: z.array(viewSchema),
   /** What the directors answer if they get the request to a VIP themselves. */
   direct: z.array(directAnswer).optional(),
+  /** Absent if neither a proxy nor the site file names one. */
+  websites: websitesSchema.optional(),
   /** Only if a VIP has failed. A VIP behind a router has no entry. */
   neighbours: z.array(vipNeighbour).optional(),
   /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */

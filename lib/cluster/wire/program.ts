@@ -3,13 +3,17 @@ import * as z from 'zod'
 import { type Defect, defectKinds } from '../../balancers/defect.ts'
 import { type OwnProgram, withoutTree } from '../../balancers/program.ts'
 import {
+  type Access,
+  mostPages,
   observations,
+  obstacles,
   poolNeeds,
   type Route,
   roles,
   serverStates,
   unusedReasons,
   type Website,
+  webProtocols,
 } from '../../balancers/tree.ts'
 import { limits } from '../../core/limits.ts'
 import { amount, flag, type KeysOf, name, names, seconds, type TypeOf } from './fields.ts'
@@ -56,11 +60,20 @@ const pool = z.object({
 
 const route = z.object({ path: name.optional(), pool: name.optional() } satisfies KeysOf<Route>)
 
+const access = z.object({
+  service: name,
+  protocol: z.enum(webProtocols).catch('tls'),
+  usesProxyHeader: flag,
+  obstacle: z.enum(obstacles).optional().catch('unknown'),
+  pages: z.array(z.object({ path: name, pool: name.optional() })).max(mostPages),
+} satisfies KeysOf<Access>)
+
 const website = z.object({
   names: z.array(name).max(100),
   services: names,
   routes: z.array(route).max(limits.backEnds),
   isDefault: flag,
+  access: z.array(access).max(limits.followedServices).optional(),
 } satisfies KeysOf<Website>)
 
 const wholeProgram = z
@@ -72,6 +85,8 @@ const wholeProgram = z
     lacksStatistics: flag,
     hasUnknownPools: flag,
     skippedPools: z.array(name).max(100).optional(),
+    namePatterns: z.array(name).max(100).optional(),
+    isEdited: flag,
     error: z.object({ text: name, seconds }).optional(),
   } satisfies KeysOf<OwnProgram>)
   .extend({

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Statement } from '../../model/problem.ts'
+import { isOfWebsite, type Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Fault, Stay } from '../fault.ts'
 import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
@@ -10,6 +10,7 @@ const afterChange = 3_600
 /** undefined unless this fault is a failure on the one director that has a VIP, and the reason is known. */
 export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
   if (hasTrait(fault.cause.rule, 'address not moved')) return findMover(fault.cause, cluster)
+  if (isOfWebsite(fault.cause)) return undefined
   const all = [...fault.alike, ...fault.consequences]
   const outage = all.find(isLocalOutage)
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')

@@ -2,6 +2,7 @@
 import {
   hasServer,
   listPoolNames,
+  matchesName,
   type Pool,
   type Route,
   showsUse,
@@ -112,13 +113,7 @@ function findDowntime(
 function listAskedPools(websites: readonly Website[], request: PageRequest | undefined): string[] {
   if (request === undefined) return listPoolNames(websites)
   const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''
-  const matches = (name: string): boolean =>
-    name.startsWith('*')
-      ? host.endsWith(name.slice(1))
-      : name.endsWith('*')
-        ? host.startsWith(name.slice(0, -1))
-        : name === host
-  const named: Website[] = websites.filter(({ names }) => names.some(matches))
+  const named: Website[] = websites.filter(({ names }) => names.some(name => matchesName(name, host)))
   const reached: Website[] =
     named.length > 0 ? named : websites.filter(each => each.names.length === 0 || each.isDefault)
   const isOnWay = ({ path = '' }: Route): boolean => request.path.startsWith(path)

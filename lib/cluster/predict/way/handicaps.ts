@@ -54,7 +54,8 @@ function judgeHandicap(
   if (vips.length === 0 || (services?.size && concerned.length === 0)) return []
   const isHarmful =
     rule === 'standby-failed'
-      ? concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt))
+      ? (values.isHarmful ??
+        concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt)))
       : rule === 'standby-unready' || findRule(check, rule)?.state === 'CRITICAL'
   const names = joinWords(
     problem.about.websites ?? (concerned.length > 0 ? concerned.map(nameService) : vips),

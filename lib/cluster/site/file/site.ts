@@ -80,6 +80,23 @@ const service = z.strictObject({
   options: options.optional(),
 })
 
+const website = z.strictObject({
+  url: text
+    .regex(
+      /^(?:https?:\/\/[\w.-]+(?::\d{1,5})?(?:\/[!-~]*)?|\/[!-~]*)$/,
+      'expected a path such as /health, or a URL without a login',
+    )
+    .optional()
+    .describe(
+      'The page to ask for: /health, or https://shop.example.com:8443/health. Its status must be below 400. Default: /.',
+    ),
+  service: text
+    .transform(normalizeSiteKey)
+    .optional()
+    .describe('Its service, such as 192.0.2.10:443. Default: that of its proxy, or the only one with HTTP.'),
+  check: z.enum(['none']).optional().describe('Use none to exclude it. Its pools are still checked.'),
+})
+
 const vip = z
   .strictObject({
     name: name.optional(),
@@ -157,6 +174,22 @@ export const siteSchema = z.strictObject({
     .default({})
     .describe(
       'What is behind the VIPs, by 192.0.2.10:80, [2001:db8::10]:80, 192.0.2.10:53/udp, fwmark 1 or fwmark 1 IPv6: virtual servers, or programs on the directors.',
+    ),
+  websites: z
+    .record(
+      z.string().regex(/^(?:\*|\*?[A-Za-z\d._-]{1,253})$/, 'expected a name such as shop.example.com'),
+      website,
+    )
+    .refine(
+      all =>
+        Object.entries(all).every(
+          ([name, { url = '/' }]) => url.startsWith('/') || URL.parse(url)?.hostname === name.toLowerCase(),
+        ),
+      'each URL must contain the name of its website',
+    )
+    .optional()
+    .describe(
+      'Websites by their names. Those of HAProxy and nginx are checked without an entry. To exclude several, use *.example.com or *.',
     ),
   preferences: z
     .array(text.regex(/^[^\s,]+$/, 'expected the name of a tracker as in keepalived.conf, such as chk_disk'))
@@ -311,6 +344,7 @@ export type Site = z.output<typeof siteSchema> & {
 export type SiteOptions = z.output<typeof options>
 export type SiteDirector = z.output<typeof director>
 export type SiteQuestion = z.output<typeof question>
+export type SiteWebsite = z.output<typeof website>
 export type SiteVip = z.output<typeof vip>
 export type SiteService = z.output<typeof service>
 

@@ -296,3 +296,8 @@ export const askingOptions = [
   'use-ipv6',
 ] as const
 export type AskingOption = (typeof askingOptions)[number]
+
+/** A monitoring system repeats this call. */
+export function isService({ shared, generated, previous }: ClusterOptions): boolean {
+  return (shared ?? generated ?? previous) !== undefined
+}

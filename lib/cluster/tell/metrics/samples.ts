@@ -32,9 +32,9 @@ export function listClusterSamples(story: Story): ClusterSample[] {
     ...listVerdictSamples(story),
     ...listVrrpSamples(cluster),
     ...listServiceSamples(story),
-    ...rateCertificates(cluster).flatMap(({ service, host = '', state, chain }) =>
+    ...rateCertificates(cluster).flatMap(({ service, host = '', website, state, chain }) =>
       listKnown(
-        { service, host },
+        { service, host, ...(website && { website }) },
         {
           lvs_certificate_state: exitCodes[state],
           lvs_certificate_expiry_timestamp_seconds: chain.end / 1000,

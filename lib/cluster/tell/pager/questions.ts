@@ -5,6 +5,7 @@ import { joinWords } from '../../../core/text.ts'
 import { isDoubt, listAsked } from '../../diagnose/clients.ts'
 import type { Harm, Target } from '../../diagnose/fault.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { isOfWebsite } from '../../model/problem.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
@@ -82,7 +83,11 @@ export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
       const key = keyOfTarget(harm.target)
       const { clients: impact, values } = harm.statement
       // Some clients accept any certificate.
-      const isTotal = harm.isSeen && impact === 'all fail' && !hasTrait(values.reason, 'certificate')
+      const isTotal =
+        harm.isSeen &&
+        impact === 'all fail' &&
+        !hasTrait(values.reason, 'certificate') &&
+        !isOfWebsite(harm.statement)
       const parts = harm.part?.websites ?? harm.part?.pools?.map(name => `the pool ${name}`) ?? []
       const keys = [
         key,

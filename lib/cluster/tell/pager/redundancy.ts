@@ -6,7 +6,7 @@ import { joinWords, withVerb } from '../../../core/text.ts'
 import { isDoubt } from '../../diagnose/clients.ts'
 import type { Fault } from '../../diagnose/fault.ts'
 import { isGuess } from '../../diagnose/group-faults.ts'
-import type { Statement } from '../../model/problem.ts'
+import { isOfWebsite, type Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import { findWorst, type Levels } from '../../wire/levels.ts'
@@ -99,9 +99,13 @@ function isDeadOnDirector({ rule, place, values }: Statement): boolean {
   return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
 }
 
+const mostWebsites: number = 20
+
 /** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
 function listFaultKeys(statement: Statement): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = statement
+  if (isOfWebsite(statement))
+    return (statement.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
   // Whoever notices it first, the fault is that of the real server.
   if (servers !== undefined && (shows === 'member' || shows === 'program'))
     return [...servers].map(name => `${name}\taway`)

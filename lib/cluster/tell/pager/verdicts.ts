@@ -135,7 +135,9 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(findRole)
     const isUnready = problems.some(
-      each => each.host === name && (hasTrait(each.rule, 'cannot take over') || lacksPool(each)),
+      each =>
+        each.host === name &&
+        (hasTrait(each.rule, 'cannot take over') || lacksPool(each) || each.values.isHarmful),
     )
     const fails = services.some(
       each =>

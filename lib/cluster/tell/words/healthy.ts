@@ -8,6 +8,7 @@ import { describeUnconfirmed, listInDowntime, listTargets, onlyConnects } from '
 import { mentionUnchecked } from './gaps.ts'
 import { describeReservation } from './local-services.ts'
 import { describeLack } from './unchecked-services.ts'
+import { countAnswering } from './websites.ts'
 
 /** The sentence for a cluster without a fault. It counts only what was checked. */
 export function describeHealthy(cluster: Cluster): string {
@@ -39,14 +40,17 @@ function describeRunning(cluster: Cluster): string {
       ? []
       : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
     ...(isOneHost ? describeOwnServices(cluster) : describeAnswers(asked, cluster)),
+    ...[countAnswering(cluster) ?? []].flat(),
   ]
   const rest = none === undefined || isOneHost ? '' : `, but no request was sent to ${listTargets(none)}`
   const doubt = unconfirmed === undefined ? '' : `. ${describeUnconfirmed(unconfirmed)}`
   const down: string[] = listInDowntime(cluster)
   const planned = down.length === 0 ? '' : `, but ${withVerb(down, 'is', 'are', 2)} down as planned`
-  return (
-    (parts.join(', and ') || `${count(results.length, 'check')} found no problem`) + rest + planned + doubt
-  )
+  return (joinClauses(parts) || `${count(results.length, 'check')} found no problem`) + rest + planned + doubt
+}
+
+function joinClauses(parts: readonly string[]): string {
+  return parts.length < 3 ? parts.join(', and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`
 }
 
 function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] {

@@ -19,10 +19,13 @@ function lacksServices({ directors, vips, services, results, isOnlyConfiguration
 /** The end of a sentence that says that all is well; undefined if the run knows services. */
 export function describeLack(cluster: Cluster): string | undefined {
   if (!lacksServices(cluster)) return undefined
+  const asked = new Set(cluster.websites?.visits.flatMap(({ service, answer }) => (answer ? service : [])))
   const seen = cluster.directors
     .flatMap(({ sockets }) => sockets)
+    .filter(({ key }) => !asked.has(key))
     .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? shortenKey(key) : []))
-  if (seen.length === 0) return ', but no service was checked'
+  if (seen.length === 0) return asked.size > 0 ? '' : ', but no service was checked'
+  if (asked.size > 0) return `, but no request was sent to ${joinWords([...new Set(seen)], 3)}`
   return `, and ${withVerb([...new Set(seen)], 'is', 'are', 3)} open, but no request was sent`
 }
 

@@ -1,5 +1,5 @@
 /** Where each fault is in the picture. */
-import type { Statement } from '../../../cluster/model/problem.ts'
+import { isOfWebsite, type Statement } from '../../../cluster/model/problem.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 
@@ -18,7 +18,7 @@ export interface Marked {
 
 export type Marks = ReadonlyMap<string, FaultMark>
 
-/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
+/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
 export function placeMarks({ causes }: Story): Marks {
   const marks = new Map<string, FaultMark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
@@ -57,6 +57,11 @@ function listPlaces(statement: Statement, isCause: boolean): string[] {
   const ofServers = [...servers].flatMap(name =>
     keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
   )
+  if (place === 'service' && isOfWebsite(statement))
+    return keys.flatMap(key => [
+      `service ${key}`,
+      ...(about.websites ?? []).map(name => `website ${name.split('/')[0]} ${key}`),
+    ])
   if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
   // A director that reports the fault of another host is not broken.
   if (!isCause) return []

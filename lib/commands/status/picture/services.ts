@@ -110,7 +110,11 @@ function drawWebsite(
     return pool === undefined ? [] : { ...pool, paths: paths.length === same.length ? paths : [] }
   })
   const used: PoolRow[] = pools.filter(({ isUnused }) => !isUnused)
-  const [mark] = used.flatMap(({ name }) => marks.get(`pool ${name} ${key}`) ?? [])
+  const places: string[] = [
+    ...used.map(({ name }) => `pool ${name}`),
+    ...names.map(name => `website ${name}`),
+  ]
+  const [mark] = places.flatMap(place => marks.get(`${place} ${key}`) ?? [])
   const isTroubled: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
   const isKnown: boolean =
     used.every(each => each.hasServer === 'yes') &&

@@ -1,0 +1,9 @@
+export interface Directive {
+  readonly words: readonly string[]
+  /** undefined unless it has a block. */
+  readonly block?: Directive[]
+}
+
+export function select(directives: readonly Directive[], key: string): Directive[] {
+  return directives.filter(({ words }) => words[0] === key)
+}

@@ -1,0 +1,133 @@
+/** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
+
+import * as z from 'zod'
+import { runInTurns } from '../../../probe/concurrency.ts'
+import type { Gathered } from '../../agent/run-check.ts'
+import { isService } from '../../site/options/options.ts'
+import type { Plan } from '../../site/plan/plan.ts'
+import { readStoredList } from '../../wire/fields.ts'
+import { indexCertificates, isExpiring, lacksCertificate, ratePage } from '../../wire/website-answers.ts'
+import {
+  answerSchema,
+  mostVisits,
+  type Unreached,
+  type Visit,
+  type WebsiteAnswer,
+  type Websites,
+} from '../../wire/websites.ts'
+import type { Asking } from '../agents.ts'
+import { nameInCache } from '../last-known.ts'
+import { identifyVisit, type PlannedVisit, planVisits } from './plan-visits.ts'
+import { listWebPorts } from './ports.ts'
+import { sendVisit } from './send-visit.ts'
+
+const minuteMs: number = 60_000
+const hourMs: number = 60 * minuteMs
+/** A monitoring system repeats a good request after so many milliseconds. A person gets new answers in each call. */
+const intervals = { page: 5 * minuteMs, certificate: hourMs }
+/** An agent may be silent for a while, so an answer outlasts its request. */
+const keptMs: number = 72 * hourMs
+/** The requests of one look: to one port of a VIP or a standby, and to all of them. */
+const budget = { ofPort: 16, ofAll: 48 }
+/** Bytes. */
+const sizeLimit: number = 16_000_000
+
+const storedSchema = z.array(z.tuple([z.string(), answerSchema]))
+
+type Answers = Map<string, WebsiteAnswer>
+type Sending = Pick<Asking, 'checks' | 'probes' | 'deadline' | 'options'>
+
+export async function askWebsites(
+  gathered: Gathered,
+  plan: Plan,
+  asking: Asking,
+): Promise<Websites | undefined> {
+  const { site, options, probes, deadline } = asking
+  const { planned, skipped, unreached } = planVisits(listWebPorts(gathered, plan, site), site)
+  if (planned.length === 0) return skipped.length === 0 ? undefined : { visits: [], skipped, unreached }
+  const name: string = nameInCache(options, 'websites', gathered.layout.vips.toSorted()[0])
+  const stored = await probes.store.read(name, sizeLimit)
+  const earlier = stored.ok ? readStoredList(storedSchema, stored.value) : []
+  // A time in the future shows that the clock has been set back.
+  const answers: Answers = new Map(
+    earlier.filter(([, { time }]) => time <= deadline.today() && deadline.today() - time < keptMs),
+  )
+  const began: number = deadline.today()
+  const failed: Unreached[] = await sendDue(planned, answers, asking)
+  if (answers.values().some(({ time }) => time >= began))
+    await probes.store.write(name, JSON.stringify([...answers].slice(-2 * mostVisits)))
+  return {
+    visits: planned.map(each => addAnswer(each, answers).visit),
+    skipped,
+    unreached: [...unreached, ...failed],
+  }
+}
+
+function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
+  return { ...planned, visit: { ...planned.visit, answer: answers.get(identifyVisit(planned.visit)) } }
+}
+
+/** Adds the new answers. Each port has a budget of its own, so that a closed one does not use up that of the others. */
+export async function sendDue(
+  planned: readonly PlannedVisit[],
+  answers: Answers,
+  sending: Sending,
+): Promise<Unreached[]> {
+  const now: number = sending.deadline.today()
+  const all: PlannedVisit[] = planned
+    .filter(({ visit }) => !visit.isPaused)
+    .map(each => addAnswer(each, answers))
+  const findAtVip = indexCertificates(all.map(({ visit }) => visit))
+  const isBad = ({ visit }: PlannedVisit): boolean =>
+    visit.answer !== undefined &&
+    (ratePage(visit) === 'bad' || isExpiring(visit.answer, now) || lacksCertificate(visit, findAtVip(visit)))
+  const due: PlannedVisit[] = all
+    .filter(each => isBad(each) || isDue(each.visit, now, isService(sending.options)))
+    .flatMap(each => spareRejected(each, now))
+    .toSorted((one, other) => (one.visit.answer?.time ?? 0) - (other.visit.answer?.time ?? 0))
+  const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
+  const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
+  const unreached = new Map<string, Unreached>()
+  const send = async (each: PlannedVisit): Promise<boolean> => {
+    const { service, standby } = each.visit
+    const sent = await sendVisit(each, sending)
+    if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
+    else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
+    return sent.ok && !isBad(addAnswer(each, answers))
+  }
+  await runInTurns([...byPort.values()], async own => {
+    const { bad = [], good = [] } = Object.groupBy(own, each => (isBad(each) ? 'bad' : 'good'))
+    const first: PlannedVisit[] = bad.splice(0, size)
+    const others: PlannedVisit[] = good.slice(0, Math.max(size - first.length, size / 2))
+    let areGood: boolean[] = (await runInTurns([...first, ...others], send)).slice(0, first.length)
+    // The alarm about many websites must end when their fault does.
+    while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
+  })
+  return [...unreached.values()]
+}
+
+function isDue(visit: Visit, now: number, isRepeated: boolean): boolean {
+  const { answer, kind, path } = visit
+  if (answer === undefined || kind === 'listed') return true
+  if (ratePage(visit) === 'unproven') return now - answer.time >= hourMs
+  return !isRepeated || now - answer.time >= intervals[path === undefined ? 'certificate' : 'page']
+}
+
+/** Repeated 4xx may get the monitoring host banned. For an hour, only a certificate that alarms is fetched. */
+function spareRejected(planned: PlannedVisit, now: number): PlannedVisit | [] {
+  const { answer, kind } = planned.visit
+  if (kind === 'listed' || answer?.rejected === undefined || now - answer.rejected >= hourMs) return planned
+  return isExpiring(answer, now) ? { ...planned, url: undefined } : []
+}
+
+function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): WebsiteAnswer {
+  const { path, answer: earlier } = visit
+  if (url === undefined && path !== undefined && earlier !== undefined)
+    return { ...earlier, time: sent.time, certificate: sent.certificate ?? earlier.certificate }
+  const { status = 0, time } = sent
+  return {
+    ...sent,
+    isProven: ratePage({ ...visit, answer: sent }) !== 'unproven' || earlier?.isProven,
+    rejected: status >= 400 && status < 500 ? time : undefined,
+  }
+}

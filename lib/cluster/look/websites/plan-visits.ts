@@ -1,0 +1,217 @@
+/** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
+
+import { matchesName, type Page } from '../../../balancers/tree.ts'
+import { toSiteKey } from '../../site/file/service-key.ts'
+import type { Site, SiteWebsite } from '../../site/file/site.ts'
+import { mostVisits, type SkippedWebsite, type Unreached, type Visit } from '../../wire/websites.ts'
+import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
+
+export interface PlannedVisit {
+  readonly visit: Visit
+  /** The VIP, or the address of a standby. */
+  readonly address: string
+  /** With its query. */
+  readonly url: string | undefined
+  readonly usesTls: boolean
+  readonly usesProxyHeader: boolean
+}
+
+export interface PlannedVisits {
+  readonly planned: readonly PlannedVisit[]
+  readonly skipped: readonly SkippedWebsite[]
+  readonly unreached: readonly Unreached[]
+}
+
+/** One name on one port. */
+interface Offer {
+  readonly name: string
+  readonly port: WebPort
+  readonly website: OfferedWebsite
+  readonly isListed?: true
+}
+
+const validName: RegExp = /^[a-z\d_][a-z\d._-]{0,252}$/
+const validPath: RegExp = /^\/[\w./-]{0,100}$/
+
+export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
+  const ports: WebPort[] = all.filter(({ service }) => site.services[toSiteKey(service)]?.check !== 'none')
+  const given = new Map(Object.entries(site.websites ?? {}).map(([name, each]) => [name.toLowerCase(), each]))
+  const excluded: string[] = [...given].flatMap(([name, { check }]) => (check === 'none' ? name : []))
+  const listed = [...given].filter(([name, { check }]) => check === undefined && !name.includes('*'))
+  const ofSite: Offer[] = listed.flatMap(([name, each]) => offerListed(name, each, ports))
+  const findObstacle = ({ name, website }: Offer): SkippedWebsite['reason'] | undefined => {
+    if (excluded.some(each => matchesName(each, name))) return 'excluded'
+    if (name.includes('*')) return 'wildcard'
+    if (website.names.length > 0 && !validName.test(name)) return 'unknown'
+    return (
+      website.obstacle ?? (website.protocol === 'http' && website.pages.length === 0 ? 'no page' : undefined)
+    )
+  }
+  const isListed = (name: string): boolean => given.has(name) && given.get(name)?.check === undefined
+  const discovered: Offer[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isListed(name))
+  const usable: Offer[] = dropSharedPages(
+    preferTls([...ofSite, ...discovered.filter(each => findObstacle(each) === undefined)]),
+  )
+  const planned: PlannedVisit[] = dropRepeated(
+    usable.flatMap(each => [...planPages(each), ...planStandbys(each)]),
+  )
+  // A website that demands a client certificate often has a redirect on port 80.
+  const askedWithTls = new Set(
+    usable.flatMap(({ name, website }) => (website.protocol === 'http' ? [] : name)),
+  )
+  const skipped: SkippedWebsite[] = [
+    ...discovered.flatMap(offer => {
+      const { name, website } = offer
+      const reason = website.protocol === 'http' && askedWithTls.has(name) ? undefined : findObstacle(offer)
+      return reason === undefined || website.names.length === 0 ? [] : { name, reason }
+    }),
+    ...ports.flatMap(({ namePatterns }) => namePatterns.map(name => ({ name, reason: 'pattern' as const }))),
+    ...listed.flatMap(([name]) =>
+      ofSite.some(each => each.name === name) ? [] : { name, reason: 'no service' as const },
+    ),
+    ...planned.slice(mostVisits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
+  ]
+  const withTls = new Set(
+    usable.flatMap(({ port, website }) =>
+      website.protocol === 'http' || website.names.length === 0 ? [] : port,
+    ),
+  )
+  return {
+    planned: planned.slice(0, mostVisits),
+    skipped: [...new Map(skipped.map(each => [each.name, each])).values()].slice(0, mostVisits),
+    unreached: [...withTls].flatMap(({ service, standbys }) =>
+      standbys.flatMap(({ name, obstacle }) =>
+        obstacle === undefined ? [] : { service, standby: name, reason: obstacle },
+      ),
+    ),
+  }
+}
+
+/** The request of the service covers the website without a name, except for the paths that lead to other pools. */
+function offerDiscovered(port: WebPort): Offer[] {
+  const { usual, vip, websites } = port
+  const offers: Offer[] = websites.flatMap(website => website.names.map(name => ({ name, port, website })))
+  const nameless: OfferedWebsite | undefined = websites.find(({ names }) => names.length === 0)
+  const pages: Page[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
+  if (nameless === undefined || usual === undefined || pages.length === 0) return offers.slice(0, mostVisits)
+  return [...offers.slice(0, mostVisits), { name: usual.name ?? vip, port, website: { ...nameless, pages } }]
+}
+
+/** Without a proxy that knows the name, the site file must leave no doubt about the service. */
+function offerListed(name: string, { url, service }: SiteWebsite, ports: readonly WebPort[]): Offer[] {
+  const [, scheme, number = scheme === 'https' ? '443' : '80', path] =
+    /^(?:(https?):\/\/[^/:]+(?::(\d+))?)?(\/.*)?$/.exec(url ?? '') ?? []
+  const fitting: WebPort[] = ports.filter(each =>
+    service === undefined
+      ? scheme === undefined || each.port === Number(number)
+      : toSiteKey(each.service) === service,
+  )
+  const proxied: WebPort[] = fitting.filter(({ websites }) => findWebsite(websites, name))
+  const others: WebPort[] = fitting.filter(({ usual }) => (usual ?? scheme ?? service) !== undefined)
+  const isClear: boolean = new Set(others.map(({ vip }) => vip)).size === 1
+  return (proxied.length > 0 ? proxied : isClear ? others : []).map(port => {
+    const known: OfferedWebsite | undefined = findWebsite(port.websites, name)
+    const usual = known?.protocol ?? port.usual?.protocol ?? (port.port === 80 ? 'http' : 'https')
+    const pages: readonly Page[] =
+      path === undefined && known?.pages.length
+        ? known.pages
+        : [{ path: path ?? '/', pool: known && findPool(known, path ?? '/') }]
+    const website: OfferedWebsite = {
+      names: [name],
+      routes: [],
+      protocol: (scheme ?? usual) === 'http' ? 'http' : 'https',
+      usesProxyHeader: known?.usesProxyHeader ?? port.usual?.usesProxyHeader,
+      pages,
+    }
+    return { name, port, website, ...((url !== undefined || known === undefined) && { isListed: true }) }
+  })
+}
+
+/** If a website has TLS, its port without TLS usually redirects, or leads to the same pools. */
+function preferTls(offers: readonly Offer[]): Offer[] {
+  const identify = ({ port, name }: Offer): string => `${port.vip} ${name}`
+  const secure = Map.groupBy(
+    offers.filter(({ website }) => website.protocol !== 'http'),
+    identify,
+  )
+  return offers.flatMap(offer => {
+    const others: Offer[] | undefined = secure.get(identify(offer))
+    if (others === undefined || offer.website.protocol !== 'http') return offer
+    const asked = new Set(others.flatMap(({ website }) => website.pages.map(({ pool }) => pool)))
+    const pages: Page[] = offer.website.pages.filter(({ pool }) => pool !== undefined && !asked.has(pool))
+    return pages.length === 0 || offer.isListed ? [] : { ...offer, website: { ...offer.website, pages } }
+  })
+}
+
+/** A rule may send one path of all websites to the same pool. One request is enough for that. */
+function dropSharedPages(offers: readonly Offer[]): Offer[] {
+  const seen = new Set<string>()
+  return offers.map(offer => {
+    const isNew = ({ path, pool }: Page): boolean =>
+      path === '/' || seen.size < seen.add(`${offer.port.service} ${path} ${pool}`).size
+    const pages: Page[] = offer.website.pages.filter(isNew)
+    const isNeeded: boolean = offer.isListed || (pages.length === 0 && offer.website.names.length > 0)
+    return isNeeded ? offer : { ...offer, website: { ...offer.website, pages } }
+  })
+}
+
+function planPages(offer: Offer): PlannedVisit[] {
+  const { name, port, website, isListed } = offer
+  const { usual, isDown, lostPools, isCertain } = port
+  const pages: Page[] = website.pages.filter(({ path }) => isListed || validPath.test(path))
+  if (pages.length === 0) {
+    const isPaused: boolean = isDown || (website.protocol === 'tls' && lostPools.has(findPool(website, '/')))
+    return website.protocol === 'http' || website.names.length === 0
+      ? []
+      : [makeVisit(offer, { kind: 'doubtful', isPaused: isPaused || undefined })]
+  }
+  // The user has chosen what that request must get.
+  const own: Page[] = pages.filter(
+    ({ path }) => usual?.name !== name || (path !== usual.path && (isListed || path !== '/')),
+  )
+  return own.map(({ path, pool }) => {
+    // An application may have no page at the beginning of its paths. A proxy may answer 503 on purpose.
+    const isSure: boolean = isCertain && path === '/' && pool !== undefined
+    const kind: Visit['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
+    const isPaused = isDown || lostPools.has(pool) || undefined
+    return { ...makeVisit(offer, { path: path.replace(/[?#;].*/s, ''), pool, kind, isPaused }), url: path }
+  })
+}
+
+/** A standby only shows its certificates. The request of the service goes there too, so its name needs no second one. */
+function planStandbys(offer: Offer): PlannedVisit[] {
+  const { name, port, website, isListed } = offer
+  const isAsked: boolean = port.usual?.name === name && port.usual.protocol === 'https'
+  if (website.protocol === 'http' || isAsked) return []
+  const isPaused = (website.protocol === 'tls' && port.lostPools.has(findPool(website, '/'))) || undefined
+  return port.standbys
+    .filter(({ obstacle, names }) => obstacle === undefined && (isListed || names.has(name)))
+    .map(({ name: standby, address }) => ({
+      ...makeVisit(offer, { standby, kind: 'doubtful', isPaused }),
+      address,
+    }))
+}
+
+function makeVisit(
+  { name, port: { service, vip, port }, website }: Offer,
+  own: Omit<Visit, 'service' | 'vip' | 'port' | 'name'>,
+): PlannedVisit {
+  return {
+    visit: { service, vip, port, name, ...own },
+    address: vip,
+    url: undefined,
+    usesTls: website.protocol !== 'http',
+    usesProxyHeader: website.usesProxyHeader === true,
+  }
+}
+
+export function identifyVisit({ service, name, path = '', standby = '' }: Visit): string {
+  return `${service} ${name}${path} ${standby}`
+}
+
+/** The first rule for a name decides. */
+function dropRepeated(planned: readonly PlannedVisit[]): PlannedVisit[] {
+  return [...Map.groupBy(planned, ({ visit }) => identifyVisit(visit)).values()].flatMap(
+    ([first]) => first ?? [],
+  )
+}

@@ -1,0 +1,171 @@
+/** The ports of the VIPs that may have websites, with all that a look has learnt about them. */
+
+import { type Access, hasServer, matchesName, type Website } from '../../../balancers/tree.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import type { Gathered } from '../../agent/run-check.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import { toSiteKey } from '../../site/file/service-key.ts'
+import type { Site } from '../../site/file/site.ts'
+import type { Call } from '../../site/options/call.ts'
+import { AddressIndex } from '../../site/plan/address-index.ts'
+import type { Plan } from '../../site/plan/plan.ts'
+import { indexCalls } from '../../site/plan/plan-layout.ts'
+import { findHostName } from '../../site/plan/virtual-services.ts'
+import type { SentProblem, View } from '../../wire/answer.ts'
+import { readTree } from '../../wire/older-trees.ts'
+import type { SentProgram } from '../../wire/program.ts'
+
+export interface WebPort {
+  /** As formatService() writes it. */
+  readonly service: string
+  readonly vip: string
+  readonly port: number
+  /** Those of the proxy that has the clients. Empty for IPVS. */
+  readonly websites: readonly OfferedWebsite[]
+  readonly namePatterns: readonly string[]
+  /** The proxy with the clients is known to serve these websites. */
+  readonly isCertain: boolean
+  /** The request of its service. undefined unless that uses HTTP. */
+  readonly usual: UsualRequest | undefined
+  /** No request gets an answer, and another problem reports that. */
+  readonly isDown: boolean
+  /** The same for the requests to these pools. */
+  readonly lostPools: ReadonlySet<string | undefined>
+  readonly standbys: readonly Standby[]
+}
+
+export interface OfferedWebsite
+  extends Omit<Access, 'service'>,
+    Pick<Website, 'names' | 'routes' | 'isDefault'> {}
+
+export interface UsualRequest extends Pick<Access, 'protocol' | 'usesProxyHeader'> {
+  readonly name: string | undefined
+  readonly path: string
+}
+
+export interface Standby {
+  readonly name: string
+  readonly address: string
+  /** Why no request can reach its proxy. */
+  readonly obstacle: string | undefined
+  /** The names of its websites. A prediction reports those that it lacks. */
+  readonly names: ReadonlySet<string>
+}
+
+export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPort[] {
+  const { layout, views, reports } = gathered
+  const calls: ReadonlyMap<string, Call> = indexCalls(plan)
+  const index = new AddressIndex(layout)
+  const requests = Map.groupBy(
+    reports.filter(({ check }) => check === 'check_vip_service'),
+    report => index.serviceOf(report)?.key,
+  )
+  const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
+  return [...new Set([...calls.keys(), ...proxied])].flatMap((service): WebPort | [] => {
+    const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
+    // An agent must not choose the target of a request.
+    if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
+    const isHolder = ({ services = [] }: View): boolean =>
+      services.some(each => each.key === service && each.isHeld)
+    const { holders = [], others = [] } = Object.groupBy(views, each =>
+      isHolder(each) ? 'holders' : 'others',
+    )
+    const [holder] = holders
+    const proxy = [...holders, ...others].map(each => findProxy(each, service)).find(Boolean)
+    const websites: OfferedWebsite[] = listOffered(proxy, service)
+    const usual: UsualRequest | undefined = readUsual(calls.get(service))
+    const ofVip: SentProblem[] = (requests.get(index.findServices(service)[0]?.key ?? '') ?? [])
+      .flatMap(({ problems }) => problems)
+      .filter(
+        ({ state, rule, values }) => state === 'CRITICAL' && !hasTrait(values?.reason ?? rule, 'certificate'),
+      )
+    const isSilent = ({ rule, values }: SentProblem): boolean =>
+      hasTrait(values?.reason ?? rule, 'no connection') && values?.isConnected !== true
+    const isOfHolder = ({ state, about, values }: SentProblem): boolean =>
+      state === 'CRITICAL' && values?.role === 'holder' && about?.services?.includes(service) === true
+    const isBroken: boolean = reports.some(
+      each => each.host === holder?.host && each.problems.some(isOfHolder),
+    )
+    const empty = (proxy ? readTree(proxy, []).pools : []).filter(each => hasServer(each) === 'no')
+    const asksStandbys: boolean =
+      holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
+    return {
+      ...{ service, vip, port, websites, usual },
+      namePatterns: proxy?.namePatterns ?? [],
+      isCertain: holder !== undefined && proxy === findProxy(holder, service) && !proxy?.isEdited,
+      isDown:
+        ofVip.some(each => proxy === undefined || isSilent(each)) ||
+        (isBroken && (!calls.has(service) || ofVip.length > 0)),
+      lostPools: new Set([
+        ...empty.map(({ name }) => name),
+        ...(ofVip.length > 0 ? listAskedPool(websites, usual) : []),
+      ]),
+      standbys: asksStandbys ? others.flatMap(each => describeStandby(each, service, gathered, plan)) : [],
+    }
+  })
+}
+
+function findProxy({ programs = [] }: View, service: string): SentProgram | undefined {
+  return programs.find(({ services, websites = [] }) => websites.length > 0 && services.includes(service))
+}
+
+function listOffered(proxy: SentProgram | undefined, service: string): OfferedWebsite[] {
+  return (proxy?.websites ?? []).flatMap(({ names, routes, isDefault, access = [] }) => {
+    const own: Access | undefined = access.find(each => each.service === service)
+    return own === undefined ? [] : { ...own, names, routes, isDefault }
+  })
+}
+
+function readUsual(call: Call | undefined): UsualRequest | undefined {
+  if (call === undefined || call.mode !== undefined) return undefined
+  const { hostname, url = '/', ssl } = call.options
+  return {
+    protocol: ssl === undefined ? 'http' : 'https',
+    usesProxyHeader: 'proxy-protocol' in call.options || 'haproxy-protocol' in call.options || undefined,
+    name: typeof hostname === 'string' ? findHostName(hostname) : undefined,
+    path: `${url}`,
+  }
+}
+
+/** The website that gets the requests for a name, if a rule names it. */
+export function findWebsite(websites: readonly OfferedWebsite[], name: string): OfferedWebsite | undefined {
+  return (
+    websites.find(({ names }) => names.includes(name)) ??
+    websites.find(({ names }) => names.some(each => matchesName(each, name)))
+  )
+}
+
+export function findPool({ routes }: OfferedWebsite, path: string): string | undefined {
+  const ofPath = routes.find(each => each.path !== undefined && path.startsWith(each.path))
+  return (ofPath ?? routes.findLast(each => each.path === undefined))?.pool
+}
+
+function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest | undefined): string[] {
+  const website: OfferedWebsite | undefined =
+    findWebsite(websites, usual?.name ?? '') ??
+    websites.find(each => each.isDefault || each.names.length === 0)
+  const pool: string | undefined = website && findPool(website, usual?.path ?? '/')
+  return pool === undefined ? [] : [pool]
+}
+
+/** Other problems and remarks cover a standby whose proxy does not run. */
+function describeStandby(
+  view: View,
+  service: string,
+  { direct = [] }: Gathered,
+  { hosts }: Plan,
+): Standby | [] {
+  const { socket } = view.services?.find(({ key }) => key === service) ?? {}
+  const host = hosts.find(({ name, kind }) => kind === 'director' && name === view.host)
+  if (host === undefined || (socket !== 'open' && socket !== 'VIP only')) return []
+  const isFiltered: boolean =
+    host.local?.requests.some(({ key }) => key === service) === true &&
+    !direct.some(each => each.host === host.name && each.key === service && each.from === 'monitoring host')
+  const filtered = isFiltered ? 'the monitoring host does not reach this port there' : undefined
+  return {
+    name: host.name,
+    address: host.address,
+    obstacle: socket === 'VIP only' ? 'its proxy listens only on the VIP' : filtered,
+    names: new Set(listOffered(findProxy(view, service), service).flatMap(({ names }) => names)),
+  }
+}

@@ -1,0 +1,256 @@
+/** Judges the last answer of each website. Websites with the same fault are one problem. */
+
+import { spellLog } from '../../../balancers/balancers.ts'
+import { listServing } from '../../../balancers/tree.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../../core/action.ts'
+import { describeDays } from '../../../core/days.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import type { State } from '../../../core/state.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Look } from '../../wire/look.ts'
+import {
+  findLimits,
+  indexCertificates,
+  isExpiring,
+  lacksCertificate,
+  ratePage,
+} from '../../wire/website-answers.ts'
+import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
+import { dayMs } from '../certificates.ts'
+import type { Parts } from '../parts.ts'
+import type { Statement } from '../problem.ts'
+
+type Group = NonEmpty<Visit>
+type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
+
+/** A broken agent must not keep the judge busy. */
+const mostProblems: number = 50
+
+/** @param states from --state */
+export function addWebsites(
+  statements: readonly Statement[],
+  look: Look,
+  parts: Parts,
+  states: ReadonlyMap<string, State>,
+): readonly Statement[] {
+  if (look.websites === undefined) return statements
+  const visits: Visit[] = look.websites.visits.filter(({ isPaused }) => !isPaused)
+  const isPlanned = indexDowntimes(look, parts)
+  const findAtVip = indexCertificates(visits)
+  const group = (some: readonly Visit[], identify: (visit: Visit) => unknown): Group[] =>
+    groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, mostProblems)
+  const { atVip = [], onStandby = [] } = Object.groupBy(visits, each =>
+    each.standby ? 'onStandby' : 'atVip',
+  )
+  const expires = (visit: Visit): boolean =>
+    visit.answer !== undefined &&
+    isExpiring(visit.answer, visit.answer.time) &&
+    !(look.websites?.ignoresExpiring && !hasExpired(visit)) &&
+    !isReported(visit, statements, look, parts)
+  const isUnready = (visit: Visit): boolean =>
+    lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
+  const report = (groups: readonly Group[], write: (own: Group) => Statement): Statement[] =>
+    groups.map(own => (isPlanned(own[0]) ? excuse(write(own)) : write(own)))
+  const failing: Visit[] = atVip.filter(each => ratePage(each) === 'bad')
+  const found: Statement[] = [
+    ...report(group(failing, describeFailure), own => reportFailure(own, parts)),
+    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, parts)),
+    ...report(
+      group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
+      own => reportStandby(own, parts),
+    ),
+  ]
+  const chosen = found.map(each => ({ ...each, state: states.get(each.rule) ?? each.state }))
+  return [...statements, ...chosen.filter(({ state }) => state !== 'OK')]
+}
+
+function endOf({ answer }: Visit): number {
+  return answer?.certificate?.end ?? Number.POSITIVE_INFINITY
+}
+
+function hasExpired(visit: Visit): boolean {
+  return endOf(visit) < (visit.answer?.time ?? 0)
+}
+
+/** The request of the service has met the same certificate, and has a problem of its own. */
+function isReported(
+  visit: Visit,
+  statements: readonly Statement[],
+  { direct = [] }: Look,
+  { index }: Parts,
+): boolean {
+  const [service] = index.findServices(visit.service)
+  if (visit.standby !== undefined)
+    return direct.some(
+      ({ host, key, problem, certificateEnd }) =>
+        host === visit.standby && key === visit.service && problem && certificateEnd === endOf(visit),
+    )
+  return (
+    service?.certificateEnd === endOf(visit) &&
+    statements.some(
+      each => hasTrait(each.values.reason ?? each.rule, 'certificate') && each.services?.has(service),
+    )
+  )
+}
+
+/** A downtime may name the website, another name of it, its pool, or all servers of that. */
+function indexDowntimes({ planned = [] }: Look, { trees }: Parts): (visit: Visit) => boolean {
+  if (planned.length === 0) return () => false
+  const given = new Set<string | undefined>(planned)
+  const aliases = trees.flatMap(({ websites }) =>
+    websites.flatMap(({ names }) => (names.some(each => given.has(each)) ? names : [])),
+  )
+  const pools = trees
+    .flatMap(each => each.pools)
+    .filter(
+      ({ name, servers }) =>
+        given.has(name) ||
+        (servers.length > 0 && servers.every(each => given.has(each.name) || given.has(each.host))),
+    )
+  const [names, poolNames] = [
+    new Set([...planned, ...aliases]),
+    new Set<string | undefined>(pools.map(({ name }) => name)),
+  ]
+  return ({ name, pool }) => names.has(name) || poolNames.has(pool)
+}
+
+function excuse(statement: Statement): Statement {
+  const values = {
+    ...statement.values,
+    downtime: 'website',
+    isHeld: statement.clients === 'all fail',
+  } as const
+  return { ...statement, clients: 'nothing yet', values }
+}
+
+/** `shop.example.com`, or `shop.example.com/api` if the rest of it may work. */
+export function nameVisit({ name, path = '/', kind }: Visit): string {
+  return kind === 'listed' ? name : name + path.replace(/\/$/, '')
+}
+
+/** The keys that all problems of websites have. They lie on the way of no other request, so they explain nothing. */
+function locate(own: Group, websites: readonly string[], { index }: Parts) {
+  const [keys, vips] = [[...new Set(own.map(each => each.service))], [...new Set(own.map(each => each.vip))]]
+  return {
+    host: own[0].vip,
+    check: 'check_lvs_cluster',
+    place: 'service',
+    about: { vips, services: keys, websites: [...new Set(websites)] },
+    vips: new Set(vips),
+    services: new Set(keys.flatMap(key => index.findServices(key))),
+    breaks: [],
+  } as const
+}
+
+export function describeFailure({ answer }: Visit): string {
+  return answer?.failure ?? `status ${answer?.status}`
+}
+
+function reportFailure(own: Group, parts: Parts): Statement {
+  const [first] = own
+  const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
+  const pages: string[] = [...new Set(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))]
+  const pools: string[] = [...new Set(own.flatMap(({ pool }) => pool ?? []))]
+  const [holder] = parts.findVip(vip).holders
+  const program = parts.findDirector(holder)?.programs.find(({ services }) => services.includes(service))
+  const log: string | undefined = program && spellLog(program)
+  const servers = parts.trees
+    .flatMap(tree => (tree.director === holder ? tree.pools : []))
+    .flatMap(pool => (pools.includes(pool.name) ? listServing(pool).map(each => each.name) : []))
+  const names: string[] = [
+    ...new Set([
+      ...servers,
+      ...parts.index.findServices(service).flatMap(each => parts.index.serversOf(each)),
+    ]),
+  ]
+  const way: string =
+    names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`
+  const next: Action =
+    names.length > 0 || log === undefined
+      ? look(`Read the log of the website on ${joinWords(names, 3) || 'its servers'}`)
+      : look(`On ${holder}, read the log of ${program?.name}`, `sudo ${log}`)
+  const declare: Action = fix(
+    `If it works for clients, give it a page in the site file: websites: { ${name}: { url: /PATH } }`,
+  )
+  const isRejected: boolean = status !== undefined && status < 500
+  return {
+    ...locate(own, own.map(nameVisit), parts),
+    rule: 'website-failed',
+    variant: describeFailure(first),
+    state: isRejected ? 'WARNING' : 'CRITICAL',
+    text: `${withVerb(pages, 'fails', 'fail', 2)} at ${formatEndpoint(vip, port)} (${describeFailure(first)})${way}`,
+    clients: isRejected ? 'some fail' : 'all fail',
+    values: { reason: failure === undefined ? 'status' : 'broken-off', status },
+    actions: kind === 'listed' ? [next] : [next, orElse(declare)],
+  }
+}
+
+/** `the certificate of shop.example.com expired 3 days ago` */
+function describeExpiry(own: Group, where = ''): string {
+  const [{ answer }] = own
+  const days: number = (endOf(own[0]) - (answer?.time ?? 0)) / dayMs
+  const issuer: string = answer?.certificate?.issuer ? `${answer.certificate.issuer} ` : ''
+  const end: string = days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
+  return `the ${issuer}certificate of ${joinWords(listNames(own), 2)}${where} ${end}`
+}
+
+function listNames(own: Group): string[] {
+  return [...new Set(own.map(({ name }) => name))]
+}
+
+function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): Statement {
+  const [{ answer, vip, service, name }] = own
+  const certificate = answer?.certificate as SeenCertificate
+  const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
+  const isRenewed = (each: Visit): boolean =>
+    each.answer?.certificate !== undefined &&
+    !each.answer.certificate.isForeign &&
+    !isExpiring(each.answer, each.answer.time)
+  const renewed: string[] = onStandby.flatMap(each =>
+    each.service === service && each.name === name && isRenewed(each) ? (each.standby ?? []) : [],
+  )
+  const holders: string = joinWords(parts.findVip(vip).holders, 3)
+  const renew: string = certificate.issuer
+    ? 'Get a new chain from the issuer, install it'
+    : 'Renew the certificate'
+  const action: string =
+    renewed.length > 0 ? `Copy the newer certificate from ${renewed[0]} to ${holders}` : renew
+  return {
+    ...locate(own, listNames(own), parts),
+    rule: 'certificate-expires',
+    variant: `${certificate.end}`,
+    state: days < findLimits(certificate).critical ? 'CRITICAL' : 'WARNING',
+    text: describeExpiry(own, renewed.length > 0 ? ` on ${holders}` : ''),
+    clients: days < 0 ? 'all fail' : 'nothing yet',
+    values: { reason: 'certificate-expires', witnesses: renewed.join(' ') || undefined },
+    actions: [fix(`${action}, and reload the service`)],
+  }
+}
+
+function reportStandby(own: Group, parts: Parts): Statement {
+  const [{ standby: host = '', vip, answer }] = own
+  const isMissing: boolean = answer?.certificate?.isForeign === true
+  const isHarmful: boolean = isMissing || hasExpired(own[0])
+  const symptom: string = isMissing
+    ? `it has no certificate for ${joinWords(listNames(own), 2)}`
+    : describeExpiry(own)
+  const source: string = parts.findVip(vip).holders[0] ?? 'the MASTER'
+  const reason = isMissing ? 'certificate-untrusted' : 'certificate-expires'
+  return {
+    ...locate(own, listNames(own), parts),
+    host,
+    place: 'director',
+    rule: 'standby-failed',
+    variant: `${reason} ${endOf(own[0])}`,
+    state: 'WARNING',
+    text: isHarmful
+      ? say`the standby ${thisHost} is not ready: ${symptom}`
+      : say`on the standby ${thisHost}, ${symptom}`,
+    clients: 'nothing yet',
+    values: { role: 'standby', reason, symptom, isHarmful },
+    actions: [elsewhere(fix(`Copy the certificate from ${source} to ${host}, and reload the service there`))],
+  }
+}

@@ -1,0 +1,102 @@
+/** Sentences about the websites that a look has asked, and about those that it has not. */
+
+import { describeAge } from '../../../core/days.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { shortenKey } from '../../../core/service.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeFailure, nameVisit } from '../../model/problems/websites.ts'
+import { ratePage } from '../../wire/website-answers.ts'
+import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
+
+const giveUrl: string = 'To check one, list its name under websites in the site file'
+
+const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
+  wildcard: `a wildcard is not a name. ${giveUrl}`,
+  pattern: `a regular expression is not a name. ${giveUrl}`,
+  'client certificate': 'clients need a certificate',
+  'PROXY protocol': 'some clients must send the PROXY protocol',
+  'HTTP/2': 'the port speaks only HTTP/2',
+  'no answer': 'the proxy closes the connection on purpose',
+  'no page': 'no rule shows a page for all clients. Add a url under websites in the site file',
+  'no service': 'the service is unknown. Add service under websites in the site file',
+  excluded: 'excluded by the site file',
+  limit: 'the cluster has too many websites',
+  unknown: 'the check does not know a valid request',
+}
+
+const mostRemarks: number = 5
+
+function listAtVips({ websites }: Cluster): Visit[] {
+  return websites?.visits.filter(({ standby }) => standby === undefined) ?? []
+}
+
+function countNames(visits: readonly Visit[]): number {
+  return new Set(visits.map(({ name }) => name)).size
+}
+
+/** undefined if all answers are from this look. */
+function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): string | undefined {
+  const oldest: number = visits.reduce(
+    (time, each) => Math.min(time, (!each.isPaused && each.answer?.time) || time),
+    began,
+  )
+  return oldest < began ? `the oldest answer is ${describeAge((ended - oldest) / 1000)} old` : undefined
+}
+
+/** `5 websites answer`, `16 of 300 websites answer (the oldest answer is 4 min old)`. undefined if none does. */
+export function countAnswering(cluster: Cluster): string | undefined {
+  const visits: Visit[] = listAtVips(cluster)
+  const good: Visit[] = visits.filter(each => !each.isPaused && ratePage(each) === 'good')
+  const [answering, all] = [countNames(good), countNames(visits)]
+  if (answering === 0) return undefined
+  const oldest: string | undefined = describeOldest(good, cluster)
+  const subject: string = answering === all ? count(all, 'website') : `${answering} of ${all} websites`
+  return `${subject} ${plural(answering, 'answers', 'answer')}${oldest === undefined ? '' : ` (${oldest})`}`
+}
+
+/** What a look does not know about the websites, each a sentence. */
+export function describeWebsites(cluster: Cluster): string[] {
+  const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
+  const active: Visit[] = visits.filter(({ isPaused }) => !isPaused)
+  const closed = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
+  const waiting: Visit[] = active.filter(
+    each => !each.answer && !closed.has(`${each.service} ${each.standby}`),
+  )
+  const unproven: Visit[] = active.filter(
+    each => ratePage(each) === 'unproven' || (each.standby && each.answer?.failure),
+  )
+  const foreign: Visit[] = active.filter(
+    ({ standby, answer, name, vip }) => !standby && name !== vip && answer?.certificate?.isForeign,
+  )
+  const list = (some: readonly Visit[]): string => joinWords([...new Set(some.map(nameVisit))], 3)
+  const oldest: string | undefined = describeOldest(active, cluster)
+  const progress: string[] = [
+    ...(waiting.length === 0 ? [] : [`the next looks will send ${count(waiting.length, 'more request')}`]),
+    ...(oldest === undefined ? [] : [oldest]),
+  ]
+  return [
+    ...(progress.length === 0 ? [] : [`websites and their certificates: ${progress.join(', and ')}`]),
+    ...unreached
+      .slice(0, mostRemarks)
+      .map(({ service, standby, reason }) =>
+        standby === undefined
+          ? `not checked: the websites of ${shortenKey(service)}: ${reason}`
+          : `not checked: the certificates of the websites of ${shortenKey(service)} on ${standby}: ${reason}`,
+      ),
+    ...groupAlike(unproven, each => `${each.standby} ${describeFailure(each)}`)
+      .slice(0, mostRemarks)
+      .map(own =>
+        own[0].standby === undefined
+          ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). Add a url under websites in the site file`
+          : `not checked: the certificate of ${list(own)} on ${own[0].standby}: ${describeFailure(own[0])}`,
+      ),
+    ...(foreign.length === 0
+      ? []
+      : [`skipped: the certificate of ${list(foreign)}: it is meant for other names`]),
+    ...groupAlike(skipped, ({ reason }) => reason).map(
+      own =>
+        `skipped: the ${plural(own.length, 'website', 'websites')} ${joinWords(own.map(({ name }) => name))}: ${reasons[own[0].reason]}`,
+    ),
+  ]
+}

@@ -1,0 +1,53 @@
+/** What the answer of a website means. The look repeats the bad ones, and the model reports them. */
+
+import type { Visit, WebsiteAnswer } from './websites.ts'
+
+const dayMs: number = 86_400_000
+
+/**
+ * The days before its end at which a certificate alarms. Issuers renew one when a third of its time is left, and some
+ * certificates only last for hours.
+ */
+export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificate']>): {
+  readonly warning: number
+  readonly critical: number
+} {
+  const warning: number = Math.min(14, Math.max(0, end - start) / dayMs / 6)
+  return { warning, critical: warning / 2 }
+}
+
+/** Clients that accept a certificate for other names accept an expired one too. */
+export function isExpiring({ certificate }: WebsiteAnswer, now: number): boolean {
+  if (certificate === undefined || certificate.isForeign) return false
+  return certificate.end - now < findLimits(certificate).warning * dayMs
+}
+
+/** `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
+export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' | undefined {
+  if (answer === undefined) return undefined
+  const { status = 0, failure, isProven } = answer
+  if (failure === undefined && status < (kind === 'listed' ? 400 : 500)) return 'good'
+  return isProven || kind === 'listed' || (kind === 'discovered' && failure === undefined)
+    ? 'bad'
+    : 'unproven'
+}
+
+/** Returns the search for the certificate that the VIP shows for the website of a visit. */
+export function indexCertificates(visits: readonly Visit[]): (visit: Visit) => WebsiteAnswer['certificate'] {
+  const atVip: Visit[] = visits.filter(({ standby, answer }) => standby === undefined && answer?.certificate)
+  const oldestFirst: Visit[] = atVip.toSorted(
+    (one, other) => (one.answer?.time ?? 0) - (other.answer?.time ?? 0),
+  )
+  const found = new Map(oldestFirst.map(each => [`${each.service} ${each.name}`, each.answer?.certificate]))
+  return ({ service, name }) => found.get(`${service} ${name}`)
+}
+
+/** The VIP has a certificate for this name, but the standby shows another one. */
+export function lacksCertificate({ standby, answer }: Visit, ofVip: WebsiteAnswer['certificate']): boolean {
+  return (
+    standby !== undefined &&
+    answer?.certificate?.isForeign === true &&
+    ofVip !== undefined &&
+    !ofVip.isForeign
+  )
+}

@@ -1,0 +1,68 @@
+/** The requests to the websites of a cluster, each with its last answer. One look only sends some of them. */
+
+import * as z from 'zod'
+import { obstacles } from '../../balancers/tree.ts'
+import { certificateEnd, chainSchema } from './certificate.ts'
+import { flag, name, port, type TypeOf, text, time } from './fields.ts'
+
+/** Far more than the looks of a day can send. */
+export const mostVisits: number = 10_000
+
+export const answerSchema = z.object({
+  time,
+  status: z.int().min(0).max(999).optional(),
+  /** The server has accepted the connection, but nothing more. */
+  failure: text.optional(),
+  /** `isForeign`: it is meant for other names, as the default certificate of a proxy is. */
+  certificate: chainSchema.extend({ start: certificateEnd, isForeign: flag }).optional(),
+  /** Each failure counts, because an answer has been good, or has counted. */
+  isProven: flag,
+  /** When it has last answered with 4xx. */
+  rejected: time.optional(),
+})
+export type WebsiteAnswer = TypeOf<typeof answerSchema>
+
+const visit = z.object({
+  /** As formatService() writes it. */
+  service: name,
+  vip: name,
+  port,
+  name,
+  /** Without its query. Absent if it only fetches the certificate. */
+  path: text.optional(),
+  pool: name.optional(),
+  /** It goes to the own address of this director, and not to the VIP. */
+  standby: name.optional(),
+  /** `listed`: the site file has this URL. `doubtful`: a healthy website may fail it. */
+  kind: z.enum(['listed', 'discovered', 'doubtful']),
+  /** Its pool or its service is down, and has an alarm of its own. So it is not sent. */
+  isPaused: flag,
+  answer: answerSchema.optional(),
+})
+export type Visit = TypeOf<typeof visit>
+
+export const skipReasons = [
+  ...obstacles,
+  'wildcard',
+  'pattern',
+  'excluded',
+  'no page',
+  'no service',
+  'limit',
+] as const
+
+const skipped = z.object({ name, reason: z.enum(skipReasons) })
+export type SkippedWebsite = TypeOf<typeof skipped>
+
+/** A VIP or a standby that this look could not ask. */
+const unreached = z.object({ service: name, standby: name.optional(), reason: text })
+export type Unreached = TypeOf<typeof unreached>
+
+export const websitesSchema = z.object({
+  visits: z.array(visit).max(mostVisits),
+  skipped: z.array(skipped).max(mostVisits),
+  unreached: z.array(unreached),
+  /** Another service reports the certificates that are about to expire. */
+  ignoresExpiring: flag,
+})
+export type Websites = TypeOf<typeof websitesSchema>
