@@ -57,8 +57,8 @@ interface Options {
 interface Parts {
   /** The program, each check, and the parts that are loaded on demand, by name. */
   readonly scripts: ReadonlyMap<string, string>
-  /** The code caches of the agent contain all functions in these parts of its script. */
-  readonly agentRanges: readonly Range[]
+  /** The code caches of a script contain all functions in these parts of it. */
+  readonly ranges: Readonly<Record<string, readonly Range[]>>
   readonly seaMain: string
 }
 
@@ -129,10 +129,12 @@ async function bundleParts(names: readonly string[]): Promise<Parts> {
   }
   const agent = await bundleAgent()
   scripts.set('agent', agent.text)
-  scripts.set('ssh-command', await bundleForward())
+  const forward: string = await bundleForward()
+  scripts.set('ssh-command', forward)
   scripts.set('keeper', await bundleKeeper())
   for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
-  return { scripts, agentRanges: agent.ranges, seaMain: await bundleSeaMain() }
+  const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }
+  return { scripts, ranges, seaMain: await bundleSeaMain() }
 }
 
 /** Describes everything that the result depends on. */
@@ -199,7 +201,7 @@ async function pack(
 /** Makes a code cache for each kind of call. Returns the files by the names of their assets. */
 async function makeCaches(
   names: readonly string[],
-  { agentRanges }: Parts,
+  { ranges }: Parts,
   work: string,
 ): Promise<Record<string, string>> {
   // The calls mostly wait.
@@ -207,8 +209,8 @@ async function makeCaches(
   const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
     const [name = ''] = key.split(' ', 1)
     const cache = join(work, `cache:${key}`)
-    const ranges: string = JSON.stringify(name === 'agent' ? agentRanges : [])
-    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, ranges, ...calls]
+    const compiled: string = JSON.stringify(ranges[name] ?? [])
+    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, compiled, ...calls]
     // With the lowest priority on a busy machine, a call can take minutes. The checks catch SIGTERM.
     const options = { env: cleanEnv(), timeout: 1_800_000, killSignal: 'SIGKILL' } as const
     await turns.run(() => run(process.execPath, words, options))

@@ -86,6 +86,10 @@ export interface Probes {
     demandRoot(path: string): void
     /** Whether the program of a process is set-user-ID, or may be. */
     isSetUserId(pid: number): Promise<boolean>
+    /** The outputs of three runs of a glance, at the same time. Empty if that fails. */
+    runThrice(words: readonly string[], deadline: Deadline): Promise<string[]>
+    /** Lets the keeper kill this process when the caller of a check with this -t has given up. */
+    killAfter(seconds: number): void
   }
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
   runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>

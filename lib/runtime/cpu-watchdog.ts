@@ -13,6 +13,8 @@ export interface Watchdog {
 
 /** Even a quadratic algorithm is done with so few bytes at once. */
 const harmlessBytes = 16_384
+/** Behind the door, the caller has a time limit of its own, and the keeper kills the check. So a usual look needs no thread. */
+const harmlessBehindDoor = 262_144
 /** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
 const watchedConnections = 200
 /** A check that has lost so much time ends at its deadline. Judging what it knows would take many seconds. */
@@ -32,6 +34,8 @@ export function watchComputing(
   isSlow: boolean,
   giveUp: () => never,
 ): Watchdog {
+  const harmless: number = probes.door === undefined ? harmlessBytes : harmlessBehindDoor
+  probes.door?.killAfter(deadline.seconds)
   let bytes = 0
   let connections = 0
   let isWatched = false
@@ -42,7 +46,7 @@ export function watchComputing(
   }
   deadline.signal.addEventListener('abort', endIfHopeless)
   const resume = async () => {
-    if (isWatched || (bytes < harmlessBytes && !isSlow && !isStarved(deadline))) return
+    if (isWatched || (bytes < harmless && !isSlow && !isStarved(deadline))) return
     await new Promise<void>(resolve =>
       setImmediate(() => {
         // The timer of the deadline has to wait for all work of this turn.
@@ -63,12 +67,12 @@ export function watchComputing(
     async (...asked: never[]) => {
       // A few bytes of keepalived.conf can stand for millions, and this probe expands them.
       if (name === 'configFiles') {
-        bytes = harmlessBytes
+        bytes += harmlessBytes
         await resume()
       }
       const answer = await ask(...asked)
       if (connectingProbes.includes(name) && ++connections > watchedConnections) return answer
-      if (bytes < harmlessBytes) bytes += countBytes(answer)
+      if (bytes < harmless) bytes += countBytes(answer)
       await resume()
       return answer
     },

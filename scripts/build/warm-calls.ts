@@ -90,6 +90,8 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': [`status ${site}`],
+  // The build has no door, so the ranges compile this script.
+  'ssh-command': ['ssh-command --help'],
   agent: [proxyDirectorCall, ...agentCalls.slice(1)].map(askBySsh),
   'agent with IPVS': agentCalls.map(askBySsh),
 }
@@ -125,7 +127,11 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
     if (!withoutHelp.includes(name)) caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
-    if ([...names, 'lvs-checks', 'agent', 'quick-look', 'quick-result'].includes(key.split(' ', 1)[0] ?? ''))
+    if (
+      [...names, 'lvs-checks', 'agent', 'ssh-command', 'quick-look', 'quick-result'].includes(
+        key.split(' ', 1)[0] ?? '',
+      )
+    )
       caches.set(key, calls)
   }
   return caches

@@ -86,10 +86,10 @@ function call(words: string): Promise<void> {
   process.exit = (() => setImmediate(end)) as unknown as typeof process.exit
   // Some checks take longer on a machine that is not part of a cluster.
   setTimeout(end, 6_000)
-  // The quick script hands a call over to the whole check.
+  // A quick script hands a call over to the whole check, and that of ssh-command to the agent.
   const file: string =
     other === undefined ? scriptFile : join(dirname(scriptFile), `script:${findScript(other)}`)
   const chosen: Script = file === scriptFile ? script : readScript(file)
-  chosen.runInThisContext()((name: string) => (name.startsWith('check_') ? end() : load(name)), other)
+  chosen.runInThisContext()((name: string) => (/^(?:check_|agent$)/.test(name) ? end() : load(name)), other)
   return promise
 }

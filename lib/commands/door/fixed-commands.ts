@@ -30,6 +30,9 @@ const withRawSocket: readonly string[] = [
 
 const [needsRoot, needsRawSocket] = [asRoot, withRawSocket].map(each => new RegExp(`^(?:${each.join('|')})$`))
 
+/** These end after half a second. The keeper may run three of them at once. */
+export const glance: RegExp = /^(?:timeout -s INT 0\.5 |\S*ndisc6 -m -n -r 1 -w 500 )/
+
 /** undefined for any other command. Single spaces separate its words. */
 export function findRights(command: string): 'root' | 'raw socket' | undefined {
   if (needsRoot?.test(command)) return 'root'

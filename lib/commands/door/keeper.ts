@@ -69,7 +69,7 @@ async function startReader(program: string, user: string, caller: Socket): Promi
     killSignal: 'SIGKILL',
   })
   const ended = new Promise(resolve => reader.once('exit', resolve).once('error', () => resolve(null)))
-  obeyOrders(reader.stdio[3] as Socket)
+  obeyOrders(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
   caller.end(`\0${await ended}`, () => caller.destroy())
 }
 

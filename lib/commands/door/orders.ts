@@ -1,15 +1,15 @@
 /**
  * What the keeper does for a reader. It trusts no reader, because a reader parses texts of strangers.
- * An order is one line: a number, and then `run COMMAND`, `statistics SOCKET`, `mode PID` or `end`.
+ * An order is one line: a number, and then `run COMMAND`, `thrice COMMAND`, `statistics SOCKET`, `mode PID`, `end` or `limit SECONDS`.
  */
 import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { readerUser } from '../../core/door.ts'
-import { findRights } from './fixed-commands.ts'
+import { findRights, glance } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 
-/** One line of JSON for each order, except for `end`. */
+/** One line of JSON for each order, except for `end` and `limit`. */
 export interface Reply {
   readonly id: string
   /** The exit code, or the code of an error, such as `ENOENT`. */
@@ -26,6 +26,8 @@ const longestOrder: number = 1_000_000
 const longestOutput: number = 33_000_000
 /** O_PATH, which Node does not name. */
 const onlyPath: number = 0o10000000
+/** Each start costs the keeper more than arping needs. So one shell starts three, and ends each output with a zero byte. */
+const threeTimes: string = 'for _ in 1 2 3; do (output=$("$@"); printf "%s\\n\\0" "$output") & done; wait'
 const refused: Answer = { code: 'EPERM' }
 
 const folders: readonly string[] = [
@@ -58,11 +60,19 @@ export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: stri
   ]
 }
 
-/** All that is still running ends with the channel. */
-export function obeyOrders(channel: Socket): void {
+/**
+ * All that is still running ends with the channel.
+ * @param kill ends the reader, when the time of its first `limit` is over
+ */
+export function obeyOrders(channel: Socket, kill?: () => void): void {
   const running = new Map<string, AbortController>()
+  let limit: NodeJS.Timeout | undefined
   const obey = async (line: string): Promise<void> => {
     const [, id = '', verb = '', subject = ''] = /^(\d{1,9}) (\w+) ?(.*)$/.exec(line) ?? []
+    if (verb === 'limit') {
+      limit ??= setTimeout(() => kill?.(), Number(subject) * 1000)
+      return
+    }
     if (verb === 'end' || running.has(id)) return running.get(id)?.abort()
     const controller = new AbortController()
     running.set(id, controller)
@@ -79,25 +89,28 @@ export function obeyOrders(channel: Socket): void {
   })
   channel.on('error', () => undefined)
   channel.once('close', () => {
+    clearTimeout(limit)
     for (const each of running.values()) each.abort()
   })
 }
 
 async function carryOut(verb: string, subject: string, signal: AbortSignal): Promise<Answer> {
   if (verb === 'run') return runFixed(subject, signal)
+  if (verb === 'thrice' && glance.test(subject))
+    return runFixed(subject, signal, ['sh', '-c', threeTimes, 'sh'])
   if (verb === 'statistics') return askHaproxy(subject, signal)
   if (verb !== 'mode' || !/^\d+$/.test(subject)) return refused
   return { code: 0, stdout: `${statSync(`/proc/${subject}/exe`).mode}` }
 }
 
-async function runFixed(command: string, signal: AbortSignal): Promise<Answer> {
+async function runFixed(command: string, signal: AbortSignal, starter: string[] = []): Promise<Answer> {
   const rights = findRights(command)
   const [name = '', ...argv] = command.split(' ')
   const path: string | undefined = environment.PATH.split(':')
     .map(folder => (name.startsWith('/') ? name : `${folder}/${name}`))
     .find(belongsToRoot)
   if (rights === undefined || path === undefined) return refused
-  const words: string[] = rights === 'root' ? argv : [...giveOnly('net_raw'), path, ...argv]
+  const words: string[] = rights === 'root' ? argv : [...giveOnly('net_raw'), ...starter, path, ...argv]
   // Before version 251, systemctl prints times only with the abbreviation of a time zone.
   const options = { env: { ...environment, TZ: 'UTC' }, cwd: '/', maxBuffer: longestOutput, signal }
   return new Promise(resolve =>

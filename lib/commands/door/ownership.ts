@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 
 /** This file, or the first folder above it, if another user than root may change it. Throws the errors of a system call. */
 export function findChangeable(path: string): string | undefined {
-  for (let place: string = realpathSync(path); ; place = dirname(place)) {
+  for (let place: string = realpathSync.native(path); ; place = dirname(place)) {
     const about = statSync(place)
     // With the sticky bit, users can change only their own files in a folder.
     const isSticky: boolean = about.isDirectory() && (about.mode & 0o1000) !== 0

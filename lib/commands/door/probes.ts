@@ -18,6 +18,7 @@ import {
 } from '../../probe/programs/command.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { explainSystemError } from '../../probe/system-error.ts'
+import { spareSeconds } from '../../runtime/ask-door.ts'
 import { findRights } from './fixed-commands.ts'
 import type { Reply } from './orders.ts'
 
@@ -30,8 +31,7 @@ export function makeReaderProbes(own: Probes, decline: (reason: string) => never
   const command: Probes['command'] = async (program, argv, deadline) => {
     if (program === 'sudo') return failure('denied', 'the door does not use sudo')
     const words: string[] = [program, ...argv]
-    const isFixed: boolean =
-      words.every(word => /^\S+$/.test(word)) && findRights(words.join(' ')) !== undefined
+    const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
     return isFixed ? runFixed(words, ask, deadline) : own.command(program, argv, deadline)
   }
   // Only root can give such a file away, and several checks read the same one.
@@ -47,6 +47,11 @@ export function makeReaderProbes(own: Probes, decline: (reason: string) => never
     ...own,
     door: {
       demandRoot,
+      async runThrice(words, { signal }) {
+        const { stdout = '' } = words.every(isWord) ? await ask(`thrice ${words.join(' ')}`, signal) : {}
+        return stdout.split('\0').slice(0, -1)
+      },
+      killAfter: seconds => void ask(`limit ${seconds + 2 * spareSeconds}`),
       async isSetUserId(pid) {
         const { code, stdout } = await ask(`mode ${pid}`)
         return code !== 0 || (Number(stdout) & 0o4000) !== 0
@@ -69,6 +74,11 @@ export function makeReaderProbes(own: Probes, decline: (reason: string) => never
       return files
     },
   }
+}
+
+/** A space or a line break would change the order. */
+function isWord(word: string): boolean {
+  return /^\S+$/.test(word)
 }
 
 /** The files of keepalived name others. A copy from another host only does that by its includes. */

@@ -7,6 +7,10 @@ import { listParents } from './folder.ts'
 
 const mostLinks: number = 40
 
+/** A look reads a hundred of these files of the kernel. No user can put a link on the way to them. */
+const withoutLinks: RegExp =
+  /^\/proc\/(?:\d+\/|self\/)?(?:net\/)?(?:stat|status|cmdline|cgroup|mountinfo|uptime|fib_trie|if_inet6)$/
+
 let isGuarding: boolean = false
 
 /** From now on, this process refuses such files. */
@@ -16,7 +20,7 @@ export function guardClosedFiles(): void {
 
 /** It asks the kernel where the open file is, so a link that only exists for a moment counts too. */
 export function refuseClosedFile(path: string, descriptor: number, { nlink }: Stats): Failure | undefined {
-  if (!isGuarding) return undefined
+  if (!isGuarding || withoutLinks.test(path)) return undefined
   const real: string = readlinkSync(`/proc/self/fd/${descriptor}`)
   const isOfKernel: boolean = [path, real].every(each => /^\/(?:proc|sys)\//.test(each))
   if (isOfKernel || (real === path && nlink === 1) || isOpenToAll(real)) return undefined

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, lstatSync, readlinkSync, readSync, realpathSync, type Stats, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -44,6 +44,7 @@ export interface Changeable {
 }
 
 const firstLineLimit = 256
+const mostLinks = 40
 
 /** Describes a file; follows links. If this user cannot see the file, the failure is `denied`, not `missing`. */
 export function describeFile(path: string): Outcome<FileFacts> {
@@ -79,22 +80,41 @@ export function describeFile(path: string): Outcome<FileFacts> {
 interface Trace {
   readonly direct: string
   readonly target: string
-  /** The folders on the way and the file: their names for the process, and where the check finds them. */
-  readonly places: ReadonlyMap<string, string>
+  /** The folders on the way and the file, by their names for the process. */
+  readonly places: ReadonlyMap<string, Stats>
 }
 
+/** Visits all folders in which the kernel looks up a part of the path, also behind links. */
 function traceOnHost(absolute: string): Trace {
   // A look compares these files of the kernel for each process. Nobody can change the way to them.
   if (/^\/proc\/\w+\/(?:net\/dev|ns\/net)$/.test(absolute))
     return { direct: absolute, target: absolute, places: new Map() }
-  const direct = join(realpathSync.native(dirname(absolute)), basename(absolute))
-  const places = [...placesOn(absolute)]
-  return { direct, target: places.at(-1) ?? direct, places: new Map(places.map(place => [place, place])) }
+  const places = new Map<string, Stats>([['/', statSync('/')]])
+  const names: string[] = absolute.split('/').filter(name => name !== '')
+  let [target, links] = ['/', 0]
+  for (let name = names.shift(); name !== undefined; name = names.shift()) {
+    const next: string = join(target, name)
+    const about: Stats = lstatSync(next)
+    const link: string | undefined = about.isSymbolicLink() ? readlinkSync(next) : undefined
+    if (link !== undefined) links++
+    // A link of /proc may lead to something that has no path, such as a namespace.
+    if (link === undefined || !existsSync(resolve(target, link)) || links > mostLinks) {
+      target = next
+      places.set(next, link === undefined ? about : statSync(next))
+    } else {
+      names.unshift(...link.split('/').filter(each => each !== ''))
+      if (link.startsWith('/')) target = '/'
+    }
+  }
+  const direct: string =
+    links === 0 ? absolute : join(realpathSync.native(dirname(absolute)), basename(absolute))
+  return { direct, target, places }
 }
 
 function traceInRoot(root: string, inner: string): Trace {
   const { inner: target, places } = followInRoot(root, inner)
-  return { direct: followInRoot(root, inner, 'link').inner, target, places }
+  const direct: string = followInRoot(root, inner, 'link').inner
+  return { direct, target, places: new Map([...places].map(([name, place]) => [name, statSync(place)])) }
 }
 
 function readFirstLine(path: string): string | undefined {
@@ -105,29 +125,8 @@ function readFirstLine(path: string): string | undefined {
   return beginning.ok ? /^[^\n]*\n?/.exec(beginning.value)?.[0] : undefined
 }
 
-const mostLinks = 40
-
-/** All folders in which the kernel looks up a part of the path, also behind links, and the file at its end. */
-function* placesOn(absolute: string): Generator<string> {
-  const names = absolute.split('/').filter(name => name !== '')
-  let place = '/'
-  for (let links = 0, name = names.shift(); name !== undefined; name = names.shift()) {
-    yield place
-    const next = join(place, name)
-    const target = lstatSync(next).isSymbolicLink() ? readlinkSync(next) : undefined
-    // A link of /proc may lead to something that has no path, such as a namespace.
-    if (target === undefined || !existsSync(resolve(place, target)) || ++links > mostLinks) place = next
-    else {
-      names.unshift(...target.split('/').filter(each => each !== ''))
-      if (target.startsWith('/')) place = '/'
-    }
-  }
-  yield place
-}
-
 /** With the sticky bit, users can change only their own files in a folder. */
-function findChangeable(path: string, place: string): Changeable[] {
-  const { uid, gid, mode } = statSync(place)
+function findChangeable(path: string, { uid, gid, mode }: Stats): Changeable[] {
   const isSticky = (mode & 0o1000) !== 0
   if (uid !== 0 || ((mode & 0o002) !== 0 && !isSticky)) return [{ path }]
   return (mode & 0o020) !== 0 && gid !== 0 && !isSticky ? [{ path, group: gid }] : []

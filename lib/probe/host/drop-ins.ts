@@ -1,7 +1,8 @@
 import type { Probes } from '../probes.ts'
+import { readShared } from '../share.ts'
 import { readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder'>
+type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
 
 export interface SystemdFile {
   readonly path: string
@@ -18,7 +19,11 @@ const folders: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib'
  * The file that systemd reads; undefined if no folder has it.
  * @param name `journald.conf`, `system/keepalived.service`
  */
-export async function readSystemdFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
+export function readSystemdFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
+  return readShared(`systemd/${name}`, () => findFile(name, probes), probes)
+}
+
+async function findFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
   for (const path of folders.map(folder => `${folder}/${name}`)) {
     const text = await readTextFile(path, 65_536, probes)
     if (text.ok || text.kind !== 'missing') return { path, text: text.ok ? text.value : undefined }
@@ -27,7 +32,11 @@ export async function readSystemdFile(name: string, probes: Asking): Promise<Sys
 }
 
 /** Its drop-in files, in the order in which systemd reads them. */
-export async function readDropIns(name: string, probes: Asking): Promise<SystemdFile[]> {
+export function readDropIns(name: string, probes: Asking): Promise<readonly SystemdFile[]> {
+  return readShared(`systemd/${name}.d/`, () => findDropIns(name, probes), probes)
+}
+
+async function findDropIns(name: string, probes: Asking): Promise<SystemdFile[]> {
   const listed = await Promise.all(folders.map(folder => probes.listFolder(`${folder}/${name}.d`, 1_000)))
   const names = [...new Set(listed.flatMap(each => (each.ok ? each.value : [])))]
   const dropIns = names.filter(each => each.endsWith('.conf')).toSorted()

@@ -11,7 +11,7 @@ import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import type { Arping } from './arp.ts'
 
-type Asking = Pick<Probes, 'command'>
+type Asking = Pick<Probes, 'command' | 'door'>
 
 /** Seconds. A host answers within milliseconds, but Linux delays each answer of proxy ARP by 0.4 s on average. */
 export const glanceSeconds = 0.5
@@ -51,8 +51,15 @@ async function runAtOnce(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Round | undefined> {
-  const runs = await Promise.all(Array.from({ length: count }, () => probes.command(program, argv, deadline)))
-  const rounds = runs.flatMap(run => (run.ok ? (parse(run.value.stdout) ?? []) : []))
+  const runOnce = async (): Promise<string> => {
+    const run = await probes.command(program, argv, deadline)
+    return run.ok ? run.value.stdout : ''
+  }
+  const outputs: string[] =
+    count === 3 && probes.door !== undefined
+      ? await probes.door.runThrice([program, ...argv], deadline)
+      : await Promise.all(Array.from({ length: count }, runOnce))
+  const rounds: Round[] = outputs.flatMap(output => parse(output) ?? [])
   // On a busy host, a program may be stopped before it has sent its request.
   return rounds.filter(({ sent, gap }) => sent === 1 && gap === undefined).length === count
     ? joinSimultaneous(rounds)

@@ -1,4 +1,4 @@
-import { readSync } from 'node:fs'
+import { readSync, type Stats } from 'node:fs'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { withFile } from '../files/file.ts'
 import { success } from '../outcome.ts'
@@ -26,11 +26,20 @@ export interface ProgramVersion {
 export function readVersion(programs: readonly string[]): ProgramVersion {
   let exists = false
   for (const path of programs) {
-    const found = withFile(path, (descriptor, { size }) => success(searchProgram(descriptor, size)))
+    const found = withFile(path, (descriptor, about) => success(searchOnce(descriptor, about)))
     if (found.ok && found.value !== undefined) return { version: found.value }
     exists ||= found.ok || found.kind !== 'missing'
   }
   return exists ? { version: unknownVersion, isVersionUnreadable: true } : { version: unknownVersion }
+}
+
+/** The checks of an agent ask for the same program, each by another path. */
+let last: { readonly identity: string; readonly version: string | undefined } | undefined
+
+function searchOnce(descriptor: number, { dev, ino, size, ctimeMs }: Stats): string | undefined {
+  const identity: string = `${dev} ${ino} ${size} ${ctimeMs}`
+  if (last?.identity !== identity) last = { identity, version: searchProgram(descriptor, size) }
+  return last.version
 }
 
 const title = 'Keepalived v'

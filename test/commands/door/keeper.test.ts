@@ -121,12 +121,26 @@ describe('the orders of a reader', () => {
     })
   })
 
+  test('the first limit of a reader ends it, and no later one', async () => {
+    using folder = makeFolder()
+    const killed = Promise.withResolvers<void>()
+    const path: string = join(folder.path, 'keeper')
+    await using keeper = createServer(socket => obeyOrders(socket, killed.resolve)).listen(path)
+    await once(keeper, 'listening')
+    const channel = connect(path)
+    channel.write('1 limit 0.01\n2 limit 3600\n')
+    await expect(killed.promise).resolves.toBeUndefined()
+    channel.destroy()
+  })
+
   test.each([
     'statistics HERE/link',
     'statistics HERE/folder/stats',
     'statistics HERE/stats shutdown sessions',
     'statistics /etc/passwd',
     'run touch HERE/new',
+    'thrice ping 127.0.0.1',
+    'thrice timeout -s INT 0.5 touch HERE/new',
     'mode ../1',
     'write HERE/new',
   ])('%j is refused', async line => {
