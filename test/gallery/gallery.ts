@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Turns } from '../../lib/probe/turns.ts'
 import { bootGuest } from '../lab/machine/guest.ts'
+import { playBooted, runInBooted } from './booted/gallery.ts'
+import { bootedNames } from './booted/shape.ts'
 import { perform } from './cluster.ts'
 import { listProblems } from './expect.ts'
 import { setUpMonitoring } from './monitoring.ts'
@@ -25,14 +27,23 @@ export async function playGallery(words: readonly string[], say: Say): Promise<n
       run: { type: 'string', multiple: true },
     },
   })
-  const chosen = (await Promise.all((positionals.length === 0 ? shapeNames : positionals).map(choose))).flat()
-  if (values.run !== undefined) return runByHand(chosen[0], values.run, say)
-  const turns = new Turns(Number(process.env.LAB_GUESTS ?? availableParallelism()))
+  const asked: readonly string[] = positionals.length === 0 ? [...shapeNames, ...bootedNames] : positionals
+  const { booted = [], inGuest = [] } = Object.groupBy(asked, word =>
+    bootedNames.includes(word.split('/')[0] ?? '') ? 'booted' : 'inGuest',
+  )
+  const chosen = (await Promise.all(inGuest.map(choose))).flat()
+  if (values.run !== undefined) {
+    const scripts: Script[] = values.run.map(parseScript)
+    return booted[0] === undefined ? runByHand(chosen[0], scripts, say) : runInBooted(booted[0], scripts, say)
+  }
+  const lanes: number = Number(process.env.LAB_GUESTS ?? availableParallelism())
+  const turns = new Turns(lanes)
   const settings = { isQuick: values.quick, isWritten: values.write, isShown: positionals.length > 0 }
   const problems: string[][] = await Promise.all(
     chosen.map(each => turns.run(() => play(each, settings, say))),
   )
-  say(`${problems.filter(({ length }) => length === 0).length} of ${chosen.length} scenes are as declared`)
+  problems.push(...(await playBooted(booted, { ...settings, lanes }, say)))
+  say(`${problems.filter(({ length }) => length === 0).length} of ${problems.length} scenes are as declared`)
   return problems.flat().length === 0 ? 0 : 2
 }
 
@@ -46,7 +57,7 @@ interface Chosen {
 async function choose(word: string): Promise<Chosen[]> {
   const [name = '', one] = word.split('/')
   if (!shapeNames.includes(name))
-    throw new Error(`unknown shape ${name}, expected one of ${shapeNames.join(', ')}`)
+    throw new Error(`unknown shape ${name}, expected one of ${[...shapeNames, ...bootedNames].join(', ')}`)
   const shape: Shape = await loadShape(name)
   const scenes: string[] = listScenes(shape)
   if (one !== undefined && !scenes.includes(one))
@@ -82,15 +93,22 @@ async function keep({ name, shape, scene }: Chosen, played: Scene): Promise<void
   writeFileSync(join(locateShape(name), 'output.txt'), await renderShape(shape, recording))
 }
 
-/** Starts a scene, and runs scripts of the form `HOST: SCRIPT` in it. */
-async function runByHand(chosen: Chosen | undefined, scripts: readonly string[], say: Say): Promise<number> {
+type Script = readonly [host: string, script: string]
+
+/** `HOST: SCRIPT` */
+function parseScript(word: string): Script {
+  const [, host = '', script = ''] = /^([\w-]+): *(.*)/s.exec(word) ?? []
+  return [host, script]
+}
+
+/** Starts a scene, and runs scripts in it. */
+async function runByHand(chosen: Chosen | undefined, scripts: readonly Script[], say: Say): Promise<number> {
   if (chosen === undefined) return 3
   await using guest = await bootGuest()
   const [cluster] = await startHealthy(guest, chosen.name)
   await setUpMonitoring(cluster)
   await perform(cluster, chosen.shape.faults[chosen.scene]?.cause)
-  for (const each of scripts) {
-    const [, host = '', script = ''] = /^([\w-]+): *(.*)/s.exec(each) ?? []
+  for (const [host, script] of scripts) {
     if (host !== 'lab') cluster.host(host)
     const { stdout, stderr } = await guest.run(host, `set +e\n${script}`, 300)
     say(`${host}# ${script}\n${stdout}${stderr}`)

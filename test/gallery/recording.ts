@@ -46,12 +46,12 @@ export type Recording = Readonly<Record<string, Scene>>
 const locateFile = (shape: string): string =>
   join(import.meta.dirname, `../fixtures/gallery/${shape}.json.zst`)
 
-export function readRecording(shape: string): Recording {
+export function readRecording<Recorded = Scene>(shape: string): Readonly<Record<string, Recorded>> {
   const file: string = locateFile(shape)
   return existsSync(file) ? JSON.parse(zstdDecompressSync(readFileSync(file)).toString()) : {}
 }
 
-export function writeRecording(shape: string, recording: Recording): void {
+export function writeRecording(shape: string, recording: Readonly<Record<string, object>>): void {
   const params = { [constants.ZSTD_c_compressionLevel]: 19 }
   writeFileSync(locateFile(shape), zstdCompressSync(JSON.stringify(recording), { params }))
 }

@@ -97,7 +97,8 @@ function listTasks(steps: readonly NextStep[], names: Names): Task[] {
     })
 }
 
-function findHosts(words: string, names: Names): readonly string[] | undefined {
+/** The hosts that a step names. */
+export function findHosts(words: string, names: Names): readonly string[] | undefined {
   if (/\bon (both|all|each) directors?\b/i.test(words)) return names.directors
   const hostName = `(?:${names.all.join('|')})\\b`
   const namedHosts = new RegExp(`\\bon (${hostName}(?:(?:, | and )${hostName})*)`, 'i')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { hashSources } from '../../scripts/build/sources.ts'
-import { hostRootOf, hostRootStampOf } from './host-root.ts'
+import { hostRootOf } from './host-root.ts'
 import { defaultSystem, type System } from './systems.ts'
 
 /** Our package for the booted hosts. */
@@ -21,7 +21,7 @@ const cache: string = join(project, 'node_modules/.cache/host-package')
 /** The package contains these files besides the program. */
 const packaged: readonly string[] = ['{packaging,nagios-cfg,docs/man,scripts/package}/**', 'CHANGELOG.md']
 
-/** All systems share the .deb. Each has its own layer. */
+/** All roots share the .deb. Each has its own layer. */
 const install = `if [ ! -d "$KEY" ]; then
   rm -rf ./*
   mkdir new
@@ -41,24 +41,27 @@ chroot memory/root sh -c 'dpkg --install /mnt/*.deb'
 cp -a memory/upper new
 mv new "$LAYER"`
 
-const made = new Map<System, Promise<HostPackage>>()
+const made = new Map<string, Promise<HostPackage>>()
 
 /** Builds and installs the package once for all test files, and again only if its content has changed. */
-export function makeHostPackage(system: System = defaultSystem): Promise<HostPackage> {
-  const hostPackage: Promise<HostPackage> = made.get(system) ?? make(system)
-  made.set(system, hostPackage)
+export function makeHostPackage(
+  system: System = defaultSystem,
+  root: string = hostRootOf(system),
+): Promise<HostPackage> {
+  const hostPackage: Promise<HostPackage> = made.get(root) ?? make(system, root)
+  made.set(root, hostPackage)
   return hostPackage
 }
 
-async function make(system: System): Promise<HostPackage> {
+async function make(system: System, root: string): Promise<HostPackage> {
   const key: string = hashInputs()
-  const layer: string = `${system}-${statSync(hostRootStampOf(system)).mtimeMs}`
+  const layer: string = `${system}-${statSync(`${root}.recipe`).mtimeMs}`
   const settings = {
     KEY: key,
     LAYER: layer,
     NODE: process.execPath,
     PROJECT: project,
-    ROOT: hostRootOf(system),
+    ROOT: root,
   }
   mkdirSync(cache, { recursive: true })
   await promisify(execFile)('flock', ['.', 'unshare', '--mount', 'sh', '-ec', install], {

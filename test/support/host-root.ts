@@ -61,7 +61,16 @@ export function hasHostRoot(system: System): boolean {
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === recipeOf(system)
 }
 
-export async function makeHostRoot(system: System): Promise<void> {
+const making = new Map<System, Promise<void>>()
+
+/** Makes the root only once, although several requirements ask for it at the same time. */
+export function makeHostRoot(system: System): Promise<void> {
+  const made: Promise<void> = making.get(system) ?? installHostRoot(system)
+  making.set(system, made)
+  return made
+}
+
+async function installHostRoot(system: System): Promise<void> {
   const root: string = hostRootOf(system)
   const isBareNew: boolean = !isTemplateComplete(system)
   if (isBareNew) await makeTemplate(system)

@@ -6,6 +6,7 @@ import { findProgram } from '../../lib/probe/programs/command.ts'
 import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { downloadBackEnds, hasBackEnds, librariesOfBackEnds } from './back-end-files.ts'
+import { downloadKubernetes, hasGalleryRoot, hasKubernetes, makeGalleryRoot } from './gallery-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
 import { hasHostRoot, makeHostRoot } from './host-root.ts'
 import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
@@ -133,6 +134,12 @@ export const requirements = {
   },
   hostRoot: hostRoot(defaultSystem),
   debian13: hostRoot('debian-13'),
+  galleryRoot: {
+    met: hasGalleryRoot,
+    packages: [...bootstrappers, 'openssh-client'],
+    download: makeGalleryRoot,
+  },
+  kubernetes: { met: hasKubernetes, download: downloadKubernetes },
   npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
     met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),
@@ -155,7 +162,9 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
-  system: outsideLab.filter(name => !['npm', 'qemu', 'packagers'].includes(name)),
+  system: outsideLab.filter(
+    name => !['npm', 'qemu', 'packagers', 'galleryRoot', 'kubernetes'].includes(name),
+  ),
   slow: [...outsideLab, 'lab'],
   lab: ['ip', 'lab'],
 }

@@ -23,6 +23,8 @@ const patience: number = 300
 interface BootOptions {
   /** A test on Debian 13 also needs `debian13`. */
   readonly system?: System
+  /** Another root of this system, with more packages. */
+  readonly root?: string
   /** Our package is not installed. */
   readonly isStock?: boolean
   /** A folder whose files replace those of the host. */
@@ -34,9 +36,9 @@ export type BootedNetwork<Name extends string> = Network<Name, BootedHost, BootO
 /** A start returns when systemd has started all units. Each host finds all others in its /etc/hosts. */
 export const systemd: Driver<BootedHost, BootOptions> = {
   makeSwitch,
-  async start(wiring, hub, all, { system, isStock = false, layer } = {}) {
-    const layers: string[] = [hostRootOf(system)]
-    if (!isStock) layers.unshift((await makeHostPackage(system)).layer)
+  async start(wiring, hub, all, { system, root = hostRootOf(system), isStock = false, layer } = {}) {
+    const layers: string[] = [root]
+    if (!isStock) layers.unshift((await makeHostPackage(system, root)).layer)
     if (layer !== undefined) layers.unshift(layer)
     const host = new BootedHost(wiring, hub, {
       LAYERS: layers.join(':'),

@@ -1,0 +1,57 @@
+/** Causes the single failures that `what-if` lists, and repairs them. */
+import type { Cluster } from './cluster.ts'
+import { locate, type Predicted } from './predictions.ts'
+import { type BootedShape, type Event, listServices } from './shape.ts'
+
+/** The stop prevents the automatic restart. */
+const kill = (unit: string): string => `systemctl kill --signal=KILL ${unit} || true; systemctl stop ${unit}`
+
+export function makeFailure(shape: BootedShape, scene: string, { question }: Predicted): Event {
+  const declared: Event | undefined = shape.failures?.[scene]
+  if (declared !== undefined) return declared
+  const { host, unit } = locate(shape, question.host) ?? {}
+  if (host === undefined) throw new Error(`unknown back end ${question.host}: add it to servers in shape.ts`)
+  const { tracker, program } = question
+  if (program !== undefined) return killUnit(host, shape.trackers?.[program] ?? program.toLowerCase())
+  if (tracker === undefined) return unit === undefined ? killHost(shape, host) : killUnit(host, unit)
+  if (tracker.kind === 'interface')
+    return {
+      cause: cluster => cluster.setCable(host, 'down'),
+      repair: cluster => cluster.setCable(host, 'up'),
+    }
+  const tracked: string = shape.trackers?.[tracker.name] ?? tracker.name
+  if (!listServices(shape, host).includes(tracked))
+    throw new Error(`unknown tracker ${tracker.name}: add it to trackers in shape.ts`)
+  return killUnit(host, tracked)
+}
+
+function killUnit(host: string, unit: string): Event {
+  return { cause: { [host]: kill(unit) }, repair: cluster => cluster.startServices(host) }
+}
+
+/** The cable goes first, so no other host hears a goodbye. */
+function killHost(shape: BootedShape, host: string): Event {
+  const script: string = ['systemctl stop keepalived', ...listServices(shape, host).map(kill)].join('\n')
+  return {
+    cause: [cluster => cluster.setCable(host, 'down'), { [host]: script }],
+    repair: [cluster => cluster.setCable(host, 'up'), cluster => cluster.startServices(host)],
+  }
+}
+
+/** Removes the traces of a scene from the directors, because the checks rightly report a recent failover. */
+export async function forgetEvents(cluster: Cluster): Promise<void> {
+  const forget = async (director: string): Promise<void> => {
+    const proxies: string = listServices(cluster.shape, director)
+      .filter(unit => unit === 'haproxy' || unit === 'nginx')
+      .join(' ')
+    await cluster.host(director).shell(`systemctl stop keepalived ${proxies}
+      systemctl reset-failed
+      journalctl -q --rotate
+      find /var/log/journal /run/log/journal -name '*@*.journal' -delete || true
+      find /var/log/nginx -type f -exec truncate -s 0 {} +`)
+    await cluster.startServices(director)
+  }
+  await Promise.all(cluster.directors.map(forget))
+  await cluster.startKeepalived()
+  await cluster.untilReady()
+}

@@ -1,0 +1,115 @@
+/** A shape with proxies or databases, on booted hosts. docs/dev/gallery.md explains the files in its folder. */
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Cluster } from './cluster.ts'
+
+/** Scripts of root by their hosts, in their order. A list runs in its order too. A function can do anything else. */
+export type Work =
+  | Readonly<Record<string, string>>
+  | readonly Work[]
+  | ((cluster: Cluster) => Promise<unknown>)
+
+export interface Member {
+  /** In 192.0.2.0/24. The host `monitor` has 192.0.2.100. */
+  readonly address: string
+  /** The folders of the shape that it gets, after `all` and before the folder with its name. */
+  readonly folders?: readonly string[]
+  /** Commands of root, after the files have arrived and before the units start. */
+  readonly prepare?: string
+  /** They are enabled, and start in this order. A host with `keepalived` is a director, and starts that last. */
+  readonly units: readonly string[]
+}
+
+export interface Client {
+  /** One request: a script of bash on the monitoring host. Exit code 0 means that it was served. */
+  readonly request: string
+  /** Seconds between two requests. Default: 0.5. */
+  readonly pause?: number
+}
+
+export interface Event {
+  readonly cause: Work
+  /** Without it, the next scene gets a new cluster. */
+  readonly repair?: Work
+}
+
+export interface Fault extends Event {
+  readonly title: string
+  readonly clients: 'fail' | 'are served'
+  /** The first cause of `status`. */
+  readonly named: { readonly rule: string; readonly on?: string }
+}
+
+/** Ordinary work. Later scenes may run in the changed cluster. */
+export interface Task {
+  readonly title: string
+  readonly work: Work
+}
+
+/** What a user does for a printed step in words. The command of the step runs afterwards. */
+export interface ByHand {
+  readonly step: RegExp
+  /** @param host the host that is being stopped */
+  work(host: string): Work
+  /** The work itself interrupts clients, as a switchover does. These requests do not count as lost by the steps. */
+  readonly interrupts?: true
+}
+
+export interface BootedShape {
+  readonly title: string
+  readonly hosts: Readonly<Record<string, Member>>
+  /** Each host gets kube-apiserver, kubeadm, kubectl and the others in /usr/local/bin. */
+  readonly hasKubernetes?: true
+  /**
+   * The names and addresses of each certificate. Each host gets NAME.crt, NAME.key and both in NAME.pem, in /root/certificates.
+   * NAME-renewed.* and NAME-expired.* are there too. All hosts trust the issuer, ca.crt.
+   */
+  readonly certificates?: Readonly<Record<string, readonly string[]>>
+  /** Runs after `prepare` of all hosts, and before their units start. */
+  readonly beforeUnits?: Work
+  /** Runs once before keepalived starts: for example, it creates users and tables. */
+  readonly beforeKeepalived?: Work
+  /** Succeeds only if the cluster is complete, for example if all replicas follow. It is repeated until then. */
+  readonly ready?: Work
+  /** They run steadily in each scene. */
+  readonly clients: Readonly<Record<string, Client>>
+  /** The only edit after the setup. It counts only if the output of `setup` or its site file asks for it. */
+  readonly credentials?: { readonly askedBy: RegExp; readonly work: Work }
+  /** Each becomes a scene with this name. */
+  readonly tasks: Readonly<Record<string, Task>>
+  /** The unit behind each tracker or program of `what-if`, if it has another name. */
+  readonly trackers?: Readonly<Record<string, string>>
+  /** Where a back end is, if `what-if` does not call it by the name or address of its host. Without a unit, the host dies. */
+  readonly servers?: Readonly<Record<string, { readonly host: string; readonly unit?: string }>>
+  /** Replaces the usual cause and repair of a scene `fail-…`. */
+  readonly failures?: Readonly<Record<string, Event>>
+  readonly byHand?: readonly ByHand[]
+  /** Each becomes a scene with this name. */
+  readonly faults: Readonly<Record<string, Fault>>
+  /** The scenes in which the checks are known to be wrong, each with its mistake. The replay fails if such a scene passes. */
+  readonly knownMistakes?: Readonly<Record<string, string>>
+}
+
+export const monitor = 'monitor'
+
+/** The same script on several hosts, one after the other. */
+export function onEach(hosts: readonly string[], script: string): Work {
+  return Object.fromEntries(hosts.map(host => [host, script]))
+}
+
+export function listDirectors({ hosts }: BootedShape): string[] {
+  return Object.keys(hosts).filter(name => hosts[name]?.units.includes('keepalived'))
+}
+
+/** The units of a host without keepalived. */
+export function listServices({ hosts }: BootedShape, host: string): string[] {
+  return hosts[host]?.units.filter(unit => unit !== 'keepalived') ?? []
+}
+
+export const locateBooted = (name: string): string => join(import.meta.dirname, '../booted-shapes', name)
+
+export const bootedNames: readonly string[] = readdirSync(locateBooted('')).toSorted()
+
+export async function loadBooted(name: string): Promise<BootedShape> {
+  return (await import(join(locateBooted(name), 'shape.ts'))).shape
+}
