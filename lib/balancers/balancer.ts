@@ -33,6 +33,10 @@ export interface Balancer {
     readonly process: string
     /** The beginning of its command line, also if its file has another name. */
     readonly title?: string
+    /** A line that only its files have. */
+    readonly typicalLine: RegExp
+    /** The command that tests a file, without the path. */
+    readonly test: string
     loadReader(): Promise<ProxyReader>
   }
 }

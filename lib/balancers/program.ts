@@ -9,6 +9,8 @@ export interface OwnProgram {
   /** That of its balancer, or else its unit. */
   readonly name: string
   readonly unit?: string | undefined
+  /** The name of its process, if that differs from the usual one of its balancer. */
+  readonly process?: string | undefined
   readonly services: readonly string[]
   /** The socket at which root can give it orders. */
   readonly socket?: string | undefined

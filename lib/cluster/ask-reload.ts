@@ -1,5 +1,6 @@
 /** `what-if --reload` reads the new files, and runs their new health checks. Only then can it predict. */
 
+import { balancers } from '../balancers/balancers.ts'
 import { fix } from '../core/action.ts'
 import { groupAlike } from '../core/group-alike.ts'
 import { quoteWord } from '../core/shell-word.ts'
@@ -29,21 +30,12 @@ import {
 import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
 import { predictReloads } from './predict/reload/predict.ts'
 import { quotePath, Refusal } from './site/options/refusal.ts'
-import { isKeepalivedConfig } from './site/options/typed-words.ts'
+import { hasKeepalivedBlock } from './site/options/typed-words.ts'
 
 type Reading = Pick<Context, 'probes' | 'deadline'>
 
 /** Each may be a login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
-/** Each with a line that only its files have, and the command that tests one. */
-const proxyFiles = [
-  [
-    'HAProxy',
-    /^[ \t]*(?:(?:global|defaults)[ \t]*\r?$|(?:frontend|backend|listen)[ \t]+[^\s;]+[ \t]*\r?$)/m,
-    'haproxy -c -f',
-  ],
-  ['nginx', /^[ \t]*(?:events|http|stream|server|upstream[ \t]+\S+)[ \t]*\{/m, 'nginx -t -c'],
-] as const
 
 /** @throws Refusal if a file cannot be read */
 export async function askReload(
@@ -80,10 +72,10 @@ async function readSide(
 ): Promise<Side> {
   const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
   if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
+  refuseProxyFile(path, files.value)
   const read = await readWhole(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
-  if (whole.instances.length + whole.virtualServers.length === 0) refuseProxyFile(path, files.value)
   const { interfaces } = description?.edited ?? description ?? {}
   return {
     model: withoutSecrets(whole),
@@ -93,15 +85,18 @@ async function readSide(
   }
 }
 
-/** @throws Refusal */
+/**
+ * It comes before the parser, which would complain about the includes of nginx.
+ * @throws Refusal
+ */
 function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
   const text: string = sources.main.map(each => each.text).join('\n')
-  const [name, , test] = proxyFiles.find(([, pattern]) => pattern.test(text)) ?? []
-  if (name === undefined || isKeepalivedConfig(text)) return
+  const { name, proxy } = balancers.find(each => each.proxy?.typicalLine.test(text)) ?? {}
+  if (proxy === undefined || hasKeepalivedBlock(text)) return
   throw new Refusal(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [
     fix(
       `what-if does not predict a reload of ${name}. Test its file on a director`,
-      `${test} ${quoteWord(path)}`,
+      `${proxy.test} ${quoteWord(path)}`,
     ),
   ])
 }

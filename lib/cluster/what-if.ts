@@ -1,8 +1,9 @@
 /** Answers the questions of `lvs-checks what-if`. */
 
-import { fix } from '../core/action.ts'
+import { fix, orElse } from '../core/action.ts'
 import { advise } from '../core/nearest.ts'
-import { quote } from '../core/text.ts'
+import { quoteWord } from '../core/shell-word.ts'
+import { joinWords, plural, quote } from '../core/text.ts'
 import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
@@ -18,6 +19,7 @@ import { type Failure, predictFailure, predictFailures } from './predict/failure
 import { findSimulated } from './predict/moves.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
+import { listUnprovenTrackers } from './predict/programs.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictRestart } from './predict/restart.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
@@ -55,7 +57,29 @@ export async function askWhatIf(
     return { cluster, predictions: await predict(questions, cluster, undefined, context) }
   }
   const { look, found } = await surveyWhole(options, context)
-  return predictFromLook(questions, look, context, found)
+  const predicted: Predicted = await predictFromLook(questions, look, context, found)
+  if (options.site === undefined) refuseMereFiles(options.config, predicted.cluster)
+  return predicted
+}
+
+/**
+ * A file also names its director. If none of these hosts answers, the user has probably only meant the files.
+ * @throws Refusal
+ */
+function refuseMereFiles(words: readonly string[], { directors }: Cluster): void {
+  if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
+    return
+  const names: string[] = directors.map(({ name }) => name)
+  throw new Refusal(
+    `the files stand for the ${plural(names.length, 'host', 'hosts')} ${joinWords(names, 3)}, but no agent answers there`,
+    [
+      fix(
+        'To judge only the files, ask no host',
+        `lvs-checks what-if --files-only ${words.map(quoteWord).join(' ')}`,
+      ),
+      orElse(fix('Name the directors instead of their files', 'lvs-checks what-if lvs1 lvs2 --ssh')),
+    ],
+  )
 }
 
 /**
@@ -140,7 +164,12 @@ async function answer(
     if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
   }
-  return fail.length === 0 ? predictFailures(cluster) : predictNamed(fail, cluster)
+  if (fail.length > 0) return predictNamed(fail, cluster)
+  const unproven = new Map(cluster.directors.map(({ name }) => [name, listUnprovenTrackers(name, cluster)]))
+  return predictFailures(cluster).map(each => ({
+    ...each,
+    unseen: [...each.unseen, ...(unproven.get(each.question.host) ?? [])],
+  }))
 }
 
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {

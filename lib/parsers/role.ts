@@ -14,3 +14,13 @@ export function findAskedRole(text: string): 'leader' | 'follower' | undefined {
     .findLast(Boolean)
   return found ? (found[1] === undefined ? 'follower' : 'leader') : undefined
 }
+
+/** Only the active Vault passes this path, unless the query lets standbys pass. */
+export function asksForActiveVault(path: string): boolean {
+  return /^\/v1\/sys\/health(?:$|[?\s])/.test(path) && !/standby(?:ok(?!=false)|code)/.test(path)
+}
+
+/** Any other status is a fault, such as 503 of a sealed server. */
+export function isVaultStandby(status: number | undefined): boolean {
+  return status === 429 || status === 473
+}

@@ -188,6 +188,9 @@ test.each([
   ['option httpchk\n http-check send meth GET uri / hdr Host master.local', 'any'],
   ['option httpchk GET /masterdata', 'any'],
   ['option mysql-check user master', 'any'],
+  ['option httpchk GET /v1/sys/health', 'leader'],
+  ['option httpchk GET /v1/sys/health?standbyok=true', 'any'],
+  ['option httpchk GET /v1/sys/health\n http-check expect rstatus 200|429', 'any'],
 ])('a pool with %j needs %s', (lines, needs) => {
   expect(parseHaproxyConfig(`backend a\n ${lines}\n server s x:1`).pools[0]?.needs).toBe(needs)
 })
@@ -229,7 +232,7 @@ test.each(['stats auth a:b', 'http-request deny if x'])('a stats page with %s is
 })
 
 test('nginx.conf shows the pools behind each port', () => {
-  const { entrances, pools, needs, errorLog } = readNginxConfig(parseNginxFile(read('nginx')) ?? [])
+  const { entrances, pools, needs, errorLogs } = readNginxConfig(parseNginxFile(read('nginx')) ?? [])
   expect(entrances.map(each => `${each.address ?? '*'}:${each.ports[0]} ${listWebsites(each)}`)).toEqual([
     '*:80 *: itself',
     '*:80 *: itself',
@@ -243,7 +246,7 @@ test('nginx.conf shows the pools behind each port', () => {
     ...['192.0.2.21:8080 yes', '192.0.2.22:80 yes', '192.0.2.23:80 no', '[2001:db8::24]:80 yes'],
     ...['/run/php.sock yes', 'pay.example.com:443 yes', '192.0.2.31:5432 yes', '192.0.2.32:53 yes'],
   ])
-  expect([needs, errorLog]).toEqual([['/etc/ssl/shop.pem'], '/var/log/nginx/shop.log'])
+  expect([needs, errorLogs?.[0]]).toEqual([['/etc/ssl/shop.pem'], '/var/log/nginx/shop.log'])
   expect(['http {', 'a; }', 'a {'.repeat(100) + '}'.repeat(100)].map(parseNginxFile)).toEqual([
     undefined,
     undefined,
@@ -278,4 +281,28 @@ test('an error that only the user of the test has does not count', () => {
   const denied =
     'nginx: [emerg] cannot load certificate key "/etc/ssl/a.key": BIO_new_file() failed (SSL: Permission denied)'
   expect([false, true].map(isRoot => findConfigError(denied, isRoot) !== undefined)).toEqual([false, true])
+})
+
+test.each([
+  ['default_backend inside', 'abns@web', 'abns@web', ['a.example: a', '*: b']],
+  ['default_backend inside', '/run/web.sock', 'unix@/run/web.sock', ['a.example: a', '*: b']],
+  ['use_backend inside if { req.ssl_sni a.example }', 'abns@web', 'abns@web', ['a.example: a']],
+  ['use_backend inside if { req.ssl_sni c.example }', 'abns@web', 'abns@web', ['c.example: b']],
+  ['default_backend inside', 'abns@other', 'abns@web', ['*: inside']],
+])('a chain of frontends: %s, to %s', (rule, server, bind, expected) => {
+  const text = `frontend outer\n bind :443\n ${rule}\nbackend inside\n server loop ${server}
+frontend inner\n bind ${bind}\n use_backend a if { hdr(host) a.example }\n default_backend b
+backend a\n server a x:1\nbackend b\n server b y:1`
+  expect(parseHaproxyConfig(text).entrances.flatMap(listWebsites)).toEqual(expected)
+})
+
+test('a chain of frontends that leads to itself ends with a gap', () => {
+  const text = 'listen loop\n bind :80\n bind abns@loop\n server again abns@loop'
+  expect(parseHaproxyConfig(text).entrances[0]?.gaps[0]?.reason).toMatch(/chain of frontends/)
+})
+
+test('the errors of an upstream are in the log of its server block', () => {
+  const text = `error_log /log/main; http { server { error_log /log/files; root /srv; }
+    server { error_log /log/shop warn; location / { error_log stderr; proxy_pass http://192.0.2.21; } } }`
+  expect(readNginxConfig(parseNginxFile(text) ?? []).errorLogs).toEqual(['/log/main', '/log/shop'])
 })

@@ -24,3 +24,24 @@ test.each([
   })
   expect(found).toEqual(isFault ? [{ pids: [10, 20], services: [key] }] : [])
 })
+
+test.each([
+  [2, ['whether a proxy runs twice']],
+  [1, []],
+])('a user who sees %i sockets without their processes has the gaps %j', async (sockets, expected) => {
+  const lines: string[] = Array(sockets).fill('LISTEN 0 4096 0.0.0.0:80 0.0.0.0:*')
+  const family = (pid: number) => ({ pid, members: [pid], started: 0 })
+  const gaps: string[] = []
+  await within(30, deadline => {
+    const command = () => world.command('printf', ['%s\n', ...lines], deadline)
+    const noteGap = ({ subject }: { subject: string }) => void gaps.push(subject)
+    return findRivals(
+      family(20),
+      [family(10)],
+      [{ key, vip: '192.0.2.10', port: 80 }],
+      { command, noteGap },
+      deadline,
+    )
+  })
+  expect(gaps).toEqual(expected)
+})

@@ -25,5 +25,11 @@ export const haproxy: Balancer = {
     const place: string = `${plural(lines.size, 'line', 'lines')} ${joinWords([...lines])}`
     return fix(`On ${directors}, ${edit} the ${place}, then run`, 'systemctl reload haproxy')
   },
-  proxy: { process: 'haproxy', loadReader: async () => (await import('./reader.ts')).reader },
+  proxy: {
+    process: 'haproxy',
+    typicalLine:
+      /^[ \t]{0,40}(?:(?:global|defaults)(?:[ \t][^;{\n]{0,200})?|(?:frontend|backend|listen)[ \t][^;{\n]{1,200})\r?$/m,
+    test: 'haproxy -c -f',
+    loadReader: async () => (await import('./reader.ts')).reader,
+  },
 }

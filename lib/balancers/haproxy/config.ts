@@ -1,7 +1,7 @@
 /** Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5). */
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import { findAskedRole } from '../../parsers/role.ts'
+import { asksForActiveVault, findAskedRole } from '../../parsers/role.ts'
 import {
   type ConfiguredPool,
   type Entrance,
@@ -11,9 +11,10 @@ import {
 } from '../proxy/proxy.ts'
 import type { Pool } from '../tree.ts'
 import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
+import { type Follow, followChains } from './chains.ts'
 import type { Bind } from './conditions.ts'
-import { inherit, type Line, readSections, type Section, select } from './sections.ts'
-import { answersAll, type Detours, followRules, listDetours, type Targets, type Way } from './websites.ts'
+import { inherit, type Line, readSections, type Section, select, usesEnvironment } from './sections.ts'
+import { answersAll, type Detours, listDetours, showsStatistics, type Targets, type Way } from './websites.ts'
 
 /** @param lists the texts of the maps and lists that listNameFiles() has named */
 export function parseHaproxyConfig(
@@ -27,26 +28,32 @@ export function parseHaproxyConfig(
   const backs: Section[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
   const detours: Detours = listDetours(fronts)
   const pools = backs.flatMap(each => readPool(each, detours))
+  const poolNames = new Set(pools.map(({ name }) => name))
   const targets: Targets = {
     all: new Set(written.flatMap(({ kind, name }) => (kind === 'backend' || kind === 'listen' ? name : []))),
-    pools: new Set(pools.map(({ name }) => name)),
+    pools: poolNames,
     empty: new Set(
       pools.flatMap(({ name, servers, isPartial }) => (servers.length > 0 || isPartial ? [] : name)),
     ),
+    statistics: new Set(
+      backs.flatMap(({ name, lines }) => (lines.some(showsStatistics) && !poolNames.has(name) ? name : [])),
+    ),
     lists,
   }
+  const follow = followChains(fronts, pools, targets)
   const sockets = select(global, 'stats', 'socket').map(([address = '', ...options]) => ({
     address: toTarget(address),
     isAdmin: options.includes('admin') && address.includes('/'),
   }))
   const isQuiet: boolean = global.some(([key]) => key === 'quiet' || key === 'server-state-file')
   return {
-    entrances: fronts.flatMap(each => readEntrances(each, targets)),
+    entrances: fronts.flatMap(each => readEntrances(each, follow, lists)),
     pools,
     needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
     lists: lists.size === 0 ? undefined : [...lists.keys()],
     statistics: [...fronts.flatMap(readPages), ...sockets],
     isQuiet: isQuiet || undefined,
+    usesEnvironment: usesEnvironment(text) || undefined,
   }
 }
 
@@ -63,6 +70,7 @@ interface Shared {
   readonly triesOthers: boolean
   readonly hasSource: boolean
   readonly isRedis: boolean
+  readonly isVault: boolean
   /** use-server sends clients to these, although they have weight 0. */
   readonly chosen: ReadonlySet<string | undefined>
 }
@@ -75,8 +83,10 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     return last?.[0] === 'no' ? undefined : last
   }
   const redispatch: Line | undefined = findOption('redispatch')
+  const isVault: boolean = asksVault(lines)
   const shared: Shared = {
-    needs: findNeed(lines),
+    needs: isVault ? 'leader' : findNeed(lines),
+    isVault,
     triesOthers: redispatch !== undefined && redispatch[2] !== '0',
     hasSource: select(lines, 'source').length > 0,
     isRedis: select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? '')),
@@ -102,6 +112,13 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     isPartial: isPartial || undefined,
     detours: detours.get(section.name),
   }
+}
+
+/** An expected status may let its standbys pass too. */
+function asksVault(lines: readonly Line[]): boolean {
+  const words: Line = [...select(lines, 'option', 'httpchk'), ...select(lines, 'http-check', 'send')].flat()
+  const expected: Line[] = select(lines, 'http-check', 'expect')
+  return words.some(asksForActiveVault) && expected.every(each => each.join(' ') === 'status 200')
 }
 
 /** Only the path of a health check, its command, or the answer that it expects can name a role. */
@@ -157,6 +174,7 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
       checkSeconds: hasHealthCheck && readSeconds(findValue(words, 'inter') ?? '2s'),
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,
+      isVault: pool.isVault || undefined,
       usesTls: has('ssl'),
       proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
     },
@@ -178,7 +196,7 @@ function toTarget(written: string): string {
   return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
 }
 
-function readEntrances(section: Section, targets: Targets): Entrance[] {
+function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): Entrance[] {
   const ways = new Map<string, Way>()
   const doubtful: Way = {
     websites: [],
@@ -201,12 +219,11 @@ function readEntrances(section: Section, targets: Targets): Entrance[] {
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
     const way: Way = ways.getOrInsertComputed(JSON.stringify([bind, options]), () => {
       const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
-        readCertificateList(targets.lists.get(file) ?? ''),
+        readCertificateList(lists.get(file) ?? ''),
       )
-      const found: Way = followRules(
+      const found: Way = follow(
         section,
         bind,
-        targets,
         certificates.map(({ names }) => names),
       )
       return { ...found, websites: addAccess(found.websites, section, options, certificates) }

@@ -3,6 +3,7 @@ import { fix, look } from '../../core/action.ts'
 import { isOfLoopback } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { limits } from '../../core/limits.ts'
+import { isVaultStandby } from '../../parsers/role.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
@@ -155,6 +156,7 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
 }
 
 function mayHaveOtherRole({ defect, link }: ListedServer): boolean {
+  if (link.isVault) return isVaultStandby(defect?.code)
   const kind = defect?.kind
   return (
     kind === 'status' ||

@@ -55,3 +55,8 @@ export function select(lines: readonly Line[], ...start: readonly string[]): Lin
 export function inherit({ defaults, lines }: Section): Line[] {
   return [...(defaults?.lines.slice(0, 200) ?? []), ...lines]
 }
+
+/** HAProxy replaces variables between double quotes, and its conditions test them. */
+export function usesEnvironment(text: string): boolean {
+  return text.split('\n').some(row => /^\s*\.if\b|^[^#"]*"[^#]*\$\{?[A-Za-z_]/.test(row.slice(0, 1_000)))
+}

@@ -26,6 +26,8 @@ export interface Targets {
   readonly pools: ReadonlySet<string>
   /** The pools without a server line. */
   readonly empty: ReadonlySet<string>
+  /** The backends that only show statistics. */
+  readonly statistics: ReadonlySet<string>
   /** The texts of maps and lists, by their paths. */
   readonly lists: ReadonlyMap<string, string>
 }
@@ -64,6 +66,10 @@ function listAnswers({ lines }: Section): Line[] {
       (key === 'http-request' &&
         /^(?:redirect|return|use-service|deny|tarpit|reject|silent-drop)$/.test(action)),
   )
+}
+
+export function showsStatistics(line: Line): boolean {
+  return line[0] === 'stats' || line.includes('prometheus-exporter')
 }
 
 export function answersAll(section: Section): boolean {
@@ -115,11 +121,13 @@ export function followRules(
   const gaps: Way['gaps'][number][] = []
   const addGap = (reason: string) => gaps.push({ subject: `the websites of ${section.name}`, reason })
   // Only a rule for whole names shows that a website needs no pool.
-  const choices: Choice[] = listAnswers(section).flatMap(rule =>
-    readRule(rule)
-      .filter(each => each.isCertain && each.path === undefined)
-      .map(each => ({ ...each, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
-  )
+  const choices: Choice[] = listAnswers(section)
+    .filter(rule => !showsStatistics(rule))
+    .flatMap(rule =>
+      readRule(rule)
+        .filter(each => each.isCertain && each.path === undefined)
+        .map(each => ({ ...each, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
+    )
   for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
     const { found, isKnown } = readTarget(target, targets)
     const matches: Match[] = readRule(condition)
@@ -145,8 +153,11 @@ export function followRules(
     ...listNamePatterns(line),
     ...listPatternMap(line),
   ])
+  const reached: Choice[] = dropUnreached(choices).filter(
+    ({ backend = '' }) => !targets.statistics.has(backend),
+  )
   return {
-    ...groupWebsites(dropUnreached(choices), [...certified, ...tested], targets),
+    ...groupWebsites(reached, [...certified, ...tested], targets),
     namePatterns: patterns.length === 0 ? undefined : patterns,
     gaps,
   }

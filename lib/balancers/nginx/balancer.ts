@@ -16,6 +16,9 @@ export const nginx: Balancer = {
   proxy: {
     process: 'nginx',
     title: 'nginx: master process',
+    typicalLine:
+      /^[ \t]{0,40}(?:events|http|stream|server|(?:upstream|location)[ \t][^{\n]{1,200})\s{0,40}\{/m,
+    test: 'nginx -t -c',
     loadReader: async () => (await import('./reader.ts')).reader,
   },
 }

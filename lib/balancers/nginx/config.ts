@@ -70,7 +70,6 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
     )
     entrances.push(...joinByPort(own, module))
   }
-  const logs = [...modules.map(({ block = [] }) => block), top].flatMap(each => select(each, 'error_log'))
   const needs: string[] = flatten(top).flatMap(({ words: [key = '', path = ''] }) =>
     /^ssl_(?:certificate|certificate_key|dhparam)$/.test(key) && /^\/[^$]*$/.test(path) ? path : [],
   )
@@ -79,8 +78,20 @@ export function readNginxConfig(top: readonly Directive[]): ProxyConfig {
     pools: [...pools.values()],
     needs: [...new Set(needs)],
     statistics: [],
-    errorLog: logs[0]?.words[1] ?? '/var/log/nginx/error.log',
+    errorLogs: listErrorLogs(top, modules),
   }
+}
+
+/** A block with an error_log of its own gets the errors of its upstreams, and the main log does not. */
+function listErrorLogs(top: readonly Directive[], modules: readonly Directive[]): string[] {
+  const blocks: Directive[][] = modules.map(({ block = [] }) => block)
+  const main: Directive[] = [...blocks, top].flatMap(each => select(each, 'error_log'))
+  const own: Directive[] = select(blocks.flat(), 'server').flatMap(({ block = [] }) =>
+    listPasses(block).length === 0 ? [] : select(flatten(block), 'error_log'),
+  )
+  const paths: string[] = [...main, ...own].map(({ words }) => words[1] ?? '')
+  const all = new Set(main.length === 0 ? ['/var/log/nginx/error.log', ...paths] : paths)
+  return [...all].filter(path => /^\/(?!dev\/)/.test(path))
 }
 
 function flatten(directives: readonly Directive[]): Directive[] {
@@ -155,6 +166,7 @@ function readServerBlock(
   const written: string[] = select(block, 'server_name').flatMap(({ words }) => words.slice(1))
   const names: string[] = readNames(written)
   const passes: Pass[] = listPasses(block)
+  if (passes.length === 0 && onlyShowsStatistics(all)) return { websites: [], forAcme: [], gaps: [] }
   const isOn = (key: string): boolean => select(all, key).some(({ words }) => words[1] === 'on')
   const connecting: Connecting = {
     ...module,
@@ -211,6 +223,15 @@ function readServerBlock(
     forAcme,
     gaps,
   }
+}
+
+/** @param all the directives of a server block that passes nothing on */
+function onlyShowsStatistics(all: readonly Directive[]): boolean {
+  const servesClients = ({ words: [key = '', status = ''] }: Directive): boolean =>
+    /^(?:root|alias|try_files|rewrite)$/.test(key) || (key === 'return' && !/^[45]/.test(status))
+  const showsStatistics = ({ words: [key] }: Directive): boolean =>
+    key === 'stub_status' || key === 'vhost_traffic_status_display'
+  return all.some(showsStatistics) && !all.some(servesClients)
 }
 
 /** undefined if the file does not name its servers. */

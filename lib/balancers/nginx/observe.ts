@@ -17,20 +17,15 @@ import { isUsable } from '../tree.ts'
 
 /** So many errors of one upstream within a minute are not an accident, if the others have none. */
 const manyErrors: number = 3
+const mostLogs: number = 5
 
 export async function observeNginx(
   request: WatchRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Watched> {
-  const { errorLog = '' } = request.config
-  const end = errorLog.startsWith('/') ? await probes.readFileEnd(errorLog, limits.proxyLog) : undefined
-  if (end?.ok === false && end.kind === 'denied')
-    noteGap('the error log of nginx', probes.door ? end : { ...end, hint: advisePermissions() }, probes)
+  const all: NginxError[] = await readErrors(request.config.errorLogs ?? [], probes)
   const now: number = deadline.today()
-  const all: NginxError[] = parseNginxErrors(
-    end?.ok && !end.value.isOpenToAll ? end.value.bytes.toString() : '',
-  )
   const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
   const byServer = Map.groupBy(
     recent.filter(each => each.time > now - 60_000 && /while reading response header/.test(each.text)),
@@ -56,6 +51,31 @@ export async function observeNginx(
     seconds: Math.max(0, Math.round((now - last.time) / 1000)),
   }
   return { pools, error }
+}
+
+/** The oldest first. Of many logs, it reads the first one, and those that have changed last. */
+async function readErrors(paths: readonly string[], probes: Probes): Promise<NginxError[]> {
+  const [main, ...others] = paths
+  const chosen: string[] =
+    others.length < mostLogs ? [...paths] : [main ?? '', ...(await selectNewest(others, probes))]
+  const ends = await Promise.all(chosen.map(path => probes.readFileEnd(path, limits.proxyLog)))
+  const denied = ends.find(end => !end.ok && end.kind === 'denied')
+  if (denied?.ok === false)
+    noteGap('the error log of nginx', probes.door ? denied : { ...denied, hint: advisePermissions() }, probes)
+  return ends
+    .flatMap(end => parseNginxErrors(end.ok && !end.value.isOpenToAll ? end.value.bytes.toString() : ''))
+    .toSorted((one, other) => one.time - other.time)
+}
+
+async function selectNewest(paths: readonly string[], probes: Probes): Promise<string[]> {
+  const files = paths.slice(0, limits.proxyFiles).map(async path => {
+    const about = await probes.describeFile(path)
+    return { path, modified: about.ok ? about.value.modified : 0 }
+  })
+  return (await Promise.all(files))
+    .toSorted((one, other) => other.modified - one.modified)
+    .slice(0, mostLogs - 1)
+    .map(({ path }) => path)
 }
 
 function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedServer {

@@ -11,7 +11,7 @@ import { failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FailedChange } from '../program.ts'
-import type { LocatedConfig, RunningProxy } from './proxy.ts'
+import type { LocatedConfig, ProxyConfig, RunningProxy } from './proxy.ts'
 import { findProxies } from './running.ts'
 
 const mostNeeds: number = 100
@@ -58,6 +58,7 @@ export async function hasEditedList(
 
 export async function testChange(
   proxy: RunningProxy,
+  { usesEnvironment }: ProxyConfig,
   edited: number,
   probes: Probes,
   deadline: Deadline,
@@ -67,10 +68,16 @@ export async function testChange(
   const test: string = [words[0]?.startsWith('/') ? words[0] : proxy.process, ...usual]
     .map(quoteWord)
     .join(' ')
-  const [error, reload] = await Promise.all([
+  const [found, reload] = await Promise.all([
     runTest(proxy, [...usual, ...own], test, probes, deadline),
     findFailedReload(proxy, edited, probes, deadline),
   ])
+  if (found !== undefined && usesEnvironment) {
+    const text: string = 'their test fails, but it lacks the environment variables that they use'
+    const hint: Hint = [look('Set the variables of its service, then run as root', test)]
+    noteGap(`the changed files of ${proxy.name}`, failure('missing', text, hint), probes)
+  }
+  const error: string | undefined = usesEnvironment ? undefined : found
   return error === undefined && reload === undefined ? undefined : { test, error, reload }
 }
 
@@ -100,7 +107,11 @@ async function runTest(
   const error: string | undefined = probes.door
     ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true)
     : findConfigError(output, process.getuid?.() === 0)
-  const text: string = run.ok ? 'its test fails for this user' : run.text
+  // nginx before 1.19.5 lacks -e. Without that option, its test would write to its error log.
+  const reason: string = output.includes('invalid option')
+    ? 'this version cannot test them without writing to its log'
+    : 'its test fails for this user'
+  const text: string = run.ok ? reason : run.text
   if (error === undefined) noteGap(`the changed files of ${name}`, failure('denied', text, byHand), probes)
   return error
 }

@@ -22,6 +22,7 @@ import {
   recentMs,
 } from './proxy.ts'
 import { findRivals } from './rivals.ts'
+import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
 
 /** A TCP service of this director. */
@@ -119,7 +120,7 @@ async function gatherProxy(
   const request = { proxy, config, pools: cutPools(used, name, probes), isEdited: edit?.isOfConfig === true }
   const [{ pools: watched, full = new Map(), ...rest }, change, rivals] = await Promise.all([
     proxy.reader.observe(request, probes, deadline),
-    edit && testChange(proxy, edit.time, probes, deadline),
+    edit && testChange(proxy, config, edit.time, probes, deadline),
     findRivals(proxy.family, proxy.others, ports, probes, deadline),
   ])
   const pools: Pool[] = cutPools(watched, name, probes).map(pool => ({
@@ -136,9 +137,10 @@ async function gatherProxy(
   return {
     name,
     unit,
+    process: proxy.alias,
     services: ports.map(({ key }) => key),
     websites: websites.slice(0, limits.websites),
-    pools: nameUniquely(pools).map(markBackups).map(publishPool),
+    pools: nameUniquely(joinRoles(pools)).map(markBackups).map(publishPool),
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),

@@ -51,8 +51,10 @@ export interface ProxyConfig {
   readonly lists?: readonly string[] | undefined
   /** `isAdmin`: the socket also takes orders about servers. */
   readonly statistics: readonly (Statistics & { readonly isAdmin?: boolean })[]
-  /** The file to which it logs its errors. */
-  readonly errorLog?: string | undefined
+  /** The files to which it logs its errors. */
+  readonly errorLogs?: readonly string[]
+  /** Its test needs the environment of the running process. */
+  readonly usesEnvironment?: true | undefined
   /** Its log does not show each server that is down. */
   readonly isQuiet?: true | undefined
 }
@@ -97,6 +99,8 @@ export interface ListedServer extends Server {
     readonly isUntestable?: true | undefined
     /** Its health check waits for the role of Redis, so a follower looks like a server that hangs. */
     readonly isRedis?: true | undefined
+    /** Its health check asks for the active Vault, so the status tells a standby from a fault. */
+    readonly isVault?: true | undefined
     /** It speaks HTTP without TLS, so it expects no goodbye. */
     readonly isHttp?: true | undefined
     readonly usesTls?: true | undefined

@@ -1,10 +1,13 @@
 /** The kernel spreads the clients of a port over all its sockets. So an old proxy that has missed its end still gets some. */
 
+import { look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import type { Listener } from '../../parsers/host/parse-sockets.ts'
 import { isWildcard } from '../../parsers/host/socket.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { noteGap } from '../../probe/gaps.ts'
 import { listListeners } from '../../probe/host/listeners.ts'
+import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Rival } from '../program.ts'
 
@@ -36,6 +39,12 @@ export async function findRivals(
   const isSettled = ({ started }: Family): boolean => deadline.today() - started > handoverMs
   if (!isSettled(own) || !others.some(isSettled)) return []
   const listeners: Listener[] = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
+  const hidden: Listener[] = listeners.filter(({ processes }) => processes.length === 0)
+  // Only a port with several sockets can have several owners.
+  if (new Set(hidden.map(({ address, port }) => `${address} ${port}`)).size < hidden.length) {
+    const text: string = 'a port has several sockets, but this user does not see their processes'
+    noteGap('whether a proxy runs twice', failure('denied', text, [look('Run as root', 'ss -lntp')]), probes)
+  }
   const has = ({ members }: Family, { processes }: Listener): boolean =>
     processes.some(({ pid }) => members.includes(pid))
   return others.filter(isSettled).flatMap(other => {

@@ -26,6 +26,8 @@ import type { Family } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
   readonly config: Outcome<LocatedConfig>
+  /** The name of its process, if that is not the usual one. */
+  readonly alias: string | undefined
   readonly family: Family
   /** All other proxies of this host, also older ones with the same files. */
   readonly others: readonly Family[]
@@ -159,6 +161,7 @@ async function readProxy(
   return {
     name: balancer.name,
     process: balancer.proxy?.process ?? '',
+    alias: master.name === balancer.proxy?.process ? undefined : master.name,
     reader,
     unit,
     words,

@@ -2,6 +2,7 @@ import type { RunningDaemon, Timeouts } from '../../parsers/ipvs/limits.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, SyncDaemon, VirtualServer } from '../../parsers/keepalived/model.ts'
+import { isVaultStandby } from '../../parsers/role.ts'
 import type { Verdict } from '../../probe/host/health/verdict.ts'
 import type { OtherOwner } from '../../probe/host/ipvs-owners.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
@@ -57,8 +58,8 @@ export interface HealthFact {
   readonly port?: number | undefined
   /** The host that the health check connects to, if it is not the real server (connect_ip): `192.0.2.66:8088`. */
   readonly elsewhere?: string
-  /** The path of the health check names a role, such as `/primary`. */
-  readonly asksRole?: true
+  /** The path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
+  readonly asksRole?: true | 'of Vault'
   readonly verdict: Verdict
   /** The real server does not answer, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
@@ -82,7 +83,8 @@ export interface HealthFact {
 
 /** The server answers the question for a role with another HTTP status than the expected one. */
 export function hasOtherRole({ asksRole, verdict }: Pick<HealthFact, 'asksRole' | 'verdict'>): boolean {
-  return asksRole === true && verdict.result === 'failed' && verdict.status !== undefined
+  if (asksRole === undefined || verdict.result !== 'failed') return false
+  return asksRole === 'of Vault' ? isVaultStandby(verdict.status) : verdict.status !== undefined
 }
 
 /** In what a health check can differ from the request of a client. */

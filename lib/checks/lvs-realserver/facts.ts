@@ -1,4 +1,5 @@
 import type { ProgramFacts } from '../../balancers/program.ts'
+import type { AbsentVips } from '../../balancers/proxy/absent-vips.ts'
 import type { Tunnel } from '../../core/tunnel.ts'
 import type { ArpRule } from '../../parsers/firewall/arp-rules.ts'
 import type { ArpSettings, InterfaceSetting } from '../../parsers/host/arp-settings.ts'
@@ -186,6 +187,8 @@ export interface SocketFacts {
   readonly programs?: readonly ListeningProgram[]
   /** Services of systemd that may explain a port without a socket. */
   readonly units?: readonly Unit[]
+  /** On a director: the proxies that cannot open such a port. */
+  readonly absentVips?: readonly AbsentVips[]
 }
 
 export type PortAnswer = 'answers' | 'refuses' | 'no answer'

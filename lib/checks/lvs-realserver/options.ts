@@ -42,6 +42,11 @@ const localOptions = {
     section: here,
     since: '0.7.0',
   }),
+  'unused-pool': many(text('POOL', 'old-shop'), {
+    help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no back end. Repeatable.',
+    section: here,
+    since: '0.12.0',
+  }),
   firewall: firewallOption(here),
   'vip-script': single(
     { ...file, example: '/etc/init.d/lvs_real' },
@@ -136,6 +141,11 @@ export const realServerIdle: readonly Idle<RealServerOptions>[] = [
     when: 'on the addresses of this host',
     applies: options =>
       options['local-service'].length > 0 || (options.hostname ?? options.config) === undefined,
+  },
+  {
+    options: ['unused-pool'],
+    when: 'without --local-service',
+    applies: options => options['local-service'].length === 0,
   },
   {
     options: ['interface'],

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { parseEndpoint } from '../../core/endpoint.ts'
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { override } from '../../core/finding.ts'
 import { summarize } from '../agent/summarize.ts'
 import {
@@ -116,7 +116,16 @@ function findUnmonitored(directors: readonly Director[], site: Site): Lapse | un
     all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
   const isNamed = (key: string): boolean =>
     named.has(key) || (!isBound(key) && ports.has(parseEndpoint(key)?.port))
-  const served: string[] = listBoundPorts(current).flat()
+  const forStatistics = new Set(
+    current
+      .flatMap(({ description }) => description?.withoutDefault ?? [])
+      .flatMap(({ address, port, name, path }) =>
+        address && !name && !path ? formatEndpoint(address, port) : [],
+      ),
+  )
+  const served: string[] = listBoundPorts(current)
+    .flat()
+    .filter(key => !forStatistics.has(key))
   const [first, ...others] = new Set(served.filter(key => !isNamed(key)))
   if (first === undefined) return undefined
   const { host: vip, port } = parseEndpoint(first) ?? {}

@@ -12,6 +12,7 @@ import { addDirectors, addServers, assess } from './assess.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
@@ -25,11 +26,12 @@ export interface Failure {
   readonly tracker?: Tracked
 }
 
-/** Every single failure: each director, all that it tracks, each server, and each host with several servers. */
+/** Every single failure: each director, all that it tracks, its programs, each server, and each host with several servers. */
 export function predictFailures(cluster: Cluster): Prediction[] {
-  const ofDirectors = cluster.situation.directors.flatMap(director =>
-    listFailures(director).map(each => predictFailure(cluster, [each])),
-  )
+  const ofDirectors = cluster.situation.directors.flatMap(director => [
+    ...listFailures(director).map(each => predictFailure(cluster, [each])),
+    ...predictUntracked(director.name, cluster),
+  ])
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
@@ -109,20 +111,16 @@ function judgeLostLink({ host, tracker }: Failure, rest: Cluster): Problem[] {
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, { findDirector, problems }: Cluster): Problem | [] {
-  const instances = findDirector(host)?.instances.or([]) ?? []
-  const blind = new Set(
-    problems.flatMap(each =>
-      each.rule === 'script-finds-itself' && each.host === host ? (each.values.script ?? []) : [],
-    ),
-  )
+function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Problem | [] {
+  const instances = cluster.findDirector(host)?.instances.or([]) ?? []
+  const blind = listSelfFinding(host, cluster)
   const users = instances.flatMap(({ name, held, standing }) => {
     const own = standing?.trackers.filter(({ kind }) => kind !== 'interface') ?? []
     // Another tracker may notice what a script that finds itself misses.
     const found = own.find(
       each =>
         each.name === tracker?.name &&
-        (each.state === 'not run' || (own.length === 1 && blind.has(each.program ?? ''))),
+        (each.state === 'not run' || (own.length === 1 && blind.has(each.program))),
     )
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
@@ -142,7 +140,7 @@ function judgeUnnoticed({ host, tracker }: Failure, { findDirector, problems }: 
   }
 }
 
-/** The death of a host is rare. That of its program is not. */
+/** The death of a host is rare. That of its program is not. A known program has a prediction of its own. */
 function adviseTracking(host: string, cluster: Cluster): Problem | [] {
   const director = findSimulated(cluster.situation, host)
   const blind = (director?.model.instances ?? []).filter(
@@ -152,7 +150,8 @@ function adviseTracking(host: string, cluster: Cluster): Problem | [] {
       candidate.group === undefined,
   )
   const vips = blind.flatMap(each => each.vips.map(({ address }) => address))
-  const services = listPrograms(cluster, new Set(vips))
+  const known = new Set(listKnownPrograms(host, cluster).flatMap(each => each.services))
+  const services = listPrograms(cluster, new Set(vips)).filter(({ key }) => !known.has(key))
   if (services.length === 0) return []
   const instances = blind.map(({ name }) => name)
   const subject = { instance: joinWords(instances, 3), vips: [], trackers: [] }

@@ -35,8 +35,8 @@ export interface Played extends Prediction {
 }
 
 export type Question =
-  /** Without a tracker, the director or real server dies. Without a host, clients are hurt already. */
-  | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked }
+  /** Without a tracker or a program, the director or real server dies. Without a host, clients are hurt already. */
+  | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked; readonly program?: string }
   | { readonly kind: 'stop' | 'reboot' | 'reload' | 'restart'; readonly host: string }
 
 export interface Change {
@@ -79,7 +79,8 @@ export function makePrediction(
 
 export function describeQuestion(question: Question): string {
   if (question.kind !== 'fail') return `you ${question.kind} ${question.host}`
-  const { host, tracker } = question
+  const { host, tracker, program } = question
+  if (program !== undefined) return `${program} dies on ${host}`
   if (tracker === undefined) return host === '' ? 'nothing changes' : `${host} dies`
   return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
 }

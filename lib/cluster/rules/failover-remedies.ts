@@ -78,7 +78,7 @@ export const failoverRemedies = {
     { run: 'lvs-checks status', text: 'Run it on the standby.' },
   ),
   'service-untracked': explain(
-    'The VIP moves if its director dies, but not if only the program behind it dies. keepalived does not watch this program.',
+    'The VIP moves if its director dies, but not if only the program behind it dies. keepalived does not watch this program, or only watches another one.',
     ['Test the service in a vrrp_script, and add that to track_script on all directors.', reload],
   ),
   'weight-is-preference': explain(

@@ -80,6 +80,7 @@ const wholeProgram = z
   .object({
     name,
     unit: name.optional(),
+    process: name.optional(),
     services: names,
     socket: name.optional(),
     lacksStatistics: flag,

@@ -5,6 +5,7 @@ import { parseSiteKey } from '../../cluster/site/file/service-key.ts'
 import { emptySite, type Site } from '../../cluster/site/file/site.ts'
 import { listRealServers, listVips } from '../../cluster/site/plan/hosts.ts'
 import { type LocalPort, listLocalPorts } from '../../cluster/site/plan/listeners.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { findOwnAddresses } from './directors.ts'
@@ -12,6 +13,7 @@ import type { FoundService, SiteEntry } from './entry.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
 import { findUnreachable } from './unreachable.ts'
+import { askForUnusedPools, type UnusedPools } from './unused-pools.ts'
 
 type FoundVip = SiteEntry<Site['vips'][string]>
 
@@ -26,29 +28,49 @@ export interface Draft {
   /** The names of other real servers that have no agent yet. */
   readonly withoutAgent?: readonly string[]
   readonly services: readonly FoundService[]
+  readonly unusedPools: UnusedPools
   /** Some section is incomplete. */
   readonly isCut: boolean
 }
 
 /** A site file must not be larger than its reader allows. */
 export const mostEntries: number = 2_000
+/** The services in one call of an agent. */
+const mostAsked: number = 100
 
-/** Examines what the directors have described. `site` has the transport that the monitoring will use. */
+/**
+ * Examines what the directors have described.
+ * @param site has the transport that the monitoring will use
+ * @param reached has the one by which the directors have answered
+ */
 export async function draftSite(
   directors: readonly Director[],
   site: Site,
+  reached: Site,
   context: Context,
 ): Promise<Draft> {
   const { probes, deadline } = context
   const balanced = listVirtualServices(directors)
   const vips: string[] = listVips(directors, balanced, site)
   const servers = listRealServers(directors, balanced, site, new Set())
-  const local = listLocalPorts(
+  const ports = listLocalPorts(
     // The site file can name a program only on a VIP that VRRP moves.
     listVips(directors, [], site).slice(0, mostEntries),
     new Set(balanced.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     directors.flatMap(({ description }) => description?.listening ?? []),
-  ).map(each => ({ ...each, way: findWay(each, directors) }))
+  )
+  const keyOf = ({ vip, port }: LocalPort): string => formatEndpoint(vip, port)
+  const unusedPools = await askForUnusedPools(
+    directors,
+    ports.slice(0, mostAsked).map(keyOf),
+    reached,
+    context,
+  )
+  const local = ports.map(each => ({
+    ...each,
+    way: findWay(each, directors),
+    isIdle: unusedPools.idleServices.includes(keyOf(each)),
+  }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
   const agents: string[] = directors.map(({ address }) => address)
   const serverAddresses: string[] = first(servers).flatMap(({ addresses }) => addresses)
@@ -77,6 +99,7 @@ export async function draftSite(
     realServers,
     unreachable,
     services,
+    unusedPools,
     isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > mostEntries,
   }
 }

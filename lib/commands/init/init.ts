@@ -95,7 +95,7 @@ export async function examineCluster(
     directors,
   )
   const site: Site = isForNrpe ? { ...reached, transport: 'nrpe' } : reached
-  const draft: Draft = await draftSite(directors, site, context)
+  const draft: Draft = await draftSite(directors, site, reached, context)
   if (deadline.signal.aborted)
     throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
   // Never write a file that the checks would refuse.

@@ -9,6 +9,11 @@ import type { SiteEntry } from './entry.ts'
 const aboutUnreachable: string =
   'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
 
+const aboutUnused: string =
+  'These pools have no back end, and no sign of a client. They cause no alarm: remove those that should work.'
+const aboutDoubtful: string =
+  'All back ends of these pools are down. If no client needs one, list it under unused-pools'
+
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
 export function renderSite(draft: Draft): string {
@@ -27,7 +32,15 @@ export function renderSite(draft: Draft): string {
       ? ['# To verify a certificate, add its name: options: { hostname: www.example.com }']
       : []),
     ...renderSection('services', services),
+    ...renderUnusedPools(draft),
   ].join('\n')}\n`
+}
+
+function renderUnusedPools({ unusedPools: { certain, doubtful } }: Draft): string[] {
+  return [
+    ...(certain.length === 0 ? [] : [`# ${aboutUnused}`, `unused-pools: ${flow(certain)}`]),
+    ...(doubtful.length === 0 ? [] : [`# ${aboutDoubtful}: ${clean(doubtful.join(', '))}`]),
+  ]
 }
 
 function renderUnreachable({ unreachable, withoutAgent = [] }: Draft): string[] {
@@ -120,7 +133,12 @@ function listFound({ directors, vips, realServers, services }: Draft): [noun: st
 export function describeDraft(draft: Draft): string[] {
   const { vips, unreachable, services, isCut } = draft
   const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
-  const notes = [...vips, ...cutOff, ...services].flatMap(({ key, note }) =>
+  const { certain, doubtful } = draft.unusedPools
+  const pools = [
+    ...(certain.length === 0 ? [] : [{ key: joinWords(certain, mostListed), note: aboutUnused }]),
+    ...(doubtful.length === 0 ? [] : [{ key: joinWords(doubtful, mostListed), note: `${aboutDoubtful}.` }]),
+  ]
+  const notes = [...vips, ...cutOff, ...pools, ...services].flatMap(({ key, note }) =>
     note === undefined ? [] : `  ${key}: ${note}`,
   )
   return [

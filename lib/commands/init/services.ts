@@ -12,8 +12,8 @@ import { chooseExchange } from './exchanges.ts'
 import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
 import { examineQuestion } from './questions.ts'
 
-/** `way`: its proxy has no website for a request without a name. */
-type ProxyPort = LocalPort & { readonly way?: WithoutDefault | undefined }
+/** `way`: its proxy has no website for a request without a name. `isIdle`: it only leads to unused pools. */
+type ProxyPort = LocalPort & { readonly way?: WithoutDefault | undefined; readonly isIdle?: boolean }
 
 /** Connects to each service, and chooses the check that fits its answer. */
 export async function findServices(
@@ -61,6 +61,12 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
 
 async function examineLocalPort(local: ProxyPort, context: Context): Promise<FoundService | undefined> {
   const key: string = formatEndpoint(local.vip, local.port)
+  if (local.isIdle)
+    return {
+      key,
+      value: { check: 'none' },
+      note: 'Its pool is unused. Choose a check when it gets a server.',
+    }
   const { name: hostname, path: url } = local.way ?? {}
   if (local.way !== undefined && (hostname ?? url) === undefined)
     return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }

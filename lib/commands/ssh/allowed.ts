@@ -52,6 +52,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
   check_lvs_realserver: [
     'vip',
     'local-service',
+    'unused-pool',
     'port',
     'method',
     'gateway',

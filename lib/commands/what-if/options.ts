@@ -4,7 +4,7 @@ import { clusterOptions, statusOptions } from '../../cluster/site/options/option
 import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, text } from '../../runtime/cli/option-types.ts'
 
-const isPath = (word: string): boolean => /\/|\.conf$/.test(word)
+const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
 
 const reloaded: Kind<{ readonly host: string; readonly file?: string }> = {
   placeholder: 'HOST[=FILE]',

@@ -39,9 +39,12 @@ export function isLoggedIn(heard: Buffer): boolean {
 /** The rest after an accepted login. Since version 14, it shows a standby. */
 export function readSession(heard: Buffer): Standing | undefined {
   let isReadOnly: boolean | undefined
+  // This may concern the whole server, or only the role of the check.
+  let forbidsWrites: boolean = false
   for (const { type, body } of listMessages(heard)) {
     if (type === 'E') return readError(body)
-    if (type === 'Z') return { ...serves, isReadOnly }
+    if (type === 'Z') return { ...serves, isReadOnly: forbidsWrites ? isReadOnly || undefined : isReadOnly }
+    if (type === 'S' && body === 'default_transaction_read_only\0on\0') forbidsWrites = true
     if (type === 'S' && body.startsWith('in_hot_standby\0')) isReadOnly = body.endsWith('\0on\0')
   }
   return undefined

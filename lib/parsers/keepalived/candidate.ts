@@ -74,6 +74,8 @@ export interface Watch extends Tracker {
   /** Of a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
   readonly rise?: number
 
+  /** The process or the unit whose end is all that it notices. With `*` before it, a part of the name is enough. */
+  readonly looksFor?: string
   /** Of a process or an interface: seconds until keepalived reacts to its end, and to its return. */
   readonly downDelay?: number
   readonly upDelay?: number
@@ -85,5 +87,5 @@ export interface Watch extends Tracker {
 export function listTrackers(watches: readonly Watch[]): Tracker[] {
   return watches
     .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
-    .map(({ mark, rise, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
+    .map(({ mark, rise, looksFor, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
 }

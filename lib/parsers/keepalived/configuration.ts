@@ -86,6 +86,7 @@ const tracker = z.object({
 
 const watch = tracker.extend({
   rise: runs.optional(),
+  looksFor: word.optional(),
   downDelay: seconds.optional(),
   upDelay: seconds.optional(),
   isOfGroup: flag,

@@ -64,6 +64,15 @@ export const onDirectorScenarios: Scenarios = {
     rules: ['service-down'],
     names: [vip, '80'],
   },
+  'the proxy of a standby cannot bind the VIP': {
+    ...director('standby', listenOn(), ({ sockets }) => {
+      known(sockets).absentVips = [{ program: 'HAProxy', ports: [80], vips: [vip] }]
+    }),
+    state: 'WARNING',
+    rules: ['standby-unready'],
+    names: ['HAProxy', vip],
+    hints: ['ip_nonlocal_bind=1'],
+  },
   'the program of a director does not accept connections': {
     ...director('holder', listenOn('0.0.0.0'), waiting),
     state: 'WARNING',

@@ -86,6 +86,11 @@ export const proxyScenarios: Scenarios = {
     rules: ['no-back-end'],
     names: ['shop.example.com', 'shop1', 'shop2'],
   },
+  'an option calls an empty pool unused': {
+    ...proxy({ pools: [pool('www', {}), pool('old', refused)] }),
+    argv: ['--local-service', `${vip}:80`, '--unused-pool', 'old'],
+    state: 'OK',
+  },
   'two servers are the leader': {
     ...proxy({ pools: [pool('db', leader, leader, follower)] }),
     state: 'CRITICAL',

@@ -11,6 +11,7 @@ const render = (unreachable: string[], withoutAgent: string[]): string =>
     unreachable,
     withoutAgent,
     services: [{ key: '192.0.2.10:80', value: { check: 'http' } }],
+    unusedPools: { certain: [], doubtful: [], idleServices: [] },
     isCut: false,
   })
 const listUnasked = (text: string) => readSite(text, 'shop.yaml')['unreachable-hosts']

@@ -1,3 +1,4 @@
+import { findAbsentVips } from '../../../balancers/proxy/absent-vips.ts'
 import { gatherPrograms, listProxyProcesses } from '../../../balancers/proxy/programs.ts'
 import { findProxies } from '../../../balancers/proxy/running.ts'
 import { familyOf } from '../../../core/address.ts'
@@ -7,11 +8,11 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
 import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { locateConfig } from '../../../probe/host/keepalived-config.ts'
-import { success } from '../../../probe/outcome.ts'
+import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { gatherPacketFilter } from '../../packet-filter/gather.ts'
-import type { LocalFacts, OwnVip, Target } from '../facts.ts'
+import type { LocalFacts, OwnVip, SocketFacts, Target } from '../facts.ts'
 import { findFacing } from '../interfaces/director-links.ts'
 import { trimInterfaces } from '../interfaces/gather.ts'
 import { readLoad } from '../load/gather.ts'
@@ -19,6 +20,7 @@ import type { RealServerOptions } from '../options.ts'
 import { selectPacketFilter } from '../packet-filter/gather/gather.ts'
 import { gatherPath } from '../path/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
+import { findListening } from '../service/listening.ts'
 import { keyOfService } from '../words.ts'
 import { runsScriptAsMaster } from './notify.ts'
 
@@ -60,7 +62,7 @@ export async function gatherOnDirector(
   const proxies = findProxies(probes, deadline)
   const suspects = proxies.then(found => listProxyProcesses(ports, found))
   const [sockets, path, filter, programs] = await Promise.all([
-    asked,
+    asked.then(found => addAbsentVips(found, targets, findRole, probes)),
     gatherPath({ ...request, suspects }, probes, deadline),
     selectPacketFilter(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
     proxies.then(found => gatherPrograms(ports, found, probes, deadline)),
@@ -79,6 +81,22 @@ export async function gatherOnDirector(
     ...filter,
     ...own,
   }
+}
+
+/** Only for ports that should be open: a notify script may start a proxy after its VIP has arrived. */
+async function addAbsentVips(
+  sockets: Outcome<SocketFacts>,
+  targets: readonly Target[],
+  findRole: (vip: string) => OwnVip['role'],
+  probes: Probes,
+): Promise<Outcome<SocketFacts>> {
+  if (!sockets.ok) return sockets
+  const absent = new Set(targets.flatMap(({ vip }) => (vip && findRole(vip) === 'standby' ? vip : [])))
+  const closed: number[] = findListening(targets, sockets.value).flatMap(({ port, isOpen, openOn }) =>
+    isOpen || openOn.length > 0 ? [] : port.port,
+  )
+  const absentVips = await findAbsentVips([...new Set(closed)], [...absent], probes)
+  return absentVips.length === 0 ? sockets : success({ ...sockets.value, absentVips })
 }
 
 /** `isElsewhere`: keepalived has a network namespace of its own. */

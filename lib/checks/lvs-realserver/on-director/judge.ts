@@ -48,12 +48,13 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
   // A standby reports each problem under one rule, so --state would not find the original one.
   const isExcused = ({ rule }: Finding): boolean =>
     options.state.findLast(each => each.rule === rule)?.state === 'OK'
+  const circumstances = { held: new Set(held.map(({ key }) => key)), unused: new Set(options['unused-pool']) }
   const problems = [
     ...judgeServices(held, facts, options).map(reportAsHolder),
     ...judgeServices(standing, asStandby, options)
       .filter(each => !isExcused(each))
       .map(reportAsStandby),
-    ...(facts.programs ?? []).flatMap(each => judgeProgram(each, new Set(held.map(({ key }) => key)))),
+    ...(facts.programs ?? []).flatMap(each => judgeProgram(each, circumstances)),
     ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
     ...judgeUnseen(services, facts),
   ]

@@ -36,7 +36,9 @@ export const proxyRemedies = {
         text: 'Bring one back end back. If all have failed at once, look at what they share, such as a database.',
       },
       { text: 'If they run, compare the health check of the proxy with what they answer.' },
-      { text: 'If nobody uses the pool, name it under unused-pools in the site file.' },
+      {
+        text: 'If nobody uses the pool, name it under unused-pools in the site file. For this check alone, use --unused-pool.',
+      },
     ],
     never: 'Do not move the VIP if both directors report this: they have the same back ends.',
   },

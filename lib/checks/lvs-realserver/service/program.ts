@@ -27,10 +27,17 @@ export function nameProgram(program: ListeningProgram | undefined): string {
 /** Why these ports are closed, if a unit shows that, and what to do. */
 export function explainClosed(
   ports: readonly ServicePort[],
-  { units = [] }: SocketFacts,
+  { units = [], absentVips = [] }: SocketFacts,
   vips: readonly string[],
 ): { readonly unit?: string; readonly error?: string; readonly reason: string; readonly actions: Action[] } {
   const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
+  const blocked = absentVips.find(each => ports.some(({ port }) => each.ports.includes(port)))
+  // The error of a unit is the better evidence.
+  if (blocked !== undefined && own?.error === undefined) {
+    const { program, vips: absent } = blocked
+    const reason: string = `: ${program} cannot bind ${joinWords(absent, 3)} without ip_nonlocal_bind`
+    return { unit: own?.unit, reason, actions: [allowAbsent(absent, own && spellRestart(own))] }
+  }
   if (own !== undefined) {
     const { unit, error } = own
     const reason = `: ${describeUnit(own)}${error ? ` (${error})` : ''}`
@@ -57,27 +64,40 @@ function describeUnit({ unit, state, seconds }: Unit): string {
   return `${unit} ${endings[state]}`
 }
 
-function adviseUnit({ unit, state, isDisabled, error = '' }: Unit, vips: readonly string[]): Action[] {
-  const name = quoteWord(unit)
+function spellRestart({ unit, state, isDisabled }: Unit): string {
   const start = commandToStart(
     unit,
     state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
   )
-  if (state !== 'failed' && state !== 'restarting') return [runCommand(start)]
   // After several failures, systemd refuses to start a unit.
-  const again = `systemctl reset-failed ${name}; ${start}`
+  return state === 'failed' || state === 'restarting'
+    ? `systemctl reset-failed ${quoteWord(unit)}; ${start}`
+    : start
+}
+
+function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
+  const { unit, state, error = '' } = own
+  const again: string = spellRestart(own)
+  if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
   const words: string[] = error.split(/[^\w.:]+/)
   const absent = /cannot assign requested address/i.test(error)
     ? vips.filter(vip => words.some(word => word === vip || word.replace(/:\d+$/, '') === vip))
     : []
-  if (absent.length === 0)
-    return [
-      look('Read why it has failed', `journalctl -n 30 -u ${name}`),
-      fix('Fix that, then start it', again),
-    ]
-  const settings = [...new Set(absent.map(familyOf))].map(
+  if (absent.length > 0) return [allowAbsent(absent, again)]
+  return [
+    look('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
+    fix('Fix that, then start it', again),
+  ]
+}
+
+/** @param start the command that starts the program, if it is known */
+function allowAbsent(vips: readonly string[], start: string | undefined): Action {
+  const settings = [...new Set(vips.map(familyOf))].map(
     (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
   )
-  const command = `${commandToSet(settings)}; ${again}`
-  return [keepSysctls(fix('Let it listen on a VIP that the host does not have yet', command), settings)]
+  const text: string = 'Let it listen on a VIP that the host does not have yet'
+  const command: string = commandToSet(settings)
+  const action =
+    start === undefined ? fix(`${text}, then start it`, command) : fix(text, `${command}; ${start}`)
+  return keepSysctls(action, settings)
 }

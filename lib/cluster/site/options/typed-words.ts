@@ -43,7 +43,9 @@ export async function isSiteFile(word: string, probes: Probes): Promise<boolean>
 }
 
 export function isKeepalivedConfig(text: string): boolean {
-  return /^[ \t]*(?:@\S+[ \t]+)?(?:(?:global_defs|vrrp_[a-z_]+|virtual_server|include[a-z]?)[\s{]|\$\w+=)/m.test(
-    text,
-  )
+  return hasKeepalivedBlock(text) || /^[ \t]*(?:@\S+[ \t]+)?(?:include[a-z]?[\s{]|\$\w+=)/m.test(text)
+}
+
+export function hasKeepalivedBlock(text: string): boolean {
+  return /^[ \t]*(?:@\S+[ \t]+)?(?:global_defs|vrrp_[a-z_]+|virtual_server)[\s{]/m.test(text)
 }

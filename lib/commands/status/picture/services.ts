@@ -164,7 +164,7 @@ export function describeServer({ state, fails, mark, alive, role }: ServerRow): 
   if (fails && (state === 'up' || state === 'unknown')) return 'fails'
   if (
     (state === 'up' && role === 'leader') ||
-    (state === 'standby' && role === 'follower' && alive === 'yes')
+    (state === 'standby' && (role === 'follower' || role === 'leader') && alive === 'yes')
   )
     return role
   return state === 'up' && mark !== undefined ? 'in use' : state

@@ -1,5 +1,6 @@
 import { type Candidate, listTrackers, mostTrackers, plainProgram, type Watch } from '../candidate.ts'
 import type { Script, VrrpInstance } from '../model.ts'
+import { findSoughtProgram } from '../sought-program.ts'
 import { owner } from './complete-setting.ts'
 import { type Defaults, readConduct } from './conduct.ts'
 import type { InstanceDraft, World } from './draft.ts'
@@ -28,7 +29,9 @@ export function addCandidates(
     const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
     if (found === undefined) return watch
     const { script, interval, fall, rise } = found
-    return { ...watch, program: findProgram(script), interval, fall, rise }
+    const sought = findSoughtProgram(script.words)
+    const looksFor: string | undefined = sought && `${sought.isPart ? '*' : ''}${sought.name}`
+    return { ...watch, program: findProgram(script), looksFor, interval, fall, rise }
   }
   return instances.map((instance, at) => {
     const draft = world.instances[at] as InstanceDraft

@@ -43,6 +43,8 @@ export interface Weight {
   readonly isReversed: boolean
   /** Of a tracked file. */
   readonly path?: string
+  /** Of a tracked process: its name, if that is one plain word. */
+  readonly looksFor?: string
   /** Absent: the weight is a default. */
   readonly weightMark?: Mark
   /** Of a process: terminate_delay and fork_delay. */

@@ -2,6 +2,7 @@ import type { Mark } from '../../../core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
 import { endOf, nameOf, quoted } from '../report.ts'
+import { programName } from '../sought-program.ts'
 import type { Statement, Word } from '../tree.ts'
 import { changedBy, inBlock, seconds, takeNumber, whole } from '../value.ts'
 import { readInt, signedMax, unsignedMax } from '../values/numbers.ts'
@@ -138,14 +139,18 @@ export const initialFile: Value<TrackedDraft> = {
 }
 
 /** Makes the name available to the blocks below. If two blocks have the same name, only the first counts. */
-function define(draft: TrackedDraft, known: Map<string, Weight>, path?: string): void {
+function define(
+  draft: TrackedDraft,
+  known: Map<string, Weight>,
+  subject?: Pick<Weight, 'path' | 'looksFor'>,
+): void {
   const { name, weight, isReversed, owner, report, taken } = draft
   const weightMark = taken.get('weight')?.words[0].mark
   const [downDelay, upDelay] = ['terminate_delay', 'fork_delay'].map(keyword =>
     findNumber(taken, keyword, 'delay'),
   )
   if (!known.has(name.text))
-    known.set(name.text, { weight, isReversed, path, weightMark, downDelay, upDelay })
+    known.set(name.text, { weight, isReversed, ...subject, weightMark, downDelay, upDelay })
   else {
     const text = `${owner} is defined twice: keepalived only uses the first one`
     report('track-name-twice', name.mark, text, 'Give each its own name')
@@ -191,7 +196,9 @@ export function closeScript(draft: TrackedDraft, world: World, statement: Statem
 export function closeWatched(kind: 'process' | 'file') {
   return (draft: TrackedDraft, world: World, statement: Statement): void => {
     if (draft.subject !== undefined) {
-      define(draft, world.trackable[kind], kind === 'file' ? draft.subject.value : undefined)
+      const { value } = draft.subject
+      const looksFor: string | undefined = programName.test(value) ? value : undefined
+      define(draft, world.trackable[kind], kind === 'file' ? { path: value } : { looksFor })
       return
     }
     const text = `${draft.owner} has no ${kind}: keepalived removes it`

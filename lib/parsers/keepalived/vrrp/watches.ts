@@ -46,10 +46,11 @@ export function listWatches(
 function listWritten(draft: StateDraft | undefined): Watch[] {
   return kinds.flatMap(kind =>
     (draft?.tracks[kind] ?? []).map(
-      ({ name, weight, isReversed, path, mark, weightMark, downDelay, upDelay }) => ({
+      ({ name, weight, isReversed, path, looksFor, mark, weightMark, downDelay, upDelay }) => ({
         kind,
         name,
         path,
+        looksFor,
         weight: isReversed ? 0 - weight : weight,
         isReversed: isReversed || undefined,
         mark: weightMark ?? mark,

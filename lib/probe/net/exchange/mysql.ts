@@ -45,10 +45,11 @@ async function logIn(line: Line, { user = '', password }: Exchange, offersTls: b
     connection.on('error', fail).once('connect', () => {
       line.lastWords = quit
     })
-    connection.query<RowDataPacket[]>('SELECT @@global.read_only AS flag', (error, rows) => {
+    // A rule of ProxySQL may send each SELECT to a replica.
+    connection.query<RowDataPacket[]>("SHOW GLOBAL VARIABLES LIKE 'read_only'", (error, rows) => {
       if (error) return fail(error)
-      const flag: unknown = rows?.[0]?.flag
-      resolve({ ...serves, isReadOnly: flag === undefined ? undefined : flag !== 0 && flag !== 'OFF' })
+      const flag: unknown = rows?.[0]?.Value
+      resolve({ ...serves, isReadOnly: flag === undefined ? undefined : `${flag}` !== 'OFF' })
     })
     stream.emit('data', greeting)
   })

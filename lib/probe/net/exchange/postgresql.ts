@@ -12,6 +12,10 @@ import { describeError, type Standing, serves } from '../../../parsers/exchange/
 import type { Exchange } from '../target.ts'
 import { type Line, OwnReason } from './line.ts'
 
+/** A setting of the role of the check does not concern the clients. */
+const readOnlyQuery: string = `SELECT pg_is_in_recovery() OR EXISTS (SELECT 1 FROM pg_settings
+WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source NOT IN ('user', 'database user'))`
+
 export async function askPostgresql(line: Line, exchange: Exchange): Promise<Standing> {
   const { password } = exchange
   const [user, database] = [exchange.user || 'lvs_checks', exchange.database ?? 'postgres']
@@ -50,8 +54,7 @@ async function logIn(line: Line, user: string, password: string, database: strin
   try {
     await client.connect()
     line.lastWords = terminate
-    // transaction_read_only would also be on for a role that may only read.
-    const { rows } = await client.query({ text: 'SELECT pg_is_in_recovery()', rowMode: 'array' })
+    const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
     return { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
   } catch (error) {
     if (error instanceof DatabaseError) return classifyPostgresql(error.code ?? '', error.message ?? '')

@@ -1,7 +1,7 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatService } from '../../../../core/service.ts'
 import type { Checker } from '../../../../parsers/keepalived/model.ts'
-import { findAskedRole } from '../../../../parsers/role.ts'
+import { asksForActiveVault, findAskedRole } from '../../../../parsers/role.ts'
 import { isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
 
@@ -108,13 +108,15 @@ function pickCheck(
 ): CheckCandidate | undefined {
   const able = listChecks(pair).filter(each => canRepeat(each, runsScripts))
   // Only this check shows that a server is a standby, so each run needs it.
-  const ofRole = isFailed(pair) ? able.find(asksRole) : undefined
+  const ofRole = isFailed(pair) ? able.find(each => findRoleQuestion(each).asksRole) : undefined
   const checker = ofRole ?? able[(turn(able.length) + drift.pairs.indexOf(pair)) % able.length]
   return checker && toCandidate(drift, pair, checker)
 }
 
-function asksRole({ question }: Checker): boolean {
-  return question?.kind === 'http' && question.pages.some(({ path }) => findAskedRole(path) !== undefined)
+function findRoleQuestion({ question }: Checker): Pick<HealthFact, 'asksRole'> {
+  const paths: string[] = question?.kind === 'http' ? question.pages.map(({ path }) => path) : []
+  if (paths.some(asksForActiveVault)) return { asksRole: 'of Vault' }
+  return paths.some(path => findAskedRole(path) !== undefined) ? { asksRole: true } : {}
 }
 
 function toCandidate(
@@ -132,7 +134,7 @@ function toCandidate(
     check: checker.type,
     port: checker.port === expected.port ? undefined : checker.port,
     ...findElsewhere(checker, expected.real.address),
-    ...(asksRole(checker) && { asksRole: true }),
+    ...findRoleQuestion(checker),
     checker,
     served: isTcp ? { address: expected.real.address, port: expected.port } : undefined,
     isUp: status === 'up',

@@ -4,6 +4,7 @@ import { familyOf } from '../../../../core/address.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import { parseVrrpSockets } from '../../../../parsers/host/parse-sockets.ts'
 import type { Script } from '../../../../parsers/keepalived/model.ts'
+import { findSoughtProgram } from '../../../../parsers/keepalived/sought-program.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { explainHiding, listProcesses } from '../../../../probe/host/processes.ts'
@@ -57,10 +58,6 @@ async function askFor(address: string, probes: Probes, deadline: Deadline): Prom
 
 const mostScripts = 5
 
-/** Commands that only ask whether a program runs. */
-const forProcess = /^(?:killall -0|pkill -0(?: -x)?|pgrep(?: -x)?|pidof(?: -[sq])*) (\w[\w.-]{0,39})$/
-const forUnit = /^systemctl(?: -q| --quiet)? is-active(?: -q| --quiet)? (\w[\w.@-]{0,59}?)(?:\.service)?$/
-
 /**
  * The programs that failed scripts look for, if they really do not run. Such a script also fails if its user may not send
  * the signal, or if the name is wrong.
@@ -75,9 +72,9 @@ export async function findStoppedPrograms(
   const found: StoppedProgram[] = []
   const asked = scripts.filter(({ name }) => failed.has(name)).slice(0, mostScripts)
   for (const { name: script = '', words } of asked) {
-    const command = [words[0]?.split('/').at(-1), ...words.slice(1)].join(' ')
-    const [, program] = forProcess.exec(command) ?? []
-    const [, unit] = forUnit.exec(command) ?? []
+    const sought = findSoughtProgram(words)
+    const program: string | undefined = sought?.kind === 'process' ? sought.name : undefined
+    const unit: string | undefined = sought?.kind === 'unit' ? sought.name : undefined
     if (program !== undefined && (await isAbsent(program, probes)))
       found.push({ script, program, hasUnit: await hasUnitFile(`${program}.service`, probes) })
     const state = unit === undefined ? undefined : await readServiceState(`${unit}.service`, probes, deadline)

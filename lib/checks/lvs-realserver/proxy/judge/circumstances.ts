@@ -1,6 +1,6 @@
 import type { Pool } from '../../../../balancers/tree.ts'
 
-/** What a tree does not show. One director only knows `held`. */
+/** What a tree does not show. One director only knows `held`, and `unused` from its options. */
 export interface Circumstances {
   /** The services whose clients this director has. */
   readonly held: ReadonlySet<string>

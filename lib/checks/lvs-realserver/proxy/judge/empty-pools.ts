@@ -163,7 +163,9 @@ function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Act
   const hasFollower: boolean = servers.some(({ whyUnused }) => whyUnused === 'other role')
   const otherwise: Action = hasFollower
     ? askDatabase
-    : fix(`End the maintenance of a back end of ${name}, or give it a weight`)
+    : servers.length === 0
+      ? fix(`Give ${name} a back end. If it has a server-template, look up that name in DNS`)
+      : fix(`End the maintenance of a back end of ${name}, or give it a weight`)
   const first: Action = dead
     ? adviseOnDefect(
         dead,

@@ -8,16 +8,16 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { Values } from '../../../../core/values.ts'
 import { report } from '../rules.ts'
+import type { Circumstances } from './circumstances.ts'
 import { judgePools } from './pools.ts'
 import { describeAbout, listNames, nameServices } from './words.ts'
 
-/** @param held the services whose VIP this director has */
-export function judgeProgram(program: ProgramFacts, held: ReadonlySet<string>): Finding[] {
-  const { empty, others } = judgePools(program, findBalancer(program.name), { held })
+export function judgeProgram(program: ProgramFacts, circumstances: Circumstances): Finding[] {
+  const { empty, others } = judgePools(program, findBalancer(program.name), circumstances)
   return [
     ...empty,
     ...judgeRivals(program),
-    ...judgeLimits(program, held),
+    ...judgeLimits(program, circumstances.held),
     ...others,
     ...[judgeChange(program)].flat(),
   ]

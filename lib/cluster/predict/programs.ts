@@ -1,0 +1,153 @@
+/** The death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
+
+import { findBalancer } from '../../balancers/balancers.ts'
+import type { OwnProgram } from '../../balancers/program.ts'
+import { elsewhere, fix } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import { groupAlike } from '../../core/group-alike.ts'
+import { joinWords, withVerb } from '../../core/text.ts'
+import type { Watch } from '../../parsers/keepalived/candidate.ts'
+import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
+import { keyOf, listWatches } from '../../simulation/vrrp/trackers.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { nameService } from '../model/names.ts'
+import type { Service } from '../model/parts.ts'
+import type { Problem } from '../model/problem.ts'
+import { listGeneralDoubts } from './doubts.ts'
+import { findSimulated } from './moves.ts'
+import { makePrediction, type Prediction } from './prediction.ts'
+import { listPrograms } from './services/places.ts'
+import { explainStay } from './stay.ts'
+import { makeGap } from './words.ts'
+
+type Sight = 'notices' | 'may notice' | 'blind'
+
+/** An instance that is MASTER, and whose VIPs need a program. */
+interface Dependent {
+  readonly instance: string
+  /** Those of its VIPs that the program serves. */
+  readonly services: readonly Service[]
+  /** With those of its sync group. */
+  readonly trackers: readonly (Watch & { readonly sight: Sight })[]
+}
+
+/** One prediction for each program of a director whose death no tracker can notice. */
+export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
+  return listKnownPrograms(host, cluster).flatMap(program => {
+    const blind: Dependent[] = listDependents(host, program, cluster).filter(({ trackers }) =>
+      trackers.every(({ sight }) => sight === 'blind'),
+    )
+    if (blind.length === 0 || listGeneralDoubts(cluster).length > 0) return []
+    const concerns: Problem[] = [reportUntracked(host, program, blind)]
+    return makePrediction(
+      { kind: 'fail', host, program: program.name },
+      { outcome: 'no VIP moves', concerns },
+    )
+  })
+}
+
+/** The programs whose death only a script or a file could show. The name of a tracker is taken at its word. */
+export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
+  return listKnownPrograms(host, cluster).flatMap(program =>
+    listDependents(host, program, cluster).flatMap(({ trackers }) => {
+      const isNamedAfter = ({ name, program: path = '' }: Watch): boolean =>
+        listNames(program).some(each => `${name} ${path}`.includes(each))
+      const able = trackers.filter(({ sight }) => sight !== 'blind')
+      if (able.length === 0 || able.some(each => each.sight === 'notices' || isNamedAfter(each))) return []
+      const names: string[] = able.map(({ name }) => name)
+      return makeGap(
+        `whether ${withVerb(names, 'notices', 'notice', 3)} the death of ${program.name}`,
+        'the prediction runs no script',
+        fix(`Stop ${program.name} on the standby, and check that lvs-checks status reports a failed tracker`),
+      )
+    }),
+  )
+}
+
+/** A proxy with unreadable files only may serve its ports. Without a standby, no tracker would help. */
+export function listKnownPrograms(host: string, { findDirector, directors, trees }: Cluster): OwnProgram[] {
+  const isProven = ({ name, hasUnknownPools }: OwnProgram): boolean =>
+    !hasUnknownPools || trees.some(({ director, balancer }) => director === host && balancer.name === name)
+  return directors.length < 2 ? [] : (findDirector(host)?.programs ?? []).filter(isProven)
+}
+
+/** The programs of the scripts that always find themselves among the processes. */
+export function listSelfFinding(host: string, { problems }: Cluster): Set<string | undefined> {
+  return new Set(
+    problems.flatMap(each =>
+      each.rule === 'script-finds-itself' && each.host === host ? (each.values.script ?? []) : [],
+    ),
+  )
+}
+
+function listDependents(host: string, program: OwnProgram, cluster: Cluster): Dependent[] {
+  const { model, instances: states = {} } = findSimulated(cluster.situation, host) ?? {}
+  const all: readonly DescribedInstance[] = model?.instances ?? []
+  const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(each => each !== program)
+  const selfFinding = listSelfFinding(host, cluster)
+  return all.flatMap(instance => {
+    const { name, vips, candidate } = instance
+    if (states[name]?.role !== 'MASTER' || candidate === undefined) return []
+    const services: Service[] = listPrograms(cluster, new Set(vips.map(({ address }) => address))).filter(
+      ({ key }) => program.services.includes(key),
+    )
+    if (services.length === 0) return []
+    const members =
+      candidate.group === undefined
+        ? [instance]
+        : all.filter(each => each.candidate?.group === candidate.group)
+    const watches: Watch[] = groupAlike(members.flatMap(listWatches), keyOf)
+      .map(([first]) => first)
+      .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
+    // If it is the only tracker, its own failure reports such a script.
+    const findsItself = (each: Watch): boolean => watches.length > 1 && selfFinding.has(each.program)
+    const trackers = watches.map(each => ({
+      ...each,
+      sight: findsItself(each) ? ('blind' as const) : findSight(each, program, others),
+    }))
+    return { instance: name, services, trackers }
+  })
+}
+
+function findSight({ looksFor }: Watch, program: OwnProgram, others: readonly OwnProgram[]): Sight {
+  if (looksFor === undefined) return 'may notice'
+  const matches = (each: OwnProgram): boolean =>
+    listNames(each).some(name =>
+      looksFor.startsWith('*') ? name.includes(looksFor.slice(1)) : name === looksFor,
+    )
+  if (matches(program)) return 'notices'
+  // Only the unit of any other program is known, but not the name of its process.
+  return findBalancer(program.name).proxy !== undefined || others.some(matches) ? 'blind' : 'may notice'
+}
+
+function listNames({ name, unit, process }: OwnProgram): string[] {
+  const names = [process ?? findBalancer(name).proxy?.process, unit?.replace(/\.service$/, '')]
+  return names.filter(each => each !== undefined)
+}
+
+function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dependent[]): Problem {
+  const services: Service[] = blind.flatMap(each => each.services)
+  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  const instances: string[] = blind.map(({ instance }) => instance)
+  const [, action] = explainStay(
+    { kind: 'untracked' },
+    { instance: joinWords(instances, 3), vips, trackers: [] },
+  )
+  const reasons = blind.flatMap(({ trackers }) =>
+    trackers.map(({ name: tracker, looksFor }) =>
+      looksFor === undefined
+        ? `${tracker} finds itself`
+        : `${tracker} only looks for ${looksFor.replace('*', '')}`,
+    ),
+  )
+  const start: string = `keepalived does not track ${name}`
+  return {
+    rule: 'service-untracked',
+    state: 'CRITICAL',
+    text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinWords(services.map(nameService), 3)} get no answer`,
+    because: reasons.length === 0 ? start : `${start}: ${joinWords([...new Set(reasons)], 3)}`,
+    actions: [elsewhere(action)],
+    about: { host, vips, instances, services: services.map(({ key }) => key) },
+    isByDesign: true,
+  }
+}

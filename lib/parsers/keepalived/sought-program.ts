@@ -1,0 +1,27 @@
+/** Scripts that only ask whether one program runs. */
+
+export interface SoughtProgram {
+  readonly kind: 'process' | 'unit'
+  /** A unit lacks its `.service`. */
+  readonly name: string
+  /** Each process counts whose name contains it. */
+  readonly isPart: boolean
+}
+
+export const programName: RegExp = /^\w[\w.@-]{0,59}$/
+
+const forProcess =
+  /^(killall(?: -q)? -0(?: -q)?|pkill -0(?: -x)?|pgrep(?: -x)?|pidof(?: -[sq])*) (\w[\w.-]{0,39})$/
+const forUnit =
+  /^systemctl(?: -q| --quiet)? (?:is-active|status)(?: -q| --quiet)? (\w[\w.@-]{0,59}?)(?:\.service)?(?: -q| --quiet)?$/
+
+/** @param words the program of a script, and its arguments */
+export function findSoughtProgram(words: readonly string[]): SoughtProgram | undefined {
+  const [program = '', ...rest] = /(?:^|\/)env$/.test(words[0] ?? '') ? words.slice(1) : words
+  const command: string = [program.split('/').at(-1), ...rest].join(' ')
+  const [, search, name] = forProcess.exec(command) ?? []
+  if (name !== undefined)
+    return { kind: 'process', name, isPart: search === 'pgrep' || search === 'pkill -0' }
+  const [, unit] = forUnit.exec(command) ?? []
+  return unit === undefined ? undefined : { kind: 'unit', name: unit, isPart: false }
+}

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest'
+import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+import { registry as checks } from '../../../plugins/index.ts'
+import { instance, pair, probesOf, siteFile, vip } from '../../checks/lvs-failover/cluster.ts'
+import { makeFolder } from '../../support/temporary.ts'
+import { reportOf } from '../support.ts'
+
+const services: string[] = [`TCP ${vip}:80`]
+const websites = [{ names: [], services, routes: [{}] }]
+const haproxy = { name: 'HAProxy', services, websites, pools: [] }
+const nginx = { ...haproxy, name: 'nginx' }
+const app = { name: 'app.service', unit: 'app.service', services, pools: [] }
+
+/** Each line is a script, or a process that keepalived tracks itself. */
+function track(lines: readonly string[], priority: number): string {
+  const blocks = lines.map((line, at) =>
+    line.startsWith('process ')
+      ? `vrrp_track_process t${at} {\n${line}\n}\n`
+      : `vrrp_script t${at} {\nscript "${line}"\n}\n`,
+  )
+  const uses = lines.map(
+    (line, at) => `track_${line.startsWith('process ') ? 'process' : 'script'} {\nt${at}\n}\n`,
+  )
+  return blocks.join('') + instance(priority, uses.join(''))
+}
+
+async function ask(program: object, lines: readonly string[], reports?: Report[]): Promise<string> {
+  const own = {
+    view: { services: [{ key: `TCP ${vip}:80`, isHeld: true, socket: 'open' }], programs: [program] },
+    ...(reports && { reports }),
+  } as never
+  const probes = probesOf(
+    pair(priority => track(lines, priority), own),
+    `services: { "${vip}:80": { check: tcp } }`,
+  )
+  const context = { checks, probes, colour: false, siteFolder: '/nowhere' } as never
+  return (await runWhatIf(['--site', siteFile, '-t', '600'], new AbortController().signal, context)).stdout
+}
+
+test.each([
+  [haproxy, []],
+  [app, []],
+  [haproxy, ['/usr/bin/pgrep -x proxy']],
+  [haproxy, ['/usr/bin/killall -0 nginx', 'process sshd']],
+  [nginx, ['/bin/systemctl is-active --quiet haproxy']],
+  [nginx, ['/usr/bin/env pidof php-fpm']],
+  [{ ...nginx, process: 'openresty' }, ['process nginx']],
+])('the death of %j is not safe with the trackers %j', async (program, lines) => {
+  expect(await ask(program, lines)).toContain(`not safe: if ${program.name} dies on lvs1, ${vip} stays there`)
+})
+
+test.each([
+  [haproxy, ['/usr/bin/pgrep proxy']],
+  [haproxy, ['/usr/bin/pgrep -x app', '/usr/bin/killall -0 haproxy']],
+  [haproxy, ['/etc/keepalived/check_haproxy.sh']],
+  [nginx, ['process nginx']],
+  [{ ...nginx, process: 'openresty' }, ['/usr/bin/pgrep -x openresty']],
+  [{ ...nginx, unit: 'web.service' }, ['/bin/systemctl is-active web.service']],
+  [app, ['/bin/systemctl is-active app']],
+])('the death of %j is a failure of the trackers %j', async (program, lines) => {
+  expect(await ask(program, lines)).not.toMatch(/ dies on lvs1|the death of/)
+})
+
+test('a script with unknown content is an assumption', async () => {
+  expect(await ask(haproxy, ['/opt/alive.sh'])).toContain('not seen: whether t0 notices the death of HAProxy')
+})
+
+test('a script that finds itself does not help beside another tracker', async () => {
+  const report: Report = reportOf(
+    { host: '', check: 'check_keepalived_config' },
+    'script-finds-itself',
+    'it does',
+    {
+      state: 'WARNING',
+      values: { script: '/opt/haproxy.sh' },
+    },
+  )
+  expect(await ask(haproxy, ['/opt/haproxy.sh', 'process sshd'], [report])).toContain(
+    'keepalived does not track HAProxy: t0 finds itself and t1 only looks for sshd',
+  )
+})
+
+test('files whose hosts do not answer lead to --files-only', async () => {
+  using folder = makeFolder()
+  const files: string[] = [folder.write('a.conf', instance(150)), folder.write('b.conf', instance(100))]
+  const { configFiles, describeFile } = world
+  const probes = {
+    ...probesOf([]),
+    findProgram: async () => failure('missing', 'not installed'),
+    configFiles,
+    describeFile,
+  }
+  const context = { checks, probes, colour: false, siteFolder: '/nowhere' } as never
+  const { stdout } = await runWhatIf([...files, '-t', '600'], new AbortController().signal, context)
+  expect(stdout).toContain(`lvs-checks what-if --files-only ${files.join(' ')}`)
+})
