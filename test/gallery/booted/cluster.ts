@@ -112,8 +112,8 @@ export class Cluster implements AsyncDisposable {
   private async install(host: BootedHost, certificates: ReadonlyMap<string, string>): Promise<void> {
     const { folders = [], prepare = '', units = [] } = this.shape.hosts[host.name] ?? {}
     await hideLoad(host)
-    mkdirSync(host.path('/root/certificates'))
-    for (const [file, text] of certificates) writeFileSync(host.path(`/root/certificates/${file}`), text)
+    mkdirSync(host.path('/srv/certificates'))
+    for (const [file, text] of certificates) writeFileSync(host.path(`/srv/certificates/${file}`), text)
     writeFileSync(host.path('/etc/ssl/certs/ca-certificates.crt'), authority.cert)
     for (const folder of ['all', ...folders, host.name]) {
       const source: string = join(locateBooted(this.name), folder)

@@ -61,7 +61,7 @@ export interface BootedShape {
   /** Each host gets kube-apiserver, kubeadm, kubectl and the others in /usr/local/bin. */
   readonly hasKubernetes?: true
   /**
-   * The names and addresses of each certificate. Each host gets NAME.crt, NAME.key and both in NAME.pem, in /root/certificates.
+   * The names and addresses of each certificate. Each host gets NAME.crt, NAME.key and both in NAME.pem, in /srv/certificates.
    * NAME-renewed.* and NAME-expired.* are there too. All hosts trust the issuer, ca.crt.
    */
   readonly certificates?: Readonly<Record<string, readonly string[]>>

@@ -7,7 +7,7 @@ const applications: string = '/etc/nginx/conf.d/applications.conf'
 const director = (address: string): Member => ({
   address,
   folders: ['directors'],
-  prepare: 'install -D -m 600 -t /etc/haproxy/certs certificates/{blog,docs,shop}.pem',
+  prepare: 'install -D -m 600 -t /etc/haproxy/certs /srv/certificates/{blog,docs,shop}.pem',
   units: ['haproxy', 'keepalived'],
 })
 
@@ -18,7 +18,7 @@ function browse(url: string, vip: string, pool: string): Client {
 }
 
 const installCertificate = (file: string, website: string): string =>
-  `install -m 600 certificates/${file}.pem /etc/haproxy/certs/${website}.pem; systemctl reload haproxy`
+  `install -m 600 /srv/certificates/${file}.pem /etc/haproxy/certs/${website}.pem; systemctl reload haproxy`
 
 export const shape: BootedShape = {
   title: 'HAProxy with TLS websites by name, map and path, on two VIPs crosswise',
