@@ -10,9 +10,8 @@ const aboutUnreachable: string =
   'This host cannot connect to their agents, so only the directors check them. Remove them here if it should.'
 
 const aboutUnused: string =
-  'These pools have no back end, and no sign of a client. They cause no alarm: remove those that should work.'
-const aboutDoubtful: string =
-  'All back ends of these pools are down. If no client needs one, list it under unused-pools'
+  'An unused pool has no back end, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
+const aboutDoubtful: string = 'If no client needs a pool whose back ends are down, list it under unused-pools'
 
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
