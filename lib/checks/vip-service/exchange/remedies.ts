@@ -28,6 +28,7 @@ export const exchangeRemedies = {
     fix: [
       { text: 'If another server is writable, move the VIP there, or fix the health check of the proxy.' },
       { text: 'If no server is writable, promote one. Make sure first that the old primary stays down.' },
+      { text: 'If a PostgreSQL is not a replica, turn off its default_transaction_read_only.' },
       { text: 'If clients only read at this address, use --read-only.' },
     ],
   },
