@@ -20,6 +20,8 @@ export interface OwnProgram {
   readonly hasUnknownPools?: true | undefined
   /** The pools that only serve the renewal of certificates. No check looks at them. */
   readonly skippedPools?: readonly string[] | undefined
+  /** Those that seem to belong to other companies. */
+  readonly foreignPools?: readonly string[] | undefined
   /** The regular expressions that choose websites. No check knows their names. */
   readonly namePatterns?: readonly string[] | undefined
   /** Its files have changed since it has loaded them, so it may not serve all their websites yet. */
@@ -73,15 +75,21 @@ export function publishPool(pool: Pool): PublishedPool {
   return { ...pool, servers, choosesRole: pool.needs === 'any' ? undefined : true }
 }
 
-/** A sentence about the pools that no check looks at, if there are any. */
+/** Sentences about the pools that no check looks at, if there are any. */
 export function describeSkipped(programs: readonly OwnProgram[]): string[] {
-  const names: string[] = [...new Set(programs.flatMap(({ skippedPools = [] }) => skippedPools))]
-  const subject: string = `the ${plural(names.length, 'pool', 'pools')} ${joinWords(names, 5)}`
-  return names.length === 0
-    ? []
-    : [
-        `skipped: ${subject}, which only ${plural(names.length, 'serves', 'serve')} the renewal of certificates`,
-      ]
+  const describe = (key: 'skippedPools' | 'foreignPools', one: string, several: string): string | [] => {
+    const names: string[] = [...new Set(programs.flatMap(each => each[key] ?? []))]
+    const subject: string = `the ${plural(names.length, 'pool', 'pools')} ${joinWords(names, 5)}`
+    return names.length === 0 ? [] : `skipped: ${subject}, which ${plural(names.length, one, several)}`
+  }
+  return [
+    describe(
+      'skippedPools',
+      'only serves the renewal of certificates',
+      'only serve the renewal of certificates',
+    ),
+    describe('foreignPools', 'seems to belong to another company', 'seem to belong to other companies'),
+  ].flat()
 }
 
 /** A lost tree must not look like a program without pools. */

@@ -24,6 +24,8 @@ export interface Server {
   readonly name: string
   /** `192.0.2.21:80`, `db.example.com:5432`, or the path of a socket. */
   readonly address: string
+  /** The file only has this host name, and nginx makes a server of each of its addresses. */
+  readonly ofName?: string | undefined
   /** The name of its director or real server, or else its address. Only the model knows that. */
   readonly host?: string | undefined
 

@@ -30,6 +30,8 @@ export interface Probes {
   udp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>>
   /** Repeats a UDP datagram as a client does, and also sees answers from other addresses. */
   udpExchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>>
+  /** The addresses of a name, from the resolver of this host. */
+  resolve(host: string, family: 4 | 6 | undefined, deadline: Deadline): Promise<Outcome<string[]>>
   /** Sends one HTTP request on a new connection. */
   http(request: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>>
   command(program: string, argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>

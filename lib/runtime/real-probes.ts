@@ -21,6 +21,7 @@ export const world: Probes = {
     ),
   udp: (request, deadline) =>
     askFairly(deadline, async () => (await import('../probe/net/udp.ts')).askByUdp(request, deadline)),
+  resolve: async (...given) => (await import('../probe/net/resolve.ts')).resolve(...given),
   udpExchange: (request, deadline) =>
     askFairly(deadline, async () =>
       (await import('../probe/net/udp-exchange.ts')).exchange(request, deadline),

@@ -14,6 +14,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     tcp: act,
     udp: act,
     udpExchange: act,
+    resolve: act,
     http: act,
     command: act,
     findProgram: act,

@@ -1,12 +1,21 @@
 import { fix } from '../../core/action.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { Balancer } from '../balancer.ts'
+import { splitAddress } from '../tree.ts'
 
 export const nginx: Balancer = {
   name: 'nginx',
   noun: 'back end',
   switchServers({ to, directors, servers }) {
     if (to === 'maintenance') return undefined
+    const shared = servers.find(({ server }) => server.ofName !== undefined)?.server
+    if (shared !== undefined) {
+      const change: string = `${to === 'ready' ? 'Add' : 'Remove'} ${splitAddress(shared.address).host} ${to === 'ready' ? 'to' : 'from'}`
+      return fix(
+        `${change} the addresses of ${shared.ofName}. Then run on ${directors}`,
+        'systemctl reload nginx',
+      )
+    }
     const lines: string[] = [...new Set(servers.map(({ server }) => `server ${server.address}`))]
     const place: string = `${plural(lines.length, 'line', 'lines')} ${joinWords(lines)}`
     const edit: string = to === 'ready' ? 'remove down from' : 'add down to'

@@ -7,3 +7,7 @@ export interface Directive {
 export function select(directives: readonly Directive[], key: string): Directive[] {
   return directives.filter(({ words }) => words[0] === key)
 }
+
+export function flatten(directives: readonly Directive[]): Directive[] {
+  return directives.flatMap(each => [each, ...flatten(each.block ?? [])])
+}

@@ -14,6 +14,7 @@ import {
   type WatchRequest,
 } from '../proxy/proxy.ts'
 import { isUsable } from '../tree.ts'
+import { type Resolved, resolveServers, splitByAddress } from './addresses.ts'
 
 /** So many errors of one upstream within a minute are not an accident, if the others have none. */
 const manyErrors: number = 3
@@ -32,16 +33,23 @@ export async function observeNginx(
     ({ upstream }) => upstream,
   )
   const tried = new Set(all.map(({ upstream }) => upstream))
-  const pools = (await connectToUnknown(request, probes, deadline)).map((pool): ConfiguredPool => {
-    const hasHealthy: boolean = pool.servers.some(
-      each => isUsable(each) && !each.isBackup && !byServer.has(each.address),
-    )
-    const servers = pool.servers.map(each =>
-      markSlow(hasHealthy ? addErrors(each, byServer.get(each.address) ?? []) : each),
-    )
-    const hadClient: boolean = tried.has(pool.name) || servers.some(({ address }) => tried.has(address))
-    return { ...pool, servers, hadClient: hadClient || undefined }
-  })
+  const resolved: Resolved = request.isEdited
+    ? new Map()
+    : await resolveServers(request.pools, probes, deadline)
+  const inLog = ({ address }: ListedServer): string => resolved.get(address)?.[0] ?? address
+  const split: ConfiguredPool[] = request.pools.map(pool => splitByAddress(pool, resolved))
+  const pools = (await connectToUnknown({ ...request, pools: split }, probes, deadline)).map(
+    (pool): ConfiguredPool => {
+      const hasHealthy: boolean = pool.servers.some(
+        each => isUsable(each) && !each.isBackup && !byServer.has(inLog(each)),
+      )
+      const servers = pool.servers.map(each =>
+        markSlow(hasHealthy ? addErrors(each, byServer.get(inLog(each)) ?? []) : each),
+      )
+      const hadClient: boolean = tried.has(pool.name) || servers.some(each => tried.has(inLog(each)))
+      return { ...pool, servers, hadClient: hadClient || undefined }
+    },
+  )
   // Each client can cause errors about files, certificates and sizes.
   const last = recent.findLast(
     each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),

@@ -59,7 +59,7 @@ function addResult(server: ListedServer, tried: Tried): ListedServer {
 }
 
 async function tryServer(
-  { address, link }: ListedServer,
+  { address, ofName, link }: ListedServer,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Tried> {
@@ -73,7 +73,7 @@ async function tryServer(
   }
   const { host, port } = parseEndpoint(address) ?? {}
   if (host === undefined || port === undefined) return undefined
-  const tls = usesTls && { serverName: host, verify: false }
+  const tls = usesTls && { serverName: ofName ?? host, verify: false }
   const exchange = isRedis && ({ protocol: 'redis' } as const)
   // The kernel completes the handshake for a program that hangs, too.
   const ask = { exchange, toEnd: isHttp, endsAtOnce: isHttp }

@@ -128,9 +128,12 @@ async function gatherProxy(
     services: ports.flatMap(({ key }) => (leading.get(pool.name)?.has(key) ? key : [])),
     servers: pool.servers.map(({ link: _, ...server }) => server),
   }))
-  const skipped: string[] = [...new Set(reached.flatMap(({ forAcme }) => forAcme))].filter(
-    each => !leading.has(each),
-  )
+  const listSkipped = (key: 'forAcme' | 'foreign'): string[] | undefined => {
+    const names: string[] = [...new Set(reached.flatMap(each => each[key] ?? []))].filter(
+      each => !leading.has(each),
+    )
+    return names.length === 0 ? undefined : names.slice(0, mostOfWebsite)
+  }
   const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
   const isCut: boolean = websites.length > limits.websites
   if (isCut) noteGap(`some websites of ${name}`, exceed(limits.websites), probes)
@@ -143,7 +146,8 @@ async function gatherProxy(
     pools: nameUniquely(joinRoles(pools)).map(markBackups).map(publishPool),
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
-    skippedPools: skipped.length === 0 ? undefined : skipped.slice(0, mostOfWebsite),
+    skippedPools: listSkipped('forAcme'),
+    foreignPools: listSkipped('foreign'),
     namePatterns:
       patterns.length === 0
         ? undefined

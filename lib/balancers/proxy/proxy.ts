@@ -78,6 +78,8 @@ export interface Entrance {
   readonly namePatterns?: readonly string[] | undefined
   /** The pools that only serve the renewal of certificates. */
   readonly forAcme: readonly string[]
+  /** The pools of other companies. */
+  readonly foreign?: readonly string[] | undefined
   /** The parts of its way that the files do not show. */
   readonly gaps: readonly Omit<Gap, 'actions'>[]
 }

@@ -29,6 +29,7 @@ const defect = z.object({
 const server = z.object({
   name,
   address: name,
+  ofName: name.optional(),
   state: z.enum(serverStates).catch('unknown'),
   reason: name.optional(),
   inUse: seen,
@@ -86,6 +87,7 @@ const wholeProgram = z
     lacksStatistics: flag,
     hasUnknownPools: flag,
     skippedPools: z.array(name).max(100).optional(),
+    foreignPools: z.array(name).max(100).optional(),
     namePatterns: z.array(name).max(100).optional(),
     isEdited: flag,
     error: z.object({ text: name, seconds }).optional(),
