@@ -1,0 +1,302 @@
+/** The requests to websites, against a real server on the loopback. Its tree comes from a haproxy.cfg. */
+import { readFileSync } from 'node:fs'
+import { createServer } from 'node:https'
+import type { AddressInfo } from 'node:net'
+import { createSecureContext } from 'node:tls'
+import { expect, onTestFinished, test } from 'vitest'
+import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
+import { publishPool } from '../../lib/balancers/program.ts'
+import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
+import { siteSchema } from '../../lib/cluster/site/file/site.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import type { Target } from '../../lib/probe/net/target.ts'
+import { failure, success } from '../../lib/probe/outcome.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { startDeadline } from '../../lib/runtime/clock.ts'
+import { world } from '../../lib/runtime/real-probes.ts'
+import { dead, makePool } from '../balancers/trees.ts'
+import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
+import { ask } from './pager/support.ts'
+
+const recorded: Look = JSON.parse(
+  readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
+).look
+const [vip, standby, service] = ['192.0.2.10', '192.0.2.3', 'TCP 192.0.2.10:443']
+const [shop, blog] = ['shop.example.com', 'blog.example.com']
+const minuteMs = 60_000
+
+type Life = Pick<CertificateRequest, 'from' | 'until' | 'names'>
+const usual: Life = { from: -30, until: 60 }
+const expired: Life = { from: -92.5, until: -2.5 }
+
+/** Each name has its own pool. */
+function writeRules(names: readonly string[]): string {
+  return names.map(name => ` use_backend ${name} if { hdr(host) -i ${name} }\n`).join('')
+}
+
+/** The world of one test. Change its keys between two looks. */
+async function start(names: readonly string[] = [shop, blog]) {
+  const own = {
+    rules: writeRules(names),
+    /** Status 0 closes the connection. */
+    statuses: {} as Record<string, number>,
+    atVip: {} as Record<string, Life>,
+    onStandby: {} as Record<string, Life>,
+    deadPools: [] as string[],
+    site: {},
+    socket: 'open',
+    isEdited: undefined as true | undefined,
+    hasProxy: true,
+    minutes: 0,
+    /** Those of the last look. */
+    requests: [] as string[],
+    targets: new Set<string>(),
+    look,
+  }
+  const keyOf = makeIdentity({ name: 'key', ...usual })
+  const listen = async (lives: () => Record<string, Life>): Promise<number> => {
+    const contexts = new Map<Life, ReturnType<typeof createSecureContext>>()
+    const makeContext = (life: Life) =>
+      createSecureContext(makeIdentity({ name: 'test', names: ['*.example.com'], keyOf, ...life }))
+    const server = createServer(
+      {
+        SNICallback: (name, done) =>
+          done(null, contexts.getOrInsertComputed(lives()[name] ?? usual, makeContext)),
+      },
+      ({ headers, url, socket }, answer) => {
+        own.requests.push(`${headers.host}${url}`)
+        const status: number = own.statuses[`${headers.host}${url}`] ?? 200
+        if (status === 0) socket.destroy()
+        else answer.writeHead(status).end()
+      },
+    )
+    await new Promise<void>(done => server.listen(0, '127.0.0.1', done))
+    onTestFinished(() => void server.close())
+    return (server.address() as AddressInfo).port
+  }
+  const ports: Record<string, number> = {
+    [vip]: await listen(() => own.atVip),
+    [standby]: await listen(() => own.onStandby),
+  }
+  const redirect = <Request extends { target: Target }>({ target, ...request }: Request) => {
+    own.targets.add(target.host)
+    return { ...request, target: { ...target, host: '127.0.0.1', port: ports[target.host] ?? 1 } }
+  }
+  let stored: string | undefined
+  const probes: Probes = {
+    ...world,
+    tcp: (request, deadline) => world.tcp(redirect(request), deadline),
+    http: (request, deadline) => world.http(redirect(request), deadline),
+    store: {
+      ...world.store,
+      read: async () => (stored === undefined ? failure('missing', '') : success(stored)),
+      async write(_, text) {
+        stored = text
+        return success('')
+      },
+    },
+  }
+
+  async function look(isService = false): Promise<Look> {
+    const backends: string = names.map(name => `backend ${name}\n server s 192.0.2.21:80\n`).join('')
+    const [entrance] = parseHaproxyConfig(
+      `frontend in\n mode http\n bind :443 ssl crt /a\n${own.rules}${backends}`,
+    ).entrances
+    const services: string[] = [service]
+    const websites = entrance?.websites.map(each => ({
+      ...each,
+      services,
+      access: [{ ...each.access, service }],
+    }))
+    const pools = names.map(name =>
+      publishPool(
+        makePool(name, services, [own.deadPools.includes(name) ? dead() : {}], { hadClient: true }),
+      ),
+    )
+    const views = recorded.views.map(view => ({
+      ...view,
+      services: view.services?.map(each => (each.isHeld ? each : { ...each, socket: own.socket })),
+      programs: own.hasProxy ? [{ name: 'HAProxy', services, websites, pools, isEdited: own.isEdited }] : [],
+    })) as Look['views']
+    const plan = {
+      hosts: [
+        { kind: 'director', name: 'd2', address: standby },
+        { name: vip, address: vip },
+      ],
+      services: [{ host: vip, call: { check: 'check_vip_service', options: { port: '443', ssl: true } } }],
+    }
+    using running = startDeadline(60, new AbortController().signal)
+    const deadline = { ...running, today: () => Date.now() + own.minutes * minuteMs }
+    const began: number = deadline.today()
+    own.requests = []
+    const asking = {
+      probes,
+      deadline,
+      site: siteSchema.parse(own.site),
+      options: { shared: isService || undefined },
+    }
+    const asked = await askWebsites({ ...recorded, views }, plan as never, asking as never)
+    return { ...recorded, views, websites: asked, began, ended: deadline.today() }
+  }
+  return own
+}
+
+const statesOf = (look: Look, ...words: string[]): string =>
+  ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
+
+test('each website is asked at the VIP, and the standby only shows its certificates', async () => {
+  const own = await start()
+  const look: Look = await own.look()
+  expect(own.requests.toSorted()).toEqual([`${blog}/`, `${shop}/`])
+  expect(own.targets).toEqual(new Set([vip, standby]))
+  expect(ask(look).line).toContain('2 websites answer')
+  expect(readSavedLook(writeSavedLook({ look }))).toMatchObject({ ok: true })
+})
+
+test('a failing website is CRITICAL, unless it has a downtime, and ends with its next answer', async () => {
+  const own = await start()
+  own.statuses = { [`${shop}/`]: 500 }
+  const look: Look = await own.look(true)
+  expect(ask(look, '--about', 'clients').line).toMatch(
+    /^Clients get errors from shop.example.com\. .*status 500/,
+  )
+  expect([statesOf(look), statesOf(look, '--planned', shop), statesOf(look, '--planned', blog)]).toEqual([
+    'CRITICAL,OK',
+    'OK,OK',
+    'CRITICAL,OK',
+  ])
+  own.statuses = {}
+  expect(statesOf(await own.look(true))).toBe('OK,OK')
+  expect(own.requests).toEqual([`${shop}/`])
+})
+
+test('a website that has failed is one problem with its dead pool', async () => {
+  const own = await start()
+  own.statuses = { [`${shop}/`]: 503 }
+  await own.look()
+  own.deadPools = [shop]
+  const { line, mail } = ask(await own.look())
+  expect(line).toContain(shop)
+  expect(mail).not.toMatch(/more fault|503/)
+  expect(own.requests).toEqual([`${blog}/`])
+})
+
+test.each<[string, Life | undefined, Life | undefined, string]>([
+  ['has expired', expired, expired, 'CRITICAL,OK'],
+  ['has expired on the standby', undefined, expired, 'OK,WARNING'],
+  ['is missing on the standby', undefined, { ...usual, names: [blog] }, 'OK,WARNING'],
+  ['expires in ten of its 90 days', { from: -80, until: 10 }, undefined, 'OK,WARNING'],
+  ['expires in two of its six days', { from: -4, until: 2 }, { from: -4, until: 2 }, 'OK,OK'],
+  [
+    'is an expired one for another name',
+    { ...expired, names: ['localhost'] },
+    { ...expired, names: ['localhost'] },
+    'OK,OK',
+  ],
+])('a certificate that %s', async (_, atVip = usual, onStandby = usual, states) => {
+  const own = await start()
+  Object.assign(own, { atVip: { [shop]: atVip }, onStandby: { [shop]: onStandby } })
+  const look: Look = await own.look()
+  expect(statesOf(look)).toBe(states)
+  expect(ask(look).line.includes(shop)).toBe(states !== 'OK,OK')
+})
+
+test('the service Certificates takes over the warning about a website', async () => {
+  const own = await start()
+  own.atVip = { [shop]: { from: -80, until: 10 } }
+  const look: Look = await own.look()
+  expect(statesOf(look, '--certificates', 'ignore')).toBe('OK,OK')
+  expect(ask(look, '--certificates', 'only')).toMatchObject({
+    state: 'WARNING',
+    line: expect.stringContaining(shop),
+  })
+})
+
+test('a standby that only listens on the VIP is named, and not asked', async () => {
+  const own = await start()
+  own.socket = 'VIP only'
+  const { websites } = await own.look()
+  expect(own.targets).toEqual(new Set([vip]))
+  expect(websites?.unreached).toEqual([
+    { service, standby: 'd2', reason: 'its proxy listens only on the VIP' },
+  ])
+})
+
+test('after a 4xx the request rests for an hour, but a renewed certificate is seen at once', async () => {
+  const own = await start([shop])
+  Object.assign(own, { statuses: { [`${shop}/`]: 403 }, atVip: { [shop]: expired } })
+  expect(statesOf(await own.look())).toBe('CRITICAL,OK')
+  Object.assign(own, { minutes: 59, atVip: {} })
+  expect([statesOf(await own.look()), own.requests]).toEqual(['OK,OK', []])
+  own.minutes = 61
+  await own.look()
+  expect(own.requests).toEqual([`${shop}/`])
+})
+
+test.each<[string, object, string, number]>([
+  ['a closed connection', {}, `${shop}/`, 0],
+  ['a name in files that the proxy has not loaded', { isEdited: true }, `${shop}/`, 503],
+  [
+    'the beginning of a path',
+    { rules: ` use_backend ${shop} if { hdr(host) ${shop} } { path_beg /api/ }\n` },
+    `${shop}/api/`,
+    502,
+  ],
+])('%s only counts after the request has worked', async (_, settings, page, status) => {
+  const own = Object.assign(await start([shop]), settings, { statuses: { [page]: status } })
+  expect([statesOf(await own.look()), own.requests]).toEqual(['OK,OK', [page]])
+  await own.look()
+  expect(own.requests).toEqual([])
+  Object.assign(own, { minutes: 61, statuses: {} })
+  await own.look()
+  own.statuses = { [page]: status }
+  expect(statesOf(await own.look())).toBe('CRITICAL,OK')
+})
+
+test('many websites are spread over several looks, and the bad ones come first', async () => {
+  const names: string[] = Array.from({ length: 40 }, (_, at) => `w${at}.example.com`)
+  const own = await start(names)
+  own.statuses = Object.fromEntries(names.slice(20).map(name => [`${name}/`, 500]))
+  expect(ask(await own.look(true)).line).toContain('16 of 40 websites answer')
+  expect(own.requests).toHaveLength(16)
+  for (own.minutes = 1; own.minutes < 3; own.minutes++) await own.look(true)
+  expect(statesOf(await own.look(true))).toBe('CRITICAL,OK')
+  Object.assign(own, { minutes: 4, statuses: {} })
+  expect(ask(await own.look(true)).line).toMatch(/40 websites answer \(the oldest answer is \d min old\)/)
+  expect(own.requests).toHaveLength(20)
+})
+
+test('the site file gives one website a URL, and excludes another', async () => {
+  const own = await start()
+  own.site = { websites: { [shop]: { url: '/health?token=s3cret' }, [blog]: { check: 'none' } } }
+  own.statuses = { [`${shop}/health?token=s3cret`]: 404 }
+  const look: Look = await own.look()
+  expect(own.requests).toEqual([`${shop}/health?token=s3cret`])
+  expect(ask(look)).toMatchObject({ state: 'WARNING', line: expect.stringContaining('404') })
+  expect(look.websites?.skipped).toEqual([{ name: blog, reason: 'excluded' }])
+  expect(JSON.stringify(look)).not.toContain('s3cret')
+})
+
+test('a website of the site file needs no proxy', async () => {
+  const own = await start()
+  Object.assign(own, { hasProxy: false, site: { websites: { [shop]: {} } }, statuses: { [`${shop}/`]: 500 } })
+  expect(ask(await own.look(), '--about', 'clients').line).toMatch(
+    /^Clients get errors from shop.example.com/,
+  )
+})
+
+test('an agent cannot put anything else than a name into a request', async () => {
+  const own = await start()
+  const { views } = await own.look()
+  const hostile = JSON.parse(
+    JSON.stringify(views).replaceAll(`"names":["${shop}"]`, '"names":["a\\r\\nX: y"]'),
+  )
+  const site = siteSchema.parse({ websites: { [blog]: { check: 'none' } } })
+  const asked = await askWebsites(
+    { ...recorded, views: hostile },
+    { hosts: [], services: [] } as never,
+    { site } as never,
+  )
+  expect(asked?.visits).toEqual([])
+})
