@@ -27,6 +27,7 @@ import type { Scale } from './bench/scale.ts'
 import type { Ports } from './bench/servers.ts'
 import { measureStatus } from './bench/status.ts'
 import { judgeStatus, renderStatus } from './bench/status-report.ts'
+import { benchWebsites } from './bench/websites.ts'
 import { benchWhatIf } from './bench/what-if.ts'
 import type { Figure, Figures } from './generate/figures-page.ts'
 import { generateFiles } from './generate.ts'
@@ -39,6 +40,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
+  --websites   only the time of lvs-checks status for 300 websites and for one, in a minute; needs root
   --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
   --write      write the figures to scripts/bench/results.md, or with --status and --footprint to docs/reference/figures.md
   --help       this text
@@ -64,6 +66,7 @@ async function main(words: string[]): Promise<number> {
       short: { type: 'boolean', default: false },
       status: { type: 'boolean', default: false },
       'what-if': { type: 'boolean', default: false },
+      websites: { type: 'boolean', default: false },
       footprint: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true },
       minutes: { type: 'string' },
@@ -78,12 +81,14 @@ async function main(words: string[]): Promise<number> {
     if (values.short && values.status) throw new Error('use only one of --short and --status')
     if (values['what-if'] && (values.short || values.status || values.write))
       throw new Error('use --what-if alone')
+    if (values.websites && words.length > 1) throw new Error('use --websites alone')
     if (values.footprint && (values.short || values.status || values['what-if']))
       throw new Error('use --footprint without --short, --status and --what-if')
     if (!values.footprint && (values.only ?? values.minutes ?? values.release) !== undefined)
       throw new Error('--only, --minutes and --release require --footprint')
     if (values.help) process.stdout.write(help)
     else if (values['what-if']) process.stdout.write(benchWhatIf())
+    else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
     else if (values.status) await benchStatus(values.write)
     else {

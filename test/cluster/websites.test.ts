@@ -258,7 +258,7 @@ test('many websites are spread over several looks, and the bad ones come first',
   const names: string[] = Array.from({ length: 40 }, (_, at) => `w${at}.example.com`)
   const own = await start(names)
   own.statuses = Object.fromEntries(names.slice(20).map(name => [`${name}/`, 500]))
-  expect(ask(await own.look(true)).line).toContain('16 of 40 websites answer')
+  expect(ask(await own.look(true)).line).toContain('16 websites answer (24 are not checked)')
   expect(own.requests).toHaveLength(16)
   for (own.minutes = 1; own.minutes < 3; own.minutes++) await own.look(true)
   expect(statesOf(await own.look(true))).toBe('CRITICAL,OK')

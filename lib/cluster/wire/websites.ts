@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { obstacles } from '../../balancers/tree.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
-import { flag, name, port, type TypeOf, text, time } from './fields.ts'
+import { flag, name, names, port, type TypeOf, text, time } from './fields.ts'
 
 /** Far more than the looks of a day can send. */
 export const mostVisits: number = 10_000
@@ -60,6 +60,8 @@ export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
   visits: z.array(visit).max(mostVisits),
+  /** The websites that the request of their service asks for. */
+  ofServices: names,
   skipped: z.array(skipped).max(mostVisits),
   unreached: z.array(unreached),
   /** Another service reports the certificates that are about to expire. */

@@ -35,7 +35,6 @@ const sizeLimit: number = 16_000_000
 const storedSchema = z.array(z.tuple([z.string(), answerSchema]))
 
 type Answers = Map<string, WebsiteAnswer>
-type Sending = Pick<Asking, 'checks' | 'probes' | 'deadline' | 'options'>
 
 export async function askWebsites(
   gathered: Gathered,
@@ -43,8 +42,8 @@ export async function askWebsites(
   asking: Asking,
 ): Promise<Websites | undefined> {
   const { site, options, probes, deadline } = asking
-  const { planned, skipped, unreached } = planVisits(listWebPorts(gathered, plan, site), site)
-  if (planned.length === 0) return skipped.length === 0 ? undefined : { visits: [], skipped, unreached }
+  const { planned, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
+  if (planned.length === 0) return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
   const name: string = nameInCache(options, 'websites', gathered.layout.vips.toSorted()[0])
   const stored = await probes.store.read(name, sizeLimit)
   const earlier = stored.ok ? readStoredList(storedSchema, stored.value) : []
@@ -57,9 +56,9 @@ export async function askWebsites(
   if (answers.values().some(({ time }) => time >= began))
     await probes.store.write(name, JSON.stringify([...answers].slice(-2 * mostVisits)))
   return {
+    ...rest,
     visits: planned.map(each => addAnswer(each, answers).visit),
-    skipped,
-    unreached: [...unreached, ...failed],
+    unreached: [...rest.unreached, ...failed],
   }
 }
 
@@ -68,12 +67,12 @@ function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
 }
 
 /** Adds the new answers. Each port has a budget of its own, so that a closed one does not use up that of the others. */
-export async function sendDue(
+async function sendDue(
   planned: readonly PlannedVisit[],
   answers: Answers,
-  sending: Sending,
+  asking: Asking,
 ): Promise<Unreached[]> {
-  const now: number = sending.deadline.today()
+  const now: number = asking.deadline.today()
   const all: PlannedVisit[] = planned
     .filter(({ visit }) => !visit.isPaused)
     .map(each => addAnswer(each, answers))
@@ -82,7 +81,7 @@ export async function sendDue(
     visit.answer !== undefined &&
     (ratePage(visit) === 'bad' || isExpiring(visit.answer, now) || lacksCertificate(visit, findAtVip(visit)))
   const due: PlannedVisit[] = all
-    .filter(each => isBad(each) || isDue(each.visit, now, isService(sending.options)))
+    .filter(each => isBad(each) || isDue(each.visit, now, isService(asking.options)))
     .flatMap(each => spareRejected(each, now))
     .toSorted((one, other) => (one.visit.answer?.time ?? 0) - (other.visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
@@ -90,7 +89,7 @@ export async function sendDue(
   const unreached = new Map<string, Unreached>()
   const send = async (each: PlannedVisit): Promise<boolean> => {
     const { service, standby } = each.visit
-    const sent = await sendVisit(each, sending)
+    const sent = await sendVisit(each, asking)
     if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
     else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
     return sent.ok && !isBad(addAnswer(each, answers))

@@ -3,7 +3,7 @@
 import { matchesName, type Page } from '../../../balancers/tree.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site, SiteWebsite } from '../../site/file/site.ts'
-import { mostVisits, type SkippedWebsite, type Unreached, type Visit } from '../../wire/websites.ts'
+import { mostVisits, type SkippedWebsite, type Visit, type Websites } from '../../wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
 
 export interface PlannedVisit {
@@ -16,10 +16,8 @@ export interface PlannedVisit {
   readonly usesProxyHeader: boolean
 }
 
-export interface PlannedVisits {
+export interface PlannedVisits extends Omit<Websites, 'visits'> {
   readonly planned: readonly PlannedVisit[]
-  readonly skipped: readonly SkippedWebsite[]
-  readonly unreached: readonly Unreached[]
 }
 
 /** One name on one port. */
@@ -78,6 +76,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   )
   return {
     planned: planned.slice(0, mostVisits),
+    ofServices: [...new Set(ports.flatMap(({ usual }) => usual?.name ?? []))],
     skipped: [...new Map(skipped.map(each => [each.name, each])).values()].slice(0, mostVisits),
     unreached: [...withTls].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>

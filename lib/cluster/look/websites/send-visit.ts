@@ -10,6 +10,7 @@ import { type Failure, failure, type Outcome, success } from '../../../probe/out
 import { Switch } from '../../../probe/signal.ts'
 import { limitWaiting } from '../../../probe/timer.ts'
 import { type Context, secondsLeft } from '../../agent/run-check.ts'
+import { ratePage } from '../../wire/website-answers.ts'
 import type { WebsiteAnswer } from '../../wire/websites.ts'
 import type { PlannedVisit } from './plan-visits.ts'
 
@@ -29,13 +30,13 @@ const noTime: Failure = failure('timeout', 'no time was left')
 
 /** It fails if nothing was learnt about the website, for example without a connection. */
 export async function sendVisit(planned: PlannedVisit, context: Context): Promise<Outcome<WebsiteAnswer>> {
-  const { deadline } = context
+  const [{ visit }, { deadline }] = [planned, context]
   const began: number = deadline.elapsed()
   for (let tried = 1; ; tried++) {
     const sent: Outcome<WebsiteAnswer> = await sendOnce(planned, context)
-    if (!sent.ok || (sent.value.failure === undefined && (sent.value.status ?? 0) < 500)) return sent
-    const mayCount: boolean = planned.visit.kind !== 'doubtful' || planned.visit.answer?.isProven === true
-    if (tried === tries || !mayCount || deadline.elapsed() - began > connectMs) return sent
+    if (!sent.ok || tried === tries || deadline.elapsed() - began > connectMs) return sent
+    const answer: WebsiteAnswer = { ...sent.value, isProven: visit.answer?.isProven }
+    if (ratePage({ ...visit, answer }) !== 'bad' || (answer.status ?? 500) < 500) return sent
   }
 }
 

@@ -1,5 +1,12 @@
 /** What can die or be stopped below the directors, and the pools that have it. */
-import { nameWebsites, type Pool, type Server, type Tree } from '../../../balancers/tree.ts'
+import {
+  listPoolNames,
+  nameWebsites,
+  type Pool,
+  type Server,
+  type Tree,
+  type Website,
+} from '../../../balancers/tree.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { indexHolders } from '../../../simulation/ipvs/holders.ts'
@@ -32,6 +39,7 @@ type Entry = Pick<Membership, 'tree' | 'pool'> & { readonly server: Server }
 
 /** Each failure asks for these. */
 const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
+const knownWebsites = new WeakMap<Tree['websites'], ReadonlyMap<string, readonly Website[]>>()
 const knownHolders = new WeakMap<Situation, ReturnType<typeof indexHolders>>()
 
 /** By the names of the servers, and by those of their hosts. */
@@ -109,6 +117,14 @@ export function listMemberships(cluster: Cluster, subject: Subject): Membership[
 
 /** The websites that lead to a pool. The key is absent if none has a name. */
 export function findWebsites({ websites }: Tree, { name }: Pool): Pick<ServiceCourse, 'websites'> {
-  const names: string[] = nameWebsites(websites, new Set([name]))
+  const own = knownWebsites.getOrInsertComputed(websites, groupByPool).get(name)
+  const names: string[] = nameWebsites(own ?? [], new Set([name]))
   return names.length > 0 ? { websites: names } : {}
+}
+
+function groupByPool(websites: readonly Website[]): Map<string, Website[]> {
+  const groups = new Map<string, Website[]>()
+  for (const website of websites)
+    for (const pool of listPoolNames([website])) groups.getOrInsertComputed(pool, () => []).push(website)
+  return groups
 }

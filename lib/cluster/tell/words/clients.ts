@@ -36,7 +36,8 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
     const { state } = own[0]
     if (websites.length > 0) {
-      const brief = websites.length > 1 ? `${effect} ${count(websites.length, 'website')}` : undefined
+      const first: string | undefined = websites.find(each => !each.includes('*')) ?? websites[0]
+      const brief = websites.length > 1 ? `${effect} ${first} and ${websites.length - 1} more` : undefined
       return { state, text: `${effect} ${joinWords(websites, 2)}`, brief }
     }
     const names: string = listTargets(targets)

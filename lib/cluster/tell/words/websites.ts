@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { describeFailure, nameVisit } from '../../model/problems/websites.ts'
 import { ratePage } from '../../wire/website-answers.ts'
 import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
+import { listInDowntime } from './clients.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
 
@@ -27,12 +28,9 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
 
 const mostRemarks: number = 5
 
-function listAtVips({ websites }: Cluster): Visit[] {
-  return websites?.visits.filter(({ standby }) => standby === undefined) ?? []
-}
-
-function countNames(visits: readonly Visit[]): number {
-  return new Set(visits.map(({ name }) => name)).size
+/** The paths of a website without a name count as one more. */
+function collectNames(visits: readonly Visit[]): Set<string> {
+  return new Set(visits.map(({ name }) => name))
 }
 
 /** undefined if all answers are from this look. */
@@ -44,15 +42,24 @@ function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): st
   return oldest < began ? `the oldest answer is ${describeAge((ended - oldest) / 1000)} old` : undefined
 }
 
-/** `5 websites answer`, `16 of 300 websites answer (the oldest answer is 4 min old)`. undefined if none does. */
+/** `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`. undefined if none does. */
 export function countAnswering(cluster: Cluster): string | undefined {
-  const visits: Visit[] = listAtVips(cluster)
-  const good: Visit[] = visits.filter(each => !each.isPaused && ratePage(each) === 'good')
-  const [answering, all] = [countNames(good), countNames(visits)]
-  if (answering === 0) return undefined
-  const oldest: string | undefined = describeOldest(good, cluster)
-  const subject: string = answering === all ? count(all, 'website') : `${answering} of ${all} websites`
-  return `${subject} ${plural(answering, 'answers', 'answer')}${oldest === undefined ? '' : ` (${oldest})`}`
+  const { visits = [], ofServices = [], unreached = [] } = cluster.websites ?? {}
+  const closed = new Set(unreached.flatMap(({ service, standby }) => (standby === undefined ? service : [])))
+  const active: Visit[] = visits.filter(each => !each.standby && !each.isPaused && ratePage(each) !== 'bad')
+  const good: Visit[] = active.filter(each => ratePage(each) === 'good' && !closed.has(each.service))
+  if (good.length === 0) return undefined
+  const answering = collectNames(good)
+    .union(new Set(ofServices))
+    .difference(new Set(listInDowntime(cluster)))
+  const { size: open } = collectNames(active).difference(collectNames(good))
+  const doubts: string = [
+    open > 0 && `${open} ${plural(open, 'is', 'are')} not checked`,
+    describeOldest(good, cluster),
+  ]
+    .filter(Boolean)
+    .join(', and ')
+  return `${count(answering.size, 'website')} ${plural(answering.size, 'answers', 'answer')}${doubts && ` (${doubts})`}`
 }
 
 /** What a look does not know about the websites, each a sentence. */
