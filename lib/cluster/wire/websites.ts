@@ -61,7 +61,7 @@ export type Unreached = TypeOf<typeof unreached>
 export const websitesSchema = z.object({
   visits: z.array(visit).max(mostVisits),
   /** The websites that the request of their service asks for. */
-  ofServices: names,
+  ofServices: names.optional(),
   skipped: z.array(skipped).max(mostVisits),
   unreached: z.array(unreached),
   /** Another service reports the certificates that are about to expire. */

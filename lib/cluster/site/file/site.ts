@@ -91,6 +91,7 @@ const website = z.strictObject({
       'The page to ask for: /health, or https://shop.example.com:8443/health. Its status must be below 400. Default: /.',
     ),
   service: text
+    .regex(/^[\w.:[\] ]+$/, 'expected a service, such as 192.0.2.10:443')
     .transform(normalizeSiteKey)
     .optional()
     .describe('Its service, such as 192.0.2.10:443. Default: that of its proxy, or the only one with HTTP.'),
