@@ -19,6 +19,9 @@ const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
 /** A VIP may lead to the primary and its replicas in turn. */
 const samples = 6
 
+const aboutLogin: string =
+  'Without a login, the check cannot see whether writes work. Add the option auth-file, a file with USER:PASSWORD.'
+
 export interface Exchanged {
   readonly protocol: Protocol
   readonly outcome: Outcome<Standing>
@@ -68,6 +71,7 @@ export function chooseExchange({ protocol, outcome }: Exchanged): Pick<FoundServ
         : 'Let it accept this host'
     return keep(`It refuses the check: ${quote(words, 120)}. ${way}, then`)
   }
+  if (isReadOnly === undefined && protocol !== 'smtp') return { value: { check: protocol }, note: aboutLogin }
   if (!isReadOnly) return { value: { check: protocol } }
   const note: string = 'It is a replica. Remove read-only if clients write here.'
   return { value: { check: protocol, options: { 'read-only': true } }, note }

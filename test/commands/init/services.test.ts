@@ -203,7 +203,9 @@ describe.concurrent('a UDP service', () => {
 const [primary, replica] = [false, true].map((isReadOnly): Standing => ({ kind: 'serves', isReadOnly }))
 
 test.each<[string, number, (Standing | undefined)[], object, string?]>([
-  ['serves', 5432, [{ kind: 'serves' }], { check: 'postgresql' }],
+  ['hides its role', 5432, [{ kind: 'serves' }], { check: 'postgresql' }, 'auth-file'],
+  ['is writable', 6379, Array(6).fill(primary), { check: 'redis' }],
+  ['has no role', 25, [{ kind: 'serves' }], { check: 'smtp' }],
   ['is full', 3306, [{ kind: 'rejects clients', words: 'Too many' }], { check: 'mysql' }, 'Too many'],
   ['would log each run', 5432, [{ kind: 'refuses us', words: 'no entry' }], { check: 'tcp' }, 'pg_hba.conf'],
   [
