@@ -73,6 +73,8 @@ export interface Pool {
   readonly isPartial?: true | undefined
   /** The pools that get its clients if it fails, or whose clients it gets if they fail. */
   readonly detours?: readonly string[] | undefined
+  /** The longest time that its health checks need to notice a silent host. Absent if that is unknown, and for IPVS. */
+  readonly noticeSeconds?: number | undefined
   /** The requests that wait for a free server. */
   readonly queued?: number | undefined
   /** According to the counters or the log of the balancer. Absent if they do not show that. */

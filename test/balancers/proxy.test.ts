@@ -74,6 +74,15 @@ test('haproxy.cfg shows the pools behind each port', () => {
   ])
 })
 
+test.each([
+  ['server a 192.0.2.21:80 check', 12],
+  ['default-server inter 5s fastinter 1s fall 2\nserver a 192.0.2.21:80 check', 16],
+  ['timeout connect 1s\ntimeout check 9s\nserver a 192.0.2.21:80 check inter 3000', 12],
+  ['server a 192.0.2.21:80 check\nserver b 192.0.2.22:80', undefined],
+])('haproxy.cfg shows when a silent host is noticed: %j', (lines, seconds) => {
+  expect(parseHaproxyConfig(`backend web\n${lines}`).pools[0]?.noticeSeconds).toBe(seconds)
+})
+
 test('the rules of a frontend show its websites, for each bind line', () => {
   const text = read('websites')
   expect(listNameFiles(text)).toEqual(['/etc/haproxy/hosts.map'])

@@ -167,9 +167,9 @@ describe('a standby', () => {
 describe('the death of', () => {
   const backup = { isBackup: true } as const
   test.each<[string, Partial<Server>[], string, RegExp]>([
-    ['one of two servers', [up, up], 'shop1', /^safe: .* to shop2\n/],
+    ['one of two servers', [up, up], 'shop1', /^safe: .* to shop2\. At first, some requests wait or fail\n/],
     ['the last server', [up, dead()], 'shop1', /^not safe: .*shop.example.com/],
-    ['a server with two backups', [up, backup, backup], 'shop1', /^\w+: .* to shop2\n/],
+    ['a server with two backups', [up, backup, backup], 'shop1', /^\w+: .* to shop2\. /],
     ['a server beside an unknown one', [up, unseen], 'shop1', /^cannot tell: /],
     ['a server without a health check', [{ isUnchecked: true }, up], 'shop1', /^not safe: /],
     [
@@ -185,6 +185,39 @@ describe('the death of', () => {
   ])('%s', async (_, servers, subject, verdict) => {
     expect(await run(runWhatIf, lookWith(tree(www, pool('shop', servers))), '--fail', subject)).toMatch(
       verdict,
+    )
+  })
+})
+
+describe('a back end with several ports', () => {
+  const withPorts = (state: Partial<Server>, more: Partial<Pool> = {}): Tree =>
+    tree(
+      pool('shop', [at('198.51.100.9:81', { name: 'web1', ...state }), up], more),
+      pool('blog', [at('198.51.100.9:82', { name: 'web1', ...state }), up], more),
+    )
+
+  test('is down with all of them', async () => {
+    expect(await run(runStatus, lookWith(withPorts(dead())))).toContain(
+      'web1 (198.51.100.9, ports 81 and 82) is down',
+    )
+  })
+
+  test('hurts some clients until the health checks have noticed its death', async () => {
+    const look = lookWith(withPorts(up, { noticeSeconds: 12 }))
+    expect(await run(runWhatIf, look, '--fail', 'web1')).toMatch(
+      /^safe: .* within 12 s\. Until then, some requests wait or fail\n/,
+    )
+    expect(await run(runWhatIf, look)).toMatch(/^web1 dies .* 12 s for some$/m)
+  })
+
+  test('is drained when HAProxy counts no sessions, or without its socket when no port has a connection', async () => {
+    const look = lookWith(withPorts(up))
+    expect(await run(runWhatIf, look, '--stop', 'web1')).toContain(
+      `ended: echo 'show stat' | socat - /run/haproxy/admin.sock | cut -d, -f1,2,5 | awk -F, '$2 == "web1" && $3'\n`,
+    )
+    for (const view of look.views) view.programs[0].socket = undefined
+    expect(await run(runWhatIf, look, '--stop', 'web1')).toContain(
+      'ended: ss -Htn state established dst 198.51.100.9:81 or dst 198.51.100.9:82\n',
     )
   })
 })

@@ -8,6 +8,12 @@ const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: 
   ready: { state: 'ready', purpose: 'bring back', edit: 'restore' },
 }
 
+/** For awk, on lines with a pool, a server and its sessions. @param name `SERVER`, or `POOL/SERVER` */
+function spellFilter(name: string): string {
+  const [server, pool] = name.split('/').toReversed()
+  return `${pool === undefined ? '' : `$1 == "${pool}" && `}$2 == "${server}" && $3`
+}
+
 export const haproxy: Balancer = {
   name: 'HAProxy',
   noun: 'back end',
@@ -24,6 +30,13 @@ export const haproxy: Balancer = {
     const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))
     const place: string = `${plural(lines.size, 'line', 'lines')} ${joinWords([...lines])}`
     return fix(`On ${directors}, ${edit} the ${place}, then run`, 'systemctl reload haproxy')
+  },
+  // ss would also list the idle connections that HAProxy keeps for later requests.
+  spellCount({ servers, socket }) {
+    const names: string[] = [...new Set(servers.map(({ server }) => server.name))]
+    if (socket === undefined || !/^[\w./:-]+$/.test(names.join('') + socket)) return undefined
+    const filter: string = names.map(spellFilter).join('; ')
+    return `echo 'show stat' | socat - ${socket} | cut -d, -f1,2,5 | awk -F, '${filter}'`
   },
   proxy: {
     process: 'haproxy',

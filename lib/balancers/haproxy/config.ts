@@ -13,7 +13,16 @@ import type { Pool } from '../tree.ts'
 import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
 import { type Follow, followChains } from './chains.ts'
 import type { Bind } from './conditions.ts'
-import { inherit, type Line, readSections, type Section, select, usesEnvironment } from './sections.ts'
+import {
+  findValue,
+  inherit,
+  type Line,
+  readSections,
+  type Section,
+  select,
+  usesEnvironment,
+} from './sections.ts'
+import { readInterval, readTimeouts, type Timeouts, timeToNotice } from './timing.ts'
 import { answersAll, type Detours, listDetours, showsStatistics, type Targets, type Way } from './websites.ts'
 
 /** @param lists the texts of the maps and lists that listNameFiles() has named */
@@ -64,6 +73,9 @@ function isEnabled(section: Section): boolean {
 /** With these, a backend needs no server. */
 const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
 
+/** Seconds. A longer time is of no use for a prediction. */
+const longestNotice: number = 86_400
+
 /** What all servers of a pool have in common. */
 interface Shared {
   readonly needs: Pool['needs']
@@ -93,10 +105,14 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     chosen: new Set(select(lines, 'use-server').map(([name]) => name)),
   }
   const servers: ListedServer[] = []
+  const timeouts: Timeouts = readTimeouts(lines)
   let usual: Line = []
+  let slowest: number = 0
   for (const [key, ...words] of lines) {
     if (key === 'default-server') usual = [...usual, ...words].slice(-200)
-    if (key === 'server') servers.push(readServer(words, usual, shared))
+    if (key !== 'server') continue
+    servers.push(readServer(words, usual, shared))
+    slowest = Math.max(slowest, timeToNotice([...usual, ...words.slice(2)], timeouts))
   }
   const isPartial: boolean = lines.some(
     ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
@@ -111,6 +127,7 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     usesAllBackups: findOption('allbackups') && true,
     isPartial: isPartial || undefined,
     detours: detours.get(section.name),
+    noticeSeconds: slowest > 0 && slowest < longestNotice ? slowest : undefined,
   }
 }
 
@@ -146,11 +163,6 @@ function findNeed(lines: readonly Line[]): Pool['needs'] {
   return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
 }
 
-function findValue(words: Line, key: string): string | undefined {
-  const at: number = words.lastIndexOf(key)
-  return at < 0 ? undefined : words[at + 1]
-}
-
 function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: Shared): ListedServer {
   const words: Line = [...usual, ...own]
   const has = (word: string, opposite = `no-${word}`): true | undefined =>
@@ -171,7 +183,7 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
     isBackup: has('backup'),
     isUnchecked: (!hasHealthCheck && !pool.triesOthers) || undefined,
     link: {
-      checkSeconds: hasHealthCheck && readSeconds(findValue(words, 'inter') ?? '2s'),
+      checkSeconds: hasHealthCheck && readInterval(words),
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,
       isVault: pool.isVault || undefined,
@@ -179,12 +191,6 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
       proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
     },
   }
-}
-
-/** Without a unit, a time is in milliseconds. */
-function readSeconds(time: string): number {
-  const [, number = '2000', unit = 'ms'] = /^(\d{1,9})(us|ms|s|m|h|d)?$/.exec(time) ?? []
-  return Number(number) * ({ us: 1e-6, s: 1, m: 60, h: 3_600, d: 86_400 }[unit] ?? 1e-3)
 }
 
 /** `ipv4@*:80` becomes `127.0.0.1:80`, and `unix@/run/a.sock` its path. */

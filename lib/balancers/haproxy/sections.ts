@@ -52,6 +52,11 @@ export function select(lines: readonly Line[], ...start: readonly string[]): Lin
   )
 }
 
+export function findValue(words: Line, key: string): string | undefined {
+  const at: number = words.lastIndexOf(key)
+  return at < 0 ? undefined : words[at + 1]
+}
+
 export function inherit({ defaults, lines }: Section): Line[] {
   return [...(defaults?.lines.slice(0, 200) ?? []), ...lines]
 }

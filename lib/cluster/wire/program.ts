@@ -54,6 +54,7 @@ const pool = z.object({
   usesAllBackups: flag,
   isPartial: flag,
   detours: z.array(name).max(100).optional(),
+  noticeSeconds: seconds.optional(),
   queued: amount.optional(),
   hadServer: z.boolean().optional(),
   hadClient: z.boolean().optional(),

@@ -24,6 +24,8 @@ export interface ServiceCourse {
   readonly wrong?: readonly string[]
   /** How long some new clients fail, until a health check notices. */
   readonly noticed?: Seconds
+  /** The proxy has no health checks, so it tries the dead server again and again, and then another one. */
+  readonly isTriedAgain?: true
   /** With NAT: the real servers send their answers to this address, but another director has it. */
   readonly gateway?: { readonly address: string; readonly director: string }
   /** The weights of the remaining real servers add up to less than the quorum needs. */

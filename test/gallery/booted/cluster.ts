@@ -122,6 +122,8 @@ export class Cluster implements AsyncDisposable {
       cpSync(source, host.path('/run/files'), { recursive: true, verbatimSymlinks: true })
       await host.shell('cp -RP /run/files/. /; rm -r /run/files')
     }
+    // The PATH of the tests lacks this folder.
+    if (this.shape.hasKubernetes) await host.shell('ln -s /usr/local/bin/kube* /usr/bin')
     await host.shell(prepare)
     if (units.length > 0) await host.shell(`SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q ${units.join(' ')}`)
   }

@@ -57,7 +57,7 @@ function playPool(
     listChosen(pool, isGone).filter(each => isGone(each) && each.alive !== 'no'),
   )
   const was = hasServer(pool) === 'no' ? 'no server' : 'served'
-  const findOutcome = (): Pick<ServiceCourse, 'outcome' | 'cause' | 'wrong'> => {
+  const findOutcome = (): Pick<ServiceCourse, 'outcome' | 'cause' | 'wrong'> & Delay => {
     if (
       own.every(({ inUse, whyUnused, alive }) => alive === 'no' || (inUse === 'no' && whyUnused !== 'backup'))
     )
@@ -65,7 +65,8 @@ function playPool(
     if (wrong.length > 0 && pool.servers.some(each => !isGone(each) && isUsable(each)))
       return { outcome: 'some fail', cause: 'no health check', wrong }
     const left = hasServer(pool, isGone)
-    if (left === 'yes') return { outcome: 'served' }
+    if (left === 'yes')
+      return { outcome: 'served', ...(listServing(pool).some(isGone) && findDelay(pool, tree.balancer)) }
     return left === 'no' && !hasDetour(pool, tree, isGone)
       ? { outcome: 'no server' }
       : { outcome: 'unknown', cause: 'unproven' }
@@ -85,6 +86,14 @@ function playPool(
     ),
     ...unseen.map(key => ({ ...locate(key), ...common, ...unknown })),
   ]
+}
+
+type Delay = Pick<ServiceCourse, 'noticed' | 'isTriedAgain'>
+
+/** How long a proxy still sends clients to a dead server. */
+function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay {
+  if (addHealthCheck === undefined) return { isTriedAgain: true }
+  return noticeSeconds === undefined ? {} : { noticed: { least: 0, most: noticeSeconds } }
 }
 
 /** A follower may become the leader, but only its database decides that. */

@@ -108,19 +108,37 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
     pool === undefined ? 'simulated' : 'named',
   )
   const changed = named.filter(({ before, after }) => before.some(each => !after.includes(each)))
-  if (changed[0] === undefined) return describeRemoval(simulated, subject)
+  if (changed[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
   const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
   const left: string[] = [...new Set(changed.flatMap(({ after }) => after))]
+  const seconds: number = findLongestNotice(changed)
+  const time: string = Number.isFinite(seconds) ? ` within ${formatSeconds(seconds)}` : ''
   const text: string =
-    left.length === 0 ? `no ${noun} remains` : `${name} sends its clients to ${joinWords(left, 3)}`
+    left.length === 0
+      ? `no ${noun} remains`
+      : `${name} sends its clients to ${joinWords(left, 3)}${time}${describeMeantime(changed)}`
   return simulated.length === 0 ? text : `${describeRemoval(simulated, subject)}; ${text}`
+}
+
+/** Infinity if a time is unknown. */
+function findLongestNotice(courses: readonly ServiceCourse[]): number {
+  return courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
+}
+
+/** What clients notice while the balancer still uses the dead server. */
+function describeMeantime(courses: readonly ServiceCourse[]): string {
+  const changed = courses.filter(({ before, after }) => before.some(each => !after.includes(each)))
+  if (!changed.some(({ outcome }) => outcome === 'served')) return ''
+  if (changed.some(({ isTriedAgain }) => isTriedAgain))
+    return '. But it keeps trying the dead one, so some requests wait for a timeout'
+  return `. ${Number.isFinite(findLongestNotice(changed)) ? 'Until then' : 'At first'}, some requests wait or fail`
 }
 
 /** `health checks remove web2 within 5 s, and 3 real servers remain` */
 function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: Subject): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`
-  const seconds = own.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
+  const seconds: number = findLongestNotice(own)
   const counts = own.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
   const least = counts.reduce((one, other) => Math.min(one, other))
   const each = counts.some(number => number > least) ? (least > 0 ? 'at least ' : undefined) : ''

@@ -43,14 +43,23 @@ function summarize(prediction: Prediction): string[] {
   const left = services.map(({ after }) => after.length)
   const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
   const gap = Math.max(0, ...vips.map(each => findGap(each)?.most ?? 0))
-  const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
   const isLasting = stateOf(prediction) === 'CRITICAL' && concerns[0]?.rule !== 'failover-slow'
-  const silence = gap > 0 ? formatSeconds(gap) : noticed > 0 ? `${formatSeconds(noticed)} for some` : ''
   return [
     [...holders, ...pools].join('; ') || 'no change',
-    isLasting ? 'until a fix' : silence,
+    isLasting ? 'until a fix' : describeSilence(gap, services),
     broken ? `${broken} break` : '',
   ]
+}
+
+/** @param gap the seconds in which no client of a VIP gets an answer */
+function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
+  const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
+  const parts = [
+    gap > 0 && formatSeconds(gap),
+    noticed > gap && `${formatSeconds(noticed)} for some`,
+    services.some(({ isTriedAgain }) => isTriedAgain) && 'some wait',
+  ]
+  return parts.filter(Boolean).join(', ')
 }
 
 function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {

@@ -14,7 +14,8 @@ describe('a real server dies', () => {
 
   test('the others get its clients', () => {
     expect(fail(makePair(plain, { open: { [web1]: 4, [web2]: 9 } }, { open: { [web1]: 3 } }))).toMatchObject({
-      outcome: 'health checks remove web1 within 10 s, and 2 real servers remain',
+      outcome:
+        'health checks remove web1 within 10 s, and 2 real servers remain. Until then, some requests wait or fail',
       concerns: [],
       services: [{ director: 'lvs1', after: [web2, web3], noticed: { least: 1, most: 10 } }],
       broken: 4,

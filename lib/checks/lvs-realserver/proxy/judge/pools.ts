@@ -25,6 +25,7 @@ import {
   adviseOnDefect,
   askDatabase,
   describeAbout,
+  describeAddresses,
   describeReason,
   listNames,
   nameServices,
@@ -62,7 +63,8 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
       ({ isUnchecked, isBackup, whyUnused }) => isUnchecked && !isBackup && whyUnused !== 'other role',
     )
     const kind: string = `${servers.every(({ isBackup }) => isBackup) ? 'the backup' : balancer.noun}${plural(names.length, '', 's')}`
-    const address: string = names.length > 1 || first.name === first.address ? '' : ` (${first.address})`
+    const address: string =
+      names.length > 1 || first.name === first.address ? '' : ` (${describeAddresses(servers)})`
     const subject: string = `${kind} ${joinWords(names, 3)}${address} ${plural(names.length, 'is', 'are')}`
     const rest: string = getsClients
       ? `. Without a health check, ${plural(names.length, 'it still gets', 'they still get')} clients`

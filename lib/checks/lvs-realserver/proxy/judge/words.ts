@@ -1,5 +1,5 @@
 import { describeDefect, locateDefect } from '../../../../balancers/defect.ts'
-import { isUsable, type Pool, type Server } from '../../../../balancers/tree.ts'
+import { isUsable, type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
 import { isOfLoopback } from '../../../../core/address.ts'
 import { describeAge } from '../../../../core/days.ts'
@@ -28,6 +28,17 @@ export function nameServices({ services = [], vips = [] }: About): string[] {
   return services.map((key, at) =>
     at > 0 && vips.length === 1 ? key.slice(key.lastIndexOf(':')) : shortenKey(key),
   )
+}
+
+/** `192.0.2.21:80`, or `192.0.2.21, ports 80 and 443` */
+export function describeAddresses(servers: readonly Server[]): string {
+  const addresses: string[] = [...new Set(servers.map(({ address }) => address))]
+  const places = addresses.map(splitAddress)
+  const host: string | undefined = places[0]?.host
+  const ports: string[] = places.flatMap(each => (each.host === host && each.port ? `${each.port}` : []))
+  return ports.length > 1 && ports.length === addresses.length
+    ? `${host}, ports ${joinWords(ports, 4)}`
+    : joinWords(addresses, 3)
 }
 
 /** `connection refused for 4 min` */

@@ -10,7 +10,7 @@ import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirec
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
-import { keepsClients, type Progress, type Share, spellCount, type Use } from './progress.ts'
+import { keepsClients, type Progress, type Share, spellConnections, type Use } from './progress.ts'
 
 function describe(shares: readonly Share[], { host }: Progress) {
   const pools = shares.map(({ pool }) => pool)
@@ -101,7 +101,9 @@ export function* judgeClients(progress: Progress): Generator<Problem> {
   const { directors: names, about } = describeUses(busy, progress)
   const directors: string = joinWords(names)
   const wait = elsewhere(fix('Wait, and ask again'))
-  const list = elsewhere(look(`List the connections on ${directors}`, spellCount(busy) ?? 'ipvsadm -Lnc'))
+  const list = elsewhere(
+    look(`List the connections on ${directors}`, spellConnections(busy) ?? 'ipvsadm -Lnc'),
+  )
   const proxy: Use | undefined = busy.find(({ membership, open }) => membership && open === undefined)
   const uncounted: string = proxy
     ? `${proxy.balancer.name} does not show the agent its connections`

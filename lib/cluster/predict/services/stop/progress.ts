@@ -190,8 +190,11 @@ function readAgent(
   }
 }
 
-/** The command that lists the connections of a proxy to the server. */
-export function spellCount(uses: readonly Use[]): string | undefined {
-  const address: string = uses.find(({ membership }) => membership)?.membership?.own[0]?.address ?? ''
-  return /^[\w.:[\]-]+$/.test(address) ? `ss -Htn state established dst ${address}` : undefined
+/** The command that lists the connections of a proxy to each port of the server, also the idle ones. */
+export function spellConnections(uses: readonly Use[]): string | undefined {
+  const addresses: string[] = uses
+    .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])
+    .filter(address => /^[\w.:[\]-]+$/.test(address))
+  const filter: string = [...new Set(addresses)].map(address => `dst ${address}`).join(' or ')
+  return filter === '' ? undefined : `ss -Htn state established ${filter}`
 }

@@ -1,4 +1,4 @@
-import type { Switch } from '../../../../balancers/balancer.ts'
+import type { Switch, SwitchRequest } from '../../../../balancers/balancer.ts'
 import { ipvs } from '../../../../balancers/ipvs/balancer.ts'
 import { isPaused } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix } from '../../../../core/action.ts'
@@ -11,7 +11,7 @@ import { isDown, isServing } from '../../../../simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
 import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
-import { type Progress, type Share, spellCount, type Use } from './progress.ts'
+import { type Progress, type Share, spellConnections, type Use } from './progress.ts'
 
 /** `isDone` is undefined if nobody can see it. */
 type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
@@ -61,13 +61,22 @@ function nameDirectors(uses: readonly Use[]): string {
   return joinWords([...new Set(uses.map(({ director }) => director))])
 }
 
+function listServers(uses: readonly Use[]): SwitchRequest['servers'] {
+  return uses.flatMap(({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [])
+}
+
+/** The command prints nothing once the server has no clients. */
+function spellCount(uses: readonly Use[]): string | undefined {
+  const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
+  const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
+  return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? spellConnections(uses)
+}
+
 /** One action for each balancer. */
 function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] {
   return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
     const [{ balancer, membership }] = same
-    const servers = same.flatMap(
-      ({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [],
-    )
+    const servers = listServers(same)
     const directors: string = nameDirectors(same)
     return balancer.switchServers({ to, directors, subject, servers, socket: membership?.tree.socket }) ?? []
   })

@@ -1,0 +1,32 @@
+/** The times of the health checks of HAProxy (configuration.txt of HAProxy: `inter`, `fall` and `timeout check`). */
+import { findValue, type Line, select } from './sections.ts'
+
+/** In seconds. */
+export type Timeouts = Readonly<Record<'connect' | 'check', number | undefined>>
+
+export function readTimeouts(lines: readonly Line[]): Timeouts {
+  const read = (name: string): number | undefined => readSeconds(select(lines, 'timeout', name).at(-1)?.[0])
+  return { connect: read('connect'), check: read('check') }
+}
+
+/** The seconds between two health checks. @param options those of a server */
+export function readInterval(options: Line): number {
+  return readSeconds(findValue(options, 'inter')) ?? 2
+}
+
+/** The longest time in seconds until HAProxy gives up a server whose host is silent. Infinity without a health check of its own. */
+export function timeToNotice(options: Line, { connect, check }: Timeouts): number {
+  if (options.lastIndexOf('check') <= options.lastIndexOf('no-check')) return Infinity
+  const interval: number = readInterval(options)
+  const afterFailure: number = readSeconds(findValue(options, 'fastinter')) ?? interval
+  const failures: number = Number(findValue(options, 'fall')) || 3
+  const timeout: number = check && connect ? Math.min(interval, connect) : interval
+  return Math.ceil(interval + timeout + (failures - 1) * (afterFailure + timeout))
+}
+
+/** Without a unit, a time is in milliseconds. */
+function readSeconds(time: string = ''): number | undefined {
+  const [, number, unit = 'ms'] = /^(\d{1,9})(us|ms|s|m|h|d)?$/.exec(time) ?? []
+  const factor: number = { us: 1e-6, s: 1, m: 60, h: 3_600, d: 86_400 }[unit] ?? 1e-3
+  return number === undefined ? undefined : Number(number) * factor
+}
