@@ -30,6 +30,16 @@ test.each([
   expect(listWithoutDefault(entrances)).toEqual(expected)
 })
 
+test('nginx with a default server that rejects strangers', () => {
+  const text = `http {
+    server { listen 80 default_server; return 444; }
+    server { listen 80; server_name shop.example; location / { proxy_pass http://192.0.2.21; } }
+  }`
+  expect(listWithoutDefault(readNginxConfig(parseNginxFile(text) ?? []).entrances)).toEqual([
+    { port: 80, name: 'shop.example' },
+  ])
+})
+
 test.each([
   ['', [{ port: 8080 }]],
   ['location / { return 404; }', [{ port: 8080 }]],

@@ -189,6 +189,32 @@ describe('the death of', () => {
   })
 })
 
+test('a director without its only interface loses its back end too', async () => {
+  const look = lookWith(tree(pool('shop', [at('192.0.2.3:81'), up], { noticeSeconds: 12 })))
+  expect(await run(runWhatIf, look)).toMatch(/^eth0 goes down on d2 +safe +1 back end +12 s for some$/m)
+})
+
+test.each([
+  [[up, up, up], true, /^safe: /],
+  [[up, up, dead()], false, /^safe: /],
+  [[up, up, dead()], true, /^cannot tell: .*\nbecause: at most half of the API servers remain/],
+])('etcd needs a majority of the control planes: %#', async (servers, isKubernetes, verdict) => {
+  const look = lookWith(tree(pool('api', servers)))
+  const marked = look.layout.services.map((each: object) => ({
+    ...each,
+    ...(isKubernetes && { isKubernetes }),
+  }))
+  const layout = { ...look.layout, services: marked }
+  expect(await run(runWhatIf, { ...look, layout }, '--fail', 'api1')).toMatch(verdict)
+})
+
+test('the hint names the host if several servers on it are down', async () => {
+  const servers = [at('198.51.100.9:81', dead()), at('198.51.100.9:82', dead()), up]
+  expect(await run(runStatus, lookWith(tree(pool('shop', servers))))).toContain(
+    'what-if --stop 198.51.100.9\n',
+  )
+})
+
 describe('a back end with several ports', () => {
   const withPorts = (state: Partial<Server>, more: Partial<Pool> = {}): Tree =>
     tree(

@@ -20,7 +20,8 @@ export function listWithoutDefault(entrances: readonly Entrance[]): WithoutDefau
     const place = { address: first.address, port: first.ports[0] }
     const websites = same.flatMap(each => each.websites)
     if (websites.length === 0) return place
-    const ways = websites.flatMap(({ names, routes, isDefault }) => {
+    const ways = websites.flatMap(({ names, routes, isDefault, access }) => {
+      if (access?.obstacle === 'no answer') return []
       const isForAll: boolean = names.length === 0 || isDefault === true
       const name: string | undefined = isForAll ? undefined : names.find(each => !each.includes('*'))
       return isForAll || name !== undefined ? routes.map(route => ({ ...route, name })) : []

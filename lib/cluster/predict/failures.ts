@@ -82,7 +82,8 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     ...dead.flatMap(each => judgeUnknownPools(rest, each)),
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const servers = dead.flatMap(each => findUsedServer(each, rest) ?? [])
+  const cutOff = failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))
+  const servers = [...new Set([...dead, ...cutOff])].flatMap(each => findUsedServer(each, rest) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(each => predictServerFailure(rest, each)),
@@ -90,15 +91,19 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   )
 }
 
-/** Without its interface, the servers on a director are lost too. But it may have them on another one. */
-function judgeLostLink({ host, tracker }: Failure, rest: Cluster): Problem[] {
+/** Without its only interface, the servers on a director are lost too. */
+function isCutOff({ host, tracker }: Failure, { findDirector }: Cluster): boolean {
+  const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
+  const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isOfLoopback(each))
+  return tracker?.kind === 'interface' && own.length === 1
+}
+
+/** A director with several addresses may have its servers on another interface. */
+function judgeLostLink(failure: Failure, rest: Cluster): Problem[] {
+  const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
-  if (subject === undefined) return []
-  const own = rest
-    .findDirector(host)
-    ?.description?.addresses.filter(each => familyOf(each) === 4 && !isOfLoopback(each))
+  if (subject === undefined || isCutOff(failure, rest)) return []
   const concerns = predictServerFailure(rest, subject).concerns.filter(({ rule }) => rule !== 'table-unknown')
-  if (own?.length === 1) return concerns
   return concerns.flatMap(({ state, text, because, about }) =>
     state === 'OK' || state === 'WARNING'
       ? []

@@ -70,6 +70,7 @@ export type ReasonId =
   | 'link of servers'
   | 'back end role'
   | 'back end unproven'
+  | 'majority of etcd'
 
 export interface ConcernValues {
   readonly reason?: ReasonId

@@ -53,6 +53,8 @@ const service = z.object({
   sendsProxyHeader: flag,
   /** It only connects. A proxy or a database accepts that even if it serves nobody. */
   onlyConnects: flag,
+  /** According to the site file, its servers are API servers of Kubernetes. */
+  isKubernetes: flag,
   /** Why it sends nothing to this UDP service. `older agent`: its description has the health check, but not its question. */
   unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
 })

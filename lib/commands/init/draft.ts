@@ -10,10 +10,11 @@ import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
+import { askForPools, listBackEndPorts } from './pools.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
 import { findUnreachable } from './unreachable.ts'
-import { askForUnusedPools, type UnusedPools } from './unused-pools.ts'
+import { selectUnusedPools, type UnusedPools } from './unused-pools.ts'
 
 type FoundVip = SiteEntry<Site['vips'][string]>
 
@@ -60,16 +61,14 @@ export async function draftSite(
     directors.flatMap(({ description }) => description?.listening ?? []),
   )
   const keyOf = ({ vip, port }: LocalPort): string => formatEndpoint(vip, port)
-  const unusedPools = await askForUnusedPools(
-    directors,
-    ports.slice(0, mostAsked).map(keyOf),
-    reached,
-    context,
-  )
+  const pools = await askForPools(directors, ports.slice(0, mostAsked).map(keyOf), reached, context)
+  const unusedPools: UnusedPools = selectUnusedPools(pools)
+  const backEndPorts: Set<number> = listBackEndPorts(pools, directors)
   const local = ports.map(each => ({
     ...each,
     way: findWay(each, directors),
     isIdle: unusedPools.idleServices.includes(keyOf(each)),
+    isBackEnd: !each.isBound && backEndPorts.has(each.port),
   }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
   const agents: string[] = directors.map(({ address }) => address)

@@ -12,8 +12,14 @@ import { chooseExchange } from './exchanges.ts'
 import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
 import { examineQuestion } from './questions.ts'
 
-/** `way`: its proxy has no website for a request without a name. `isIdle`: it only leads to unused pools. */
-type ProxyPort = LocalPort & { readonly way?: WithoutDefault | undefined; readonly isIdle?: boolean }
+interface ProxyPort extends LocalPort {
+  /** Its proxy has no website for a request without a name. */
+  readonly way?: WithoutDefault | undefined
+  /** It only leads to unused pools. */
+  readonly isIdle?: boolean
+  /** A back end on the directors listens on each address, and so on the VIP too. */
+  readonly isBackEnd?: boolean
+}
 
 /** Connects to each service, and chooses the check that fits its answer. */
 export async function findServices(
@@ -66,6 +72,12 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
       key,
       value: { check: 'none' },
       note: 'Its pool is unused. Choose a check when it gets a server.',
+    }
+  if (local.isBackEnd)
+    return {
+      key,
+      value: undefined,
+      note: 'It is a back end of the proxy. Add it if clients use it directly.',
     }
   const { name: hostname, path: url } = local.way ?? {}
   if (local.way !== undefined && (hostname ?? url) === undefined)

@@ -74,6 +74,8 @@ export type OutcomeReason =
   | 'leader'
   | 'unproven'
   | 'pool unseen'
+  /** Of `unknown`: at most half of the API servers of Kubernetes remain. */
+  | 'etcd'
   /** Of `missing`: its file lacks the virtual server too. */
   | 'not configured'
 

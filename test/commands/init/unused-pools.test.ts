@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pool, Server } from '../../../lib/balancers/tree.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
+import { listBackEndPorts } from '../../../lib/commands/init/pools.ts'
 import { renderSite } from '../../../lib/commands/init/render.ts'
 import { selectUnusedPools } from '../../../lib/commands/init/unused-pools.ts'
 import { dead, follower, makePool } from '../../balancers/trees.ts'
@@ -50,3 +51,17 @@ test('the site file lists the certain ones, and only mentions the others', () =>
   expect(readSite(text, 'shop.yaml')['unused-pools']).toEqual(['sync'])
   expect(text).toMatch(/^# .*: old$/m)
 })
+
+test.each([
+  ['192.0.2.2:6443', [6443]],
+  ['cp1:6443', [6443]],
+  ['127.0.0.1:6443', [6443]],
+  ['192.0.2.21:6443', []],
+  ['192.0.2.2:8443', []],
+])(
+  'a proxy on port 8443 with the server %s makes these ports of a director back ends: %j',
+  (address, ports) => {
+    const director = { name: 'cp1', addresses: ['192.0.2.2'], description: undefined }
+    expect([...listBackEndPorts([pool('api', 8443, { address })], [director])]).toEqual(ports)
+  },
+)

@@ -41,7 +41,15 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
   const others = memberships.flatMap(each =>
     each.tree.balancer.proxy ? playPool(each, isGone, cluster) : [],
   )
-  return [...simulated, ...others]
+  return [...simulated, ...others].map(each => doubtEtcd(each, cluster))
+}
+
+/** A control plane of Kubernetes usually has a member of etcd, which needs a majority. With only two, etcd is usually elsewhere. */
+function doubtEtcd(course: ServiceCourse, cluster: Cluster): ServiceCourse {
+  const { key, outcome, after } = course
+  if (outcome !== 'served' || !cluster.index.findServices(key)[0]?.isKubernetes) return course
+  const { length } = findTreePool(cluster, course)?.pool.servers.filter(({ isBackup }) => !isBackup) ?? []
+  return length > 2 && 2 * after.length <= length ? { ...course, outcome: 'unknown', cause: 'etcd' } : course
 }
 
 function playPool(

@@ -6,7 +6,7 @@ import { type About, joinAbout } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
-import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
@@ -132,6 +132,13 @@ const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; 
     { reason: 'back end unproven', because: 'no check shows that another one is in use and answers' },
   ],
   [
+    'etcd',
+    {
+      reason: 'majority of etcd',
+      because: 'at most half of the API servers remain. If their hosts also run etcd, it loses its quorum',
+    },
+  ],
+  [
     'pool unseen',
     { reason: 'pools unseen', because: 'the director with the clients has not shown its pools' },
   ],
@@ -157,11 +164,15 @@ function describeUntestable(group: Group, noun: string): Words {
   const [{ cause }] = group
   const keys: string[] = [...new Set(group.map(({ key }) => `"${toSiteKey(key)}"`))]
   const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
+  const steps: Partial<Record<OutcomeReason, Action>> = {
+    'pool unseen': look('See why', 'lvs-checks status'),
+    etcd: fix('Bring the other API servers back first'),
+  }
   return {
     rule: 'cannot-predict',
     text: `it is unknown whether another ${noun} serves ${nameServices(group)}`,
     because: untestable.get(cause)?.because,
-    actions: [elsewhere(cause === 'pool unseen' ? look('See why', 'lvs-checks status') : fix(test))],
+    actions: [elsewhere((cause && steps[cause]) ?? fix(test))],
     isByDesign: true,
   }
 }

@@ -130,7 +130,7 @@ function describeMeantime(courses: readonly ServiceCourse[]): string {
   const changed = courses.filter(({ before, after }) => before.some(each => !after.includes(each)))
   if (!changed.some(({ outcome }) => outcome === 'served')) return ''
   if (changed.some(({ isTriedAgain }) => isTriedAgain))
-    return '. But it keeps trying the dead one, so some requests wait for a timeout'
+    return '. But it keeps trying the dead one, so some requests wait or fail'
   return `. ${Number.isFinite(findLongestNotice(changed)) ? 'Until then' : 'At first'}, some requests wait or fail`
 }
 

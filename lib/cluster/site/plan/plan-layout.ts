@@ -57,10 +57,17 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
       ...(host.isRedundant && { isUnreachable: true as const }),
     })),
     vips: vips.map(({ address }) => address),
-    services: addRequests([...balanced, ...listPrograms(plan, balanced)], models, plan),
+    services: addRequests([...balanced, ...listPrograms(plan, balanced)], models, plan).map(each =>
+      markKubernetes(each, site),
+    ),
     instances: models.flatMap(model => addFloating(listConfiguredInstances(model), floating)),
     ...(floating.length > 0 && { floating }),
   }
+}
+
+function markKubernetes(service: VirtualService, { services }: Site): VirtualService {
+  const isKubernetes: boolean = services[toSiteKey(service.key)]?.check === 'kubernetes'
+  return isKubernetes ? { ...service, isKubernetes: true } : service
 }
 
 /** A floating address depends on all that its instance depends on. */

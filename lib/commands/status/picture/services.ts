@@ -78,7 +78,9 @@ export function drawService(service: Service, marks: Marks, cluster: Cluster): S
   const servers: ServerRow[] = balancer.proxy
     ? [...new Map(all.map(each => [each.name, each])).values()]
     : all
-  const websites: WebsiteRow[] = service.websites.map(each => drawWebsite(each, pools, key, marks))
+  const websites: WebsiteRow[] = service.websites
+    .filter(each => !rejectsStrangers(each))
+    .map(each => drawWebsite(each, pools, key, marks))
   const isLost: boolean = service.pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
   const isAsked: boolean = test === 'asked' || directors.length === 0
@@ -96,6 +98,11 @@ export function drawService(service: Service, marks: Marks, cluster: Cluster): S
     websites,
     mark,
   }
+}
+
+/** A default server that closes each connection is not a website. */
+function rejectsStrangers({ names, access }: Website): boolean {
+  return names.length === 0 && access?.every(({ obstacle }) => obstacle === 'no answer') === true
 }
 
 function drawWebsite(

@@ -69,9 +69,10 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
     const rest: string = getsClients
       ? `. Without a health check, ${plural(names.length, 'it still gets', 'they still get')} clients`
       : describeRest(own)
+    const sharesHost: boolean = names.length > 1 && servers.every(({ host }) => host === first.host)
     const seeSteps = look(
       'If that is planned, see the steps',
-      `lvs-checks what-if --stop ${quoteWord(first.name)}`,
+      `lvs-checks what-if --stop ${quoteWord((sharesHost && first.host) || first.name)}`,
     )
     return report(
       'back-end-down',

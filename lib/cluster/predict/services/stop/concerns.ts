@@ -57,7 +57,9 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
     ({ isActive }) => (isActive ? 'active' : 'standby'),
   )
   const hasWeights: boolean = [...active, ...standby].every(({ share }) => share)
-  const where: string = joinWords(describeUses([...standby, ...active], progress).directors)
+  // The weights change on the standby first.
+  const ordered: readonly Use[] = hasWeights ? [...standby, ...active] : uses.filter(each => each.isServing)
+  const where: string = joinWords(describeUses(ordered, progress).directors)
   const drain = elsewhere(
     fix(hasWeights ? `Set the weight of ${host.name} to 0 on ${where} first` : `Drain ${host.name} first`),
   )

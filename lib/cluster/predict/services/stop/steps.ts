@@ -29,9 +29,9 @@ export function listSteps(progress: Progress, findings: Findings): Step[] {
   return toSteps([...draftSteps(progress, findings)])
 }
 
-/** Only the steps before the service stops. */
+/** Only the steps before the service of a director stops. Its VIPs move meanwhile, so each other director may have clients. */
 export function listDrainSteps(progress: Progress, isSeen: boolean): Step[] {
-  return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen)])
+  return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen, () => true)])
 }
 
 /** The steps that undo a drain. */
@@ -82,7 +82,11 @@ function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] 
   })
 }
 
-function* draftDrain(progress: Progress, isSeen: boolean): Generator<Draft> {
+function* draftDrain(
+  progress: Progress,
+  isSeen: boolean,
+  mayHaveClients: (use: Use) => boolean,
+): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
   const { active = [], standby = [] } = Object.groupBy(shares, each => (each.isActive ? 'active' : 'standby'))
   yield* drain(standby, host.name)
@@ -93,7 +97,7 @@ function* draftDrain(progress: Progress, isSeen: boolean): Generator<Draft> {
     yield [undrained.length === 0, action]
   const left = describeLeft(progress)
   const isDrained: boolean = serving.length === 0 && undrained.length === 0
-  const counted: Use[] = ofProxies.filter(({ isActive }) => isActive)
+  const counted: Use[] = ofProxies.filter(mayHaveClients)
   const where: string = counted.length === 0 ? '' : ` on ${nameDirectors(counted)}`
   const isIdle = isSeen && open !== undefined ? isDrained && left === undefined : undefined
   yield [
@@ -114,7 +118,7 @@ function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings
     ({ key }) => !leading.some(({ services }) => services.some(each => each.key === key)),
   )
   if (lacking.length > 0) yield [false, fix(describeNeed(lacking, uses))]
-  yield* draftDrain(progress, isSeen)
+  yield* draftDrain(progress, isSeen, ({ isActive }) => isActive)
   const ofProxies: Use[] = uses.filter(({ membership }) => membership)
   if (shares.length === 0 && ofProxies.length > 0) yield [false, fix(`Do your work on ${host.name}`)]
   else
