@@ -255,15 +255,15 @@ test.each<[string, object, string, number]>([
 })
 
 test('many websites are spread over several looks, and the bad ones come first', async () => {
-  const names: string[] = Array.from({ length: 40 }, (_, at) => `w${at}.example.com`)
+  const names: string[] = Array.from({ length: 36 }, (_, at) => `w${at}.example.com`)
   const own = await start(names)
-  own.statuses = Object.fromEntries(names.slice(20).map(name => [`${name}/`, 500]))
-  expect(ask(await own.look(true)).line).toContain('16 websites answer (24 are not checked)')
+  own.statuses = Object.fromEntries(names.slice(16).map(name => [`${name}/`, 500]))
+  expect(ask(await own.look(true)).line).toContain('16 websites answer (20 are not checked)')
   expect(own.requests).toHaveLength(16)
   for (own.minutes = 1; own.minutes < 3; own.minutes++) await own.look(true)
   expect(statesOf(await own.look(true))).toBe('CRITICAL,OK')
   Object.assign(own, { minutes: 4, statuses: {} })
-  expect(ask(await own.look(true)).line).toMatch(/40 websites answer \(the oldest answer is \d min old\)/)
+  expect(ask(await own.look(true)).line).toMatch(/36 websites answer \(the oldest answer is \d min old\)/)
   expect(own.requests).toHaveLength(20)
 })
 

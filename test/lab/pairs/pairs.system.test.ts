@@ -23,6 +23,8 @@ const played: readonly string[] = byTier(
     'started-by-notify',
     'vmac-not-in-filter',
     'unicast-behind-iptables',
+    'websites-of-haproxy',
+    'website-expired-on-standby',
   ],
 )
 

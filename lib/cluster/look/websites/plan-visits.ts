@@ -106,7 +106,8 @@ function offerListed(name: string, { url, service }: SiteWebsite, ports: readonl
       : toSiteKey(each.service) === service,
   )
   const proxied: WebPort[] = fitting.filter(({ websites }) => findWebsite(websites, name))
-  const others: WebPort[] = fitting.filter(({ usual }) => (usual ?? scheme ?? service) !== undefined)
+  const web: WebPort[] = fitting.filter(({ usual }) => (usual ?? scheme ?? service) !== undefined)
+  const others: WebPort[] = web.length === 1 ? web : web.filter(({ port }) => port === 80 || port === 443)
   const isClear: boolean = new Set(others.map(({ vip }) => vip)).size === 1
   return (proxied.length > 0 ? proxied : isClear ? others : []).map(port => {
     const known: OfferedWebsite | undefined = findWebsite(port.websites, name)
