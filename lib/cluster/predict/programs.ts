@@ -8,7 +8,7 @@ import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Watch } from '../../parsers/keepalived/candidate.ts'
 import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
-import { keyOf, listWatches } from '../../simulation/vrrp/trackers.ts'
+import { isSameTracker, keyOf, listWatches } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
 import type { Service } from '../model/parts.ts'
@@ -18,7 +18,7 @@ import { findSimulated } from './moves.ts'
 import { makePrediction, type Prediction } from './prediction.ts'
 import { listPrograms } from './services/places.ts'
 import { explainStay } from './stay.ts'
-import { makeGap } from './words.ts'
+import { findCause, makeGap } from './words.ts'
 
 type Sight = 'notices' | 'may notice' | 'blind'
 
@@ -28,7 +28,7 @@ interface Dependent {
   /** Those of its VIPs that the program serves. */
   readonly services: readonly Service[]
   /** With those of its sync group. */
-  readonly trackers: readonly (Watch & { readonly sight: Sight })[]
+  readonly trackers: readonly (Watch & { readonly sight: Sight; readonly isFailing: boolean })[]
 }
 
 /** One prediction for each program of a director whose death no tracker can notice. */
@@ -81,7 +81,7 @@ export function listSelfFinding(host: string, { problems }: Cluster): Set<string
 }
 
 function listDependents(host: string, program: OwnProgram, cluster: Cluster): Dependent[] {
-  const { model, instances: states = {} } = findSimulated(cluster.situation, host) ?? {}
+  const { model, instances: states = {}, failing = [] } = findSimulated(cluster.situation, host) ?? {}
   const all: readonly DescribedInstance[] = model?.instances ?? []
   const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(each => each !== program)
   const selfFinding = listSelfFinding(host, cluster)
@@ -101,10 +101,12 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
       .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
     // If it is the only tracker, its own failure reports such a script.
     const findsItself = (each: Watch): boolean => watches.length > 1 && selfFinding.has(each.program)
-    const trackers = watches.map(each => ({
-      ...each,
-      sight: findsItself(each) ? ('blind' as const) : findSight(each, program, others),
-    }))
+    const trackers = watches.map(each => {
+      // A tracker that fails while the program runs cannot fail once more.
+      const isFailing: boolean = failing.some(one => isSameTracker(one, each))
+      const sight: Sight = isFailing || findsItself(each) ? 'blind' : findSight(each, program, others)
+      return { ...each, sight, isFailing }
+    })
     return { instance: name, services, trackers }
   })
 }
@@ -133,21 +135,24 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
     { kind: 'untracked' },
     { instance: joinWords(instances, 3), vips, trackers: [] },
   )
-  const reasons = blind.flatMap(({ trackers }) =>
-    trackers.map(({ name: tracker, looksFor }) =>
-      looksFor === undefined
-        ? `${tracker} finds itself`
-        : `${tracker} only looks for ${looksFor.replace('*', '')}`,
-    ),
-  )
-  const start: string = `keepalived does not track ${name}`
+  const trackers = blind.flatMap(each => each.trackers)
+  const reasons: string[] = trackers.map(explainBlindness)
+  const hasFailing: boolean = trackers.some(({ isFailing }) => isFailing)
+  const start: string = hasFailing ? 'keepalived does not notice it' : `keepalived does not track ${name}`
   return {
     rule: 'service-untracked',
     state: 'CRITICAL',
     text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinWords(services.map(nameService), 3)} get no answer`,
     because: reasons.length === 0 ? start : `${start}: ${joinWords([...new Set(reasons)], 3)}`,
-    actions: [elsewhere(action)],
+    actions: [hasFailing ? findCause : elsewhere(action)],
     about: { host, vips, instances, services: services.map(({ key }) => key) },
     isByDesign: true,
   }
+}
+
+function explainBlindness({ name, looksFor, isFailing }: Dependent['trackers'][number]): string {
+  if (isFailing) return `${name} already fails`
+  return looksFor === undefined
+    ? `${name} finds itself`
+    : `${name} only looks for ${looksFor.replace('*', '')}`
 }

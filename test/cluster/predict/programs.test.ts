@@ -32,10 +32,11 @@ async function ask(program: object, lines: readonly string[], reports?: Report[]
     view: { services: [{ key: `TCP ${vip}:80`, isHeld: true, socket: 'open' }], programs: [program] },
     ...(reports && { reports }),
   } as never
-  const probes = probesOf(
-    pair(priority => track(lines, priority), own),
-    `services: { "${vip}:80": { check: tcp } }`,
-  )
+  return askAbout(pair(priority => track(lines, priority), own))
+}
+
+async function askAbout(directors: Parameters<typeof probesOf>[0]): Promise<string> {
+  const probes = probesOf(directors, `services: { "${vip}:80": { check: tcp } }`)
   const context = { checks, probes, colour: false, siteFolder: '/nowhere' } as never
   return (await runWhatIf(['--site', siteFile, '-t', '600'], new AbortController().signal, context)).stdout
 }
@@ -62,6 +63,15 @@ test.each([
   [app, ['/bin/systemctl is-active app']],
 ])('the death of %j is a failure of the trackers %j', async (program, lines) => {
   expect(await ask(program, lines)).not.toMatch(/ dies on lvs1|the death of/)
+})
+
+test('a tracker that already fails everywhere cannot notice the death of its program', async () => {
+  const config = (priority: number): string =>
+    track(['/opt/check_nginx.sh'], priority).replace('script "', 'weight -10\nscript "')
+  const view = { services: [{ key: `TCP ${vip}:80`, isHeld: true, socket: 'open' }], programs: [nginx] }
+  const output: string = await askAbout(pair(config, { view, failing: ['t0'] } as never, { failing: ['t0'] }))
+  expect(output).toContain(`not safe: if nginx dies on lvs1, ${vip} stays there`)
+  expect(output).toContain('t0 already fails')
 })
 
 test('a script with unknown content is an assumption', async () => {
