@@ -55,18 +55,21 @@ export function parseTrackedScript(text: string, own?: OwnProcess): ScriptTraps 
 
 /** A script that compares with another number may allow for its own processes. */
 function comparesWithZero(text: string): boolean {
-  const tests: string[] = text.match(/ (?:-(?:eq|ne|[gl][te])|[=!]?=) "?[\d$]+|\[ -[zn] /g) ?? []
-  return tests.length > 0 && tests.every(each => /[ "]0$|-(?:lt|ge) "?1$|-[zn] $/.test(each))
+  const tests: string[] = text.match(/ (?:-(?:eq|ne|[gl][te])|[=!]?=) (?:"?[\d$]+|"")|\[ -[zn] /g) ?? []
+  return tests.length > 0 && tests.every(each => /[ "]0$|""$|-(?:lt|ge) "?1$|-[zn] $/.test(each))
 }
 
 function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean {
   const [, flags, pattern] = /^pgrep((?: -[acfl]+)*) (\w[\w/-]*)$/.exec(search) ?? []
   if (pattern !== undefined) return (flags?.includes('f') ? commandLine : name).includes(pattern)
   const withGrep =
-    /^ps (?:-?au?xw*|-[eA]fw*)( \| grep -v grep)? \| grep(?: -[cq])? (\[\w\]|\w)([\w/-]*)( \| grep -v grep)?$/
-  const [, before, first, rest, after] = withGrep.exec(search) ?? []
+    /^ps (?:-?au?xw*|-[eA]fw*)( \| grep -v grep)? \| grep((?: -[cqw]+)*) (\[\w\]|\w)([\w/-]*)( \| grep -v grep)?$/
+  const [, before, options, first, rest, after] = withGrep.exec(search) ?? []
   if (first === undefined) return false
-  const isFound: boolean = commandLine.includes(`${first.replace(/[[\]]/g, '')}${rest}`)
+  const word: string = `${first.replace(/[[\]]/g, '')}${rest}`
+  const isFound: boolean = options?.includes('w')
+    ? new RegExp(`(?<!\\w)${word}(?!\\w)`).test(commandLine)
+    : commandLine.includes(word)
   if ((before ?? after) !== undefined) return isFound && !commandLine.includes('grep')
   return isFound || first.length === 1
 }

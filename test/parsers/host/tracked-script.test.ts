@@ -34,6 +34,10 @@ test.each([
   [`${counting}[ $n -eq 0 ] && exit 1`, 'check_nginx.sh', true],
   [`${counting}[ $n -eq 0 ] && exit 1`, 'check.sh', false],
   [`${counting}[ $n -le 2 ] && exit 1`, 'check_nginx.sh', false],
+  ["ps ax | grep -qw '[n]ginx'", 'check-nginx.sh', true],
+  ["ps ax | grep -qw '[n]ginx'", 'check_nginx.sh', false],
+  ['found=$(pgrep nginx)\n[ "$found" != "" ]', 'check_nginx.sh', true],
+  ['found=$(pgrep nginx)\n[ "$found" != "" ]', 'check.sh', false],
   ['[ "$(pgrep -c nginx)" -gt 1 ]', 'check_nginx.sh', false],
 ])('%j in %s finds itself: %s', (text, file, expected) => {
   const own = { name: file.slice(0, 15), commandLine: `/etc/keepalived/${file}`, isInline: false }
