@@ -10,7 +10,7 @@ import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
-import { askForPools, listBackEndPorts } from './pools.ts'
+import { askForTrees, listBackEndPorts, listPassedOn } from './pools.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
 import { findUnreachable } from './unreachable.ts'
@@ -61,13 +61,16 @@ export async function draftSite(
     directors.flatMap(({ description }) => description?.listening ?? []),
   )
   const keyOf = ({ vip, port }: LocalPort): string => formatEndpoint(vip, port)
-  const pools = await askForPools(directors, ports.slice(0, mostAsked).map(keyOf), reached, context)
+  const trees = await askForTrees(directors, ports.slice(0, mostAsked).map(keyOf), reached, context)
+  const pools = trees.flatMap(each => each.pools)
+  const passedOn: Set<string> = listPassedOn(trees)
   const unusedPools: UnusedPools = selectUnusedPools(pools)
   const backEndPorts: Set<number> = listBackEndPorts(pools, directors)
   const local = ports.map(each => ({
     ...each,
     way: findWay(each, directors),
     isIdle: unusedPools.idleServices.includes(keyOf(each)),
+    isPassedOn: passedOn.has(keyOf(each)),
     isBackEnd: !each.isBound && backEndPorts.has(each.port),
   }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)

@@ -1,6 +1,6 @@
 /** The pools of the proxies on all directors. */
 
-import { type Pool, splitAddress } from '../../balancers/tree.ts'
+import { hasServer, type Pool, splitAddress, type Tree } from '../../balancers/tree.ts'
 import type { Context } from '../../cluster/agent/run-check.ts'
 import { callAgent } from '../../cluster/look/transport.ts'
 import type { Director } from '../../cluster/site/file/directors.ts'
@@ -9,6 +9,7 @@ import { agentCommands, agentWords } from '../../cluster/site/options/agent-comm
 import { readTree } from '../../cluster/wire/older-trees.ts'
 import { readAnswer } from '../../cluster/wire/read-answer.ts'
 import { isOfLoopback } from '../../core/address.ts'
+import { shortenKey } from '../../core/service.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 
 const seconds: number = 15
@@ -17,12 +18,12 @@ const seconds: number = 15
  * Call it before any connection to these services, which a proxy would count as a client.
  * @param keys each as `192.0.2.10:80`
  */
-export async function askForPools(
+export async function askForTrees(
   directors: readonly Director[],
   keys: readonly string[],
   site: Site,
   { probes, deadline }: Context,
-): Promise<Pool[]> {
+): Promise<Tree[]> {
   const call: string[] = ['check_lvs_realserver', '--local-service', keys.join(',')]
   const request = { command: agentCommands.services, words: (left: number) => agentWords([call], left) }
   const options = { site: undefined, 'check-nrpe': undefined }
@@ -36,7 +37,18 @@ export async function askForPools(
   const programs = answers.every(({ ok }) => ok)
     ? answers.flatMap(each => (each.ok && each.value.view?.programs) || [])
     : []
-  return programs.flatMap(each => readTree(each, []).pools)
+  return programs.map(each => readTree(each, []))
+}
+
+/** The services whose requests a proxy does not read, but passes on to working back ends: `192.0.2.10:443`. */
+export function listPassedOn(trees: readonly Tree[]): Set<string> {
+  const pools: Pool[] = trees.flatMap(each => each.pools)
+  const broken: string[] = pools.flatMap(each => (hasServer(each) === 'yes' ? [] : each.services))
+  const read: string[] = trees
+    .flatMap(({ websites }) => websites.flatMap(({ access = [] }) => access))
+    .flatMap(({ service, protocol }) => (protocol === 'tls' ? [] : service))
+  const all = new Set(pools.flatMap(({ services }) => services))
+  return new Set([...all.difference(new Set([...broken, ...read]))].map(shortenKey))
 }
 
 /** The ports of the directors to which a proxy sends its clients. A port with back ends of its own is not among them. */

@@ -19,6 +19,8 @@ interface ProxyPort extends LocalPort {
   readonly isIdle?: boolean
   /** A back end on the directors listens on each address, and so on the VIP too. */
   readonly isBackEnd?: boolean
+  /** Its back ends work, and choose the website themselves. */
+  readonly isPassedOn?: boolean
 }
 
 /** Connects to each service, and chooses the check that fits its answer. */
@@ -85,12 +87,29 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
   const door: Door = { ...local, hostname, url }
   const responder: Responder = await identify(door, context)
   if (responder.kind === 'ssh' && !local.isBound) return undefined
+  const ofRouter = local.isPassedOn && hostname === undefined ? chooseForRouter(responder) : undefined
+  if (ofRouter !== undefined) return { key, ...ofRouter, answersAt: local.vip }
   if (responder.kind !== 'silent') {
     const request = { ...(hostname && { hostname }), ...(url && { url }) }
     return { key, ...chooseCheck(responder, door, request), answersAt: local.vip }
   }
   const note = `A director listens there, but it did not answer: ${responder.reason}. Add it if clients use it.`
   return { key, value: undefined, note }
+}
+
+/** A healthy router, such as an ingress, answers 503 to a request without a name. No director knows its names. */
+function chooseForRouter(responder: Responder): { value: SiteService; note: string } | undefined {
+  if (!('status' in responder) || responder.kind === 'kubernetes' || responder.status !== 503)
+    return undefined
+  const { kind, proxyProtocol } = responder
+  const options: SiteOptions = {
+    ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
+    ...(kind === 'https' && { ssl: true, 'no-verify': true }),
+  }
+  return {
+    value: { check: 'tcp', ...(Object.keys(options).length > 0 && { options }) },
+    note: `Its back ends answer 503 to a request without a name, so no page is checked. Write check: ${kind}, with the hostname of a website.`,
+  }
 }
 
 /** The directors describe only their TCP ports, but the clients of a name server use UDP. */

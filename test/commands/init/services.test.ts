@@ -69,6 +69,21 @@ test('a proxy without a default website gets a request for one that it has, and 
   expect(await find({})).toMatchObject([{ value: undefined, note: expect.stringContaining('no website') }])
 })
 
+test.each([
+  [503, false, { check: 'tcp' }],
+  [503, true, { check: 'tcp', options: { ssl: true, 'no-verify': true } }],
+  [500, false, { check: 'http' }],
+  [200, false, { check: 'http' }],
+])(
+  'a router behind the proxy answers %i to a request without a name (TLS: %s)',
+  async (status, usesTls, value) => {
+    await using server = await startWeb(status, usesTls)
+    const local = [{ vip, port: server.port, isBound: false, isPassedOn: true }]
+    const [found] = await within(30, deadline => findServices([], local, { checks, probes: world, deadline }))
+    expect(found?.value).toEqual(value)
+  },
+)
+
 async function findVirtual(
   port: number,
   checker: string,

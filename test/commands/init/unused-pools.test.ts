@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pool, Server } from '../../../lib/balancers/tree.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
-import { listBackEndPorts } from '../../../lib/commands/init/pools.ts'
+import { listBackEndPorts, listPassedOn } from '../../../lib/commands/init/pools.ts'
 import { renderSite } from '../../../lib/commands/init/render.ts'
 import { selectUnusedPools } from '../../../lib/commands/init/unused-pools.ts'
 import { dead, follower, makePool } from '../../balancers/trees.ts'
@@ -65,3 +65,13 @@ test.each([
     expect([...listBackEndPorts([pool('api', 8443, { address })], [director])]).toEqual(ports)
   },
 )
+
+test('a proxy passes on the requests that it does not read, if their pools work', () => {
+  const pools: Pool[] = [www, pool('ingress', 443, {}), pool('raw', 81, {}), pool('old', 82, refused)]
+  const access = [
+    { service: 'TCP 192.0.2.10:80', protocol: 'http', pages: [] },
+    { service: 'TCP 192.0.2.10:443', protocol: 'tls', pages: [] },
+  ] as const
+  const websites = [{ names: [], services: [], routes: [], access }]
+  expect([...listPassedOn([{ pools, websites }])]).toEqual(['192.0.2.10:443', '192.0.2.10:81'])
+})
