@@ -41,6 +41,25 @@ The checks of 0.12.0 then saw each once: **3 of 10 were quiet**. Some of the oth
 
 The checks have learnt from these, and [the gallery](../dev/gallery.md) contains them: \`npm run lab -- gallery\`. So a new figure needs new recipes.
 
+### With proxies and databases
+
+On 2026-12-31, a language model chose six public deployments for their variety, and rebuilt them [on booted hosts](../dev/gallery.md#proxies-and-databases). Real clients were served in each.
+\`setup\`, \`status\` and \`what-if\` of 0.12.0 then saw each once: **4 of 6 were quiet, without a false statement**.
+A true alarm counts as quiet. The same model judged the sentences, so the figure is model-labelled. No failure was played.
+
+| project on GitHub | shape | first sight |
+|---|---|---|
+| ceph/ceph-ansible | HAProxy without health checks, with two VIPs crosswise | quiet |
+| elveax/ostack-test | Kolla: 14 ports and MariaDB, with the back ends on the directors | quiet |
+| guobo507/pg11-ha-with-keepalived | PostgreSQL without a proxy; a notify script promotes the standby | quiet |
+| mkoyan44/email | mail behind HAProxy, which only runs on the MASTER | quiet, but the checks missed a tracked script that finds itself |
+| xax-hhh/nginx-keepalived-ha | nginx, with a tracked script that always fails | a true alarm, but \`what-if\` reported "safe" without the death of nginx |
+| deanpeterson/ocpinstallfiles | OKD behind HAProxy in TCP mode | a false CRITICAL: its ingress answers 503 to a request without a name |
+
+The copies ran without containers. nginx and a small script imitated the applications, also the ingress, but the databases were real.
+Lines that the hosts cannot run were removed or lowered: \`lvs_sync_daemon_interface\`, \`nbproc\` and \`maxconn\`.
+The copies are not in this repository, so no command repeats this. The checks have learnt from the three misses.
+
 ## Known faults
 
 ${renderKnownFaults(read('test/lab/faults.md'))}
