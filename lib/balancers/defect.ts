@@ -4,6 +4,7 @@
 const places = {
   unresolved: 'name',
   refused: 'port',
+  'unchecked port': 'port',
   'no connection': 'way',
   timeout: 'way',
   tls: 'program',
@@ -14,6 +15,7 @@ const places = {
   'wrong answer': 'program',
   'agent check': 'program',
   recovering: 'program',
+  'no role': 'program',
   'check fails': 'program',
   'late answers': 'program',
   'invalid answers': 'program',
@@ -40,6 +42,7 @@ export function describeDefect({ kind, code, detail }: Defect): string {
   const words: Record<DefectKind, string> = {
     unresolved: 'its name has no address',
     refused: 'connection refused',
+    'unchecked port': 'connection refused, but the health check asks another port',
     'no connection': detail || 'no connection',
     timeout: 'connection timed out',
     tls: 'the TLS handshake fails',
@@ -49,6 +52,7 @@ export function describeDefect({ kind, code, detail }: Defect): string {
     error: `the health check gets error ${code}${detail ? `, ${detail}` : ''}`,
     'wrong answer': `the health check gets a wrong answer${inBrackets}`,
     'agent check': 'its agent check reports that',
+    'no role': 'it fails the health checks for both roles',
     recovering: 'its health check has failed, but passes again',
     'check fails': `its health check fails${inBrackets}`,
     'late answers': 'requests time out',

@@ -261,10 +261,36 @@ describe('a pool for writers', () => {
 
   test('changes its leader before any drain, but only to stop the leader', async () => {
     const look = lookWith(tree(www, pool('db', [leader, follower])))
-    expect(await run(runWhatIf, look, '--stop', 'db1')).toMatch(
-      / next +Make another server the leader.*\n.* later .*drain db1/,
-    )
+    const ofLeader: string = await run(runWhatIf, look, '--stop', 'db1')
+    expect(ofLeader).toMatch(/ next +Make another server the leader.*\n.*writes fail.*\n.* later .*drain db1/)
+    expect(ofLeader).not.toContain('drain db1 first')
     expect(await run(runWhatIf, look, '--stop', 'db2')).toMatch(/ next .*drain db2/)
+  })
+
+  test('names no single successor if another pool has more, whatever its reason is', async () => {
+    const inBoth = (more: Partial<Server>) => at('198.51.100.9:5432', { ...more, name: 'db2' })
+    const pools = [
+      pool('db', [leader, inBoth(dead())]),
+      pool('readers', [up, inBoth(dead({ kind: 'timeout' }))]),
+    ]
+    expect(await run(runStatus, lookWith(tree(www, ...pools)))).not.toContain('serves all clients')
+  })
+
+  test('loses writes with its leader, also after a tested failover', async () => {
+    const look = lookWith(tree(www, pool('db', [leader, follower])), undefined, {
+      failoverTested: ['192.0.2.10'],
+    })
+    expect(await run(runWhatIf, look, '--fail', 'db1')).toMatch(
+      /^safe: .*new leader. Until then, writes fail/,
+    )
+    expect(await run(runWhatIf, look)).toMatch(/db1 dies +safe +a new leader +until then/)
+  })
+
+  test('does not show the drain of a follower, but the pool for readers does', async () => {
+    const inBoth = (more: Partial<Server>) => at('198.51.100.9:5432', { ...more, name: 'db2' })
+    const readers = pool('readers', [up, inBoth({ ...paused('draining'), connections: 0 })])
+    const look = lookWith(tree(www, pool('db', [leader, inBoth(follower)]), readers))
+    expect(await run(runWhatIf, look, '--stop', 'db2')).toMatch(/ done .*drain db2/)
   })
 })
 

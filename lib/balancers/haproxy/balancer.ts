@@ -1,11 +1,20 @@
 import { fix } from '../../core/action.ts'
 import { joinWords, plural } from '../../core/text.ts'
-import type { Balancer, Switch } from '../balancer.ts'
+import type { Balancer, Switch, SwitchRequest } from '../balancer.ts'
 
 const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: string }>> = {
   drain: { state: 'drain', purpose: 'drain', edit: 'add weight 0 to' },
   maintenance: { state: 'maint', purpose: 'switch off', edit: 'add disabled to' },
   ready: { state: 'ready', purpose: 'bring back', edit: 'restore' },
+}
+
+function spellServer({ pool, server: { name } }: SwitchRequest['servers'][number]): string {
+  return name.includes('/') ? name : `${pool.name}/${name}`
+}
+
+/** Without a health check, a server would stay down. */
+function isAskedForRole({ pool, server }: SwitchRequest['servers'][number]): boolean {
+  return pool.needs !== 'any' && !server.isUnchecked
 }
 
 /** For awk, on lines with a pool, a server and its sessions. @param name `SERVER`, or `POOL/SERVER` */
@@ -21,10 +30,12 @@ export const haproxy: Balancer = {
     `Add the word check to ${servers ? `the server line of ${servers}` : 'its server line'}`,
   switchServers({ to, directors, subject, servers, socket }) {
     const { state, purpose, edit } = switches[to]
-    const names = new Set(
-      servers.map(({ pool, server: { name } }) => (name.includes('/') ? name : `${pool.name}/${name}`)),
-    )
-    const command: string = [...names].map(each => `set server ${each} state ${state}`).join('; ')
+    const names = new Set(servers.map(spellServer))
+    const withRole = new Set(servers.filter(isAskedForRole).map(spellServer))
+    // After maintenance, a server counts as up until its first health check. A replica would get writes meanwhile.
+    const spellOrder = (name: string): string =>
+      `set server ${name} state ${state}${to === 'ready' && withRole.has(name) ? `; set server ${name} health down` : ''}`
+    const command: string = [...names].map(spellOrder).join('; ')
     if (socket !== undefined && /^[\w./:; -]+$/.test(command + socket))
       return fix(`On ${directors}, ${purpose} ${subject} as root`, `echo '${command}' | socat - ${socket}`)
     const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))

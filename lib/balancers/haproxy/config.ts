@@ -169,6 +169,7 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
     words.lastIndexOf(word) > words.lastIndexOf(opposite) || undefined
   const weight: number = Math.min(256, Number(/^\d+$/.exec(findValue(words, 'weight') ?? '')?.[0] ?? 1))
   const hasHealthCheck = has('check') ?? has('track') ?? has('agent-check')
+  const checkPort: string | undefined = findValue(words, 'port')
   const isDrained: boolean = weight === 0 && !pool.chosen.has(name)
   const whyUnused = has('disabled', 'enabled') ? 'maintenance' : isDrained ? 'draining' : undefined
   return {
@@ -181,9 +182,11 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
     role: pool.needs === 'any' ? 'none' : 'unknown',
     weight,
     isBackup: has('backup'),
-    isUnchecked: (!hasHealthCheck && !pool.triesOthers) || undefined,
+    isUnchecked: (!hasHealthCheck && (!pool.triesOthers || pool.needs !== 'any')) || undefined,
     link: {
       checkSeconds: hasHealthCheck && readInterval(words),
+      isCheckedElsewhere: (checkPort !== undefined && !address.endsWith(`:${checkPort}`)) || undefined,
+      triesOthers: pool.triesOthers || undefined,
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,
       isVault: pool.isVault || undefined,

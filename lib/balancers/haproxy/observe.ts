@@ -11,6 +11,7 @@ import { readUnitLog, type UnitLine } from '../../probe/host/unit-log.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { locateDefect } from '../defect.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
 import type {
   ConfiguredPool,
@@ -20,6 +21,7 @@ import type {
   Watched,
   WatchRequest,
 } from '../proxy/proxy.ts'
+import { failRoleless } from '../proxy/roles.ts'
 import {
   type HaproxyState,
   parseRequestLine,
@@ -39,12 +41,14 @@ export async function observeHaproxy(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Watched> {
+  const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> =>
+    failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
   const { state: first, refusal } = await readStatistics(request.config, probes, deadline)
   if (first === undefined) {
     if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)
     const pools = await readLog(request, refusal, probes, deadline)
     const lacksStatistics = refusal === undefined || undefined
-    return { pools: await connectToUnknown({ ...request, pools }, probes, deadline), lacksStatistics }
+    return { pools: await complete(pools), lacksStatistics }
   }
   const isBusy: boolean = first.full.size > 0 || first.pools.values().some(({ queued }) => queued)
   if (isBusy) await pause(secondLookMs, deadline)
@@ -76,7 +80,7 @@ export async function observeHaproxy(
     }
   })
   const full = new Map([...(second?.full ?? [])].filter(([name]) => first.full.has(name)))
-  return { pools: await connectToUnknown({ ...request, pools }, probes, deadline), full }
+  return { pools: await complete(pools), full }
 }
 
 /** A page on a port comes last, because HAProxy logs each request for it. Another address may lead to the other director. */
@@ -122,7 +126,7 @@ function applyStates(pool: ConfiguredPool, all: readonly Reported[], age: number
 }
 
 function applyState(listed: ListedServer, state: ServerState, { needs }: ConfiguredPool): ListedServer {
-  const { status, address, wasUp: _, ...facts } = state
+  const { status, address, wasUp: _, isFromLog, ...facts } = state
   // A server without a port gets that of the client.
   const isKnown: boolean = address !== undefined && address !== 'unix' && !address.endsWith(':0')
   const server: ListedServer = { ...listed, ...facts, address: (isKnown && address) || listed.address }
@@ -142,7 +146,7 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
     case 'draining':
       return { ...server, inUse: 'no', whyUnused: status }
     case 'down':
-      if (needs === 'any' || !mayHaveOtherRole(server))
+      if (needs === 'any' || !mayHaveOtherRole(server, isFromLog))
         return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no' }
       // Its manager gives the same answer if the database is dead, so only a connection shows that it is alive.
       return {
@@ -150,14 +154,18 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
         inUse: 'no',
         whyUnused: 'other role',
         defect: undefined,
-        role: needs === 'leader' ? 'follower' : 'unknown',
+        role: server.defect?.kind === 'recovering' ? needs : needs === 'leader' ? 'follower' : 'unknown',
       }
   }
 }
 
-function mayHaveOtherRole({ defect, link }: ListedServer): boolean {
-  if (link.isVault) return isVaultStandby(defect?.code)
+/** @param isFromLog a follower stays down after its restart, so the log keeps the reason from the time before */
+function mayHaveOtherRole({ defect, link }: ListedServer, isFromLog: boolean = false): boolean {
   const kind = defect?.kind
+  // After a switchover, the new role must pass several health checks.
+  if (kind === 'recovering') return true
+  if (isFromLog && kind !== undefined && ['port', 'way'].includes(locateDefect(kind))) return true
+  if (link.isVault) return isVaultStandby(defect?.code)
   return (
     kind === 'status' ||
     kind === 'error' ||
@@ -193,6 +201,7 @@ async function readLog(
     changes.getOrInsert(`${change.pool}/${change.name}`, {
       ...change.state,
       seconds,
+      isFromLog: true,
       ...(isNew && { status: 'changing' }),
     })
   }

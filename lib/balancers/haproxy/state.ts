@@ -12,6 +12,8 @@ export interface ServerState
   readonly address?: string | undefined
   /** Its counters show that it has been up. */
   readonly wasUp?: boolean
+  /** The log only has the reason of the last change. */
+  readonly isFromLog?: true
 }
 
 interface PoolState {

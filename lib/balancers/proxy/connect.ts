@@ -43,9 +43,35 @@ export async function connectToUnknown(
       await asked.getOrInsertComputed(server.address, () => tryServer(server, probes, deadline)),
     )
   }
-  return Promise.all(
+  const completed: ConfiguredPool[] = await Promise.all(
     pools.map(async pool => ({ ...pool, servers: await Promise.all(pool.servers.map(complete)) })),
   )
+  const refused = new Set<string>()
+  for (const [address, tried] of asked) if (isRefusal(await tried)) refused.add(address)
+  return shareRefusals(completed, refused)
+}
+
+function isRefusal(tried: Tried): boolean {
+  return tried !== 'answers' && tried?.kind === 'refused'
+}
+
+/**
+ * A health check at another port still passes after the program for the clients has died.
+ * @param refused the addresses that have refused a connection for any pool
+ */
+function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<string>): ConfiguredPool[] {
+  const isOverlooked = ({ address, alive, link }: ListedServer): boolean =>
+    refused.has(address) && alive === 'yes' && link.isCheckedElsewhere === true
+  const overlooked = new Set(
+    pools.flatMap(({ servers }) => servers.filter(isOverlooked).map(({ address }) => address)),
+  )
+  const defect: Defect = { kind: 'unchecked port' }
+  const correct = (server: ListedServer): ListedServer => {
+    if (isOverlooked(server))
+      return addResult({ ...server, isUnchecked: !server.link.triesOthers || undefined }, defect)
+    return overlooked.has(server.address) && server.alive === 'no' ? { ...server, defect } : server
+  }
+  return pools.map(pool => ({ ...pool, servers: pool.servers.map(correct) }))
 }
 
 function addResult(server: ListedServer, tried: Tried): ListedServer {

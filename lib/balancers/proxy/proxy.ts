@@ -97,6 +97,10 @@ export interface ListedServer extends Server {
   readonly link: {
     /** The seconds between two health checks. Absent without any. */
     readonly checkSeconds?: number | undefined
+    /** Its health check asks another port than its clients use, such as that of Patroni. */
+    readonly isCheckedElsewhere?: true | undefined
+    /** The proxy tries another server if this one refuses a client. */
+    readonly triesOthers?: true | undefined
     /** A connection of the check would differ from that of the proxy, for example in its source. */
     readonly isUntestable?: true | undefined
     /** Its health check waits for the role of Redis, so a follower looks like a server that hangs. */

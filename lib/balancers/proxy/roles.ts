@@ -1,4 +1,5 @@
 import type { Pool, Server } from '../tree.ts'
+import type { ConfiguredPool, ListedServer } from './proxy.ts'
 
 /**
  * A failed health check for one role does not prove the other role. The leader fails the check for followers, and a broken
@@ -20,6 +21,28 @@ export function joinRoles(pools: readonly Pool[]): Pool[] {
   return pools.map(pool => ({
     ...pool,
     servers: pool.servers.map(each => (hasOtherRole(each) ? { ...each, role: findRole(each) } : each)),
+  }))
+}
+
+/** Each Redis is a master or a replica, so it must pass one of both health checks. Patroni may exclude a member on purpose. */
+export function failRoleless(pools: readonly ConfiguredPool[]): ConfiguredPool[] {
+  const fails = (server: ListedServer, needs: Pool['needs']): boolean =>
+    server.link.isRedis === true && hasOtherRole(server) && server.alive === 'yes' && server.role !== needs
+  const listAddresses = (needs: Pool['needs'], isFailing: boolean): Set<string> =>
+    new Set(
+      pools
+        .flatMap(pool => (pool.needs === needs ? pool.servers : []))
+        .flatMap(each => (fails(each, needs) === isFailing ? each.address : [])),
+    )
+  const listRejected = (needs: Pool['needs']): Set<string> =>
+    listAddresses(needs, true).difference(listAddresses(needs, false))
+  const roleless: Set<string> = listRejected('leader').intersection(listRejected('follower'))
+  const down = { alive: 'no', whyUnused: 'failed', role: 'unknown', defect: { kind: 'no role' } } as const
+  return pools.map(pool => ({
+    ...pool,
+    servers: pool.servers.map(each =>
+      roleless.has(each.address) && hasOtherRole(each) ? { ...each, ...down } : each,
+    ),
   }))
 }
 

@@ -12,7 +12,7 @@ import type { FoundService } from './entry.ts'
 const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
   postgresql: [5432, 5433, 6432, 5000, 5001],
   mysql: [3306],
-  redis: [6379, 26379],
+  redis: [6379, 6380, 26379],
   smtp: [25, 587],
 }
 

@@ -126,7 +126,10 @@ export function aboutCourses(group: Group, servers: readonly string[], subject?:
 }
 
 const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; readonly because: string }>([
-  ['leader', { reason: 'back end role', because: 'the database must first give its role to another one' }],
+  [
+    'leader',
+    { reason: 'back end role', because: 'the database must choose a new leader, and no check can test that' },
+  ],
   [
     'unproven',
     { reason: 'back end unproven', because: 'no check shows that another one is in use and answers' },

@@ -69,7 +69,8 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
       ...judgeOrder(progress),
       ...judgeLeading(progress),
       ...concerns.filter(each => !isJudgedAgain(each, progress)),
-      ...judgeWeights(progress, services),
+      // Its advice to drain first would cause an outage.
+      ...(progress.leading.some(({ isCertain }) => isCertain) ? [] : judgeWeights(progress, services)),
       ...(isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
       ...(concerns.some(({ values }) => values?.cause === 'persistence') ? [] : advisePersistence(progress)),
@@ -104,6 +105,8 @@ function isOfFlows({ rule, values }: Problem): boolean {
 }
 
 function describeLoss(courses: readonly ServiceCourse[], subject: Subject, cluster: Cluster): string {
+  if (courses.some(({ cause }) => cause === 'leader'))
+    return 'the database chooses a new leader. Until then, writes fail'
   const { simulated = [], named = [] } = Object.groupBy(courses, ({ pool }) =>
     pool === undefined ? 'simulated' : 'named',
   )

@@ -53,6 +53,7 @@ function summarize(prediction: Prediction): string[] {
 
 /** @param gap the seconds in which no client of a VIP gets an answer */
 function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
+  if (services.some(awaitsLeader)) return 'until then'
   const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
   const parts = [
     gap > 0 && formatSeconds(gap),
@@ -62,7 +63,13 @@ function describeSilence(gap: number, services: readonly ServiceCourse[]): strin
   return parts.filter(Boolean).join(', ')
 }
 
+/** Only the database knows how long that takes. */
+function awaitsLeader({ cause }: ServiceCourse): boolean {
+  return cause === 'leader'
+}
+
 function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {
+  if (services.some(awaitsLeader)) return 'a new leader'
   if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
   const least = left.reduce((one, other) => Math.min(one, other))
   return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, nameServers(services))}`

@@ -9,7 +9,7 @@ import {
   summarizeServer,
   type Tree,
 } from '../../../../balancers/tree.ts'
-import { type Action, elsewhere, fix, orElse } from '../../../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import type { About, Finding } from '../../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
@@ -55,7 +55,7 @@ export function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Ci
     `${listNames(pool.servers)} ${findUse(pool, false, circumstances)} ${circumstances.findDowntime?.(pool)}`
   return groupAlike(empty, identify).flatMap(pools => {
     const [first] = pools
-    const about: About = describeAbout(pools, first.servers)
+    const about: About = describeAbout(pools, listSuspects(first))
     const names = new Set(pools.map(({ name }) => name))
     const isWhole: boolean = (about.services ?? []).every(key => targets.get(key)?.isSubsetOf(names) ?? true)
     const use: Use = findUse(first, isWhole, circumstances)
@@ -67,6 +67,18 @@ export function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Ci
       circumstances,
     )
   })
+}
+
+/** Beside a dead server, those with another role are not at fault. */
+function listSuspects({ servers }: Pool): readonly Server[] {
+  const hasDead: boolean = servers.some(each => each.alive === 'no' && !isPaused(each))
+  return hasDead ? servers.filter(({ whyUnused }) => whyUnused !== 'other role') : servers
+}
+
+function describeCause(server: Server, { needs }: Pool): string {
+  if (server.defect) return describeDefect(server.defect)
+  if (server.whyUnused !== 'other role') return summarizeServer(server)
+  return needs === 'leader' ? 'not the leader' : 'another role'
 }
 
 /** @param isWhole without counters, the only pool of a port is expected to have clients */
@@ -99,9 +111,7 @@ function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Findi
   const isOutage: boolean = isNeeded && use === 'used'
   const mayHurt: boolean = isOutage || (isNeeded && use === 'unknown')
   const downtime = findDowntime?.(pools[0])
-  const causes: string[] = servers.map(each =>
-    each.defect ? describeDefect(each.defect) : summarizeServer(each),
-  )
+  const causes: string[] = listSuspects(pools[0]).map(each => describeCause(each, pools[0]))
   const dead: Server | undefined = servers.find(each => each.alive === 'no' && !isPaused(each))
   const text = say`${nameLoss(loss)} no back end on ${thisHost}: ${describeServers(servers)}${doubts[use] ?? ''}`
   return report('no-back-end', text, {
@@ -158,6 +168,12 @@ function describeServers(servers: readonly Server[]): string {
   return reasons.slice(0, 2).join(', and ') || 'its pool is empty'
 }
 
+const checkQuestion: Action = elsewhere(
+  look(
+    'Without a leader, read the log of Patroni, Sentinel or the like. With one, test the health check by hand',
+  ),
+)
+
 function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Action[] {
   const [{ name, servers }] = pools
   const hasFollower: boolean = servers.some(({ whyUnused }) => whyUnused === 'other role')
@@ -176,5 +192,6 @@ function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Act
   const declare: Action = fix(
     `If nobody uses it, write into the site file: unused-pools: [${JSON.stringify(name)}]`,
   )
-  return isUnproven(use) ? [first, orElse(elsewhere(declare))] : [first]
+  if (isUnproven(use)) return [first, orElse(elsewhere(declare))]
+  return first === askDatabase ? [first, checkQuestion] : [first]
 }

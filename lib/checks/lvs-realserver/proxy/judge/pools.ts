@@ -53,6 +53,8 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
   const down = pools.flatMap(pool =>
     pool.servers.flatMap(server => (server.alive === 'no' && !isPaused(server) ? { pool, server } : [])),
   )
+  // Each pool may have its own reason for the same server.
+  const byName = Map.groupBy(down, ({ server }) => server.name)
   return groupAlike(down, ({ server }) => JSON.stringify(server.defect)).map(same => {
     const own: Pool[] = [...new Set(same.map(({ pool }) => pool))]
     const servers: Server[] = same.map(({ server }) => server)
@@ -66,9 +68,13 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
     const address: string =
       names.length > 1 || first.name === first.address ? '' : ` (${describeAddresses(servers)})`
     const subject: string = `${kind} ${joinWords(names, 3)}${address} ${plural(names.length, 'is', 'are')}`
+    const lacksCheck: boolean = getsClients && first.defect?.kind !== 'unchecked port'
+    const still: string = lacksCheck
+      ? `Without a health check, ${plural(names.length, 'it still gets', 'they still get')}`
+      : plural(names.length, 'It still gets', 'They still get')
     const rest: string = getsClients
-      ? `. Without a health check, ${plural(names.length, 'it still gets', 'they still get')} clients`
-      : describeRest(own)
+      ? `. ${still} clients`
+      : describeRest(new Set(names.flatMap(name => byName.get(name) ?? []).map(({ pool }) => pool)))
     const sharesHost: boolean = names.length > 1 && servers.every(({ host }) => host === first.host)
     const seeSteps = look(
       'If that is planned, see the steps',
@@ -89,7 +95,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
         },
         actions: [
           adviseOnDefect(first, servers, pools),
-          getsClients && balancer.addHealthCheck
+          lacksCheck && balancer.addHealthCheck
             ? fix(`${balancer.addHealthCheck(joinWords(names, 3))} on all directors`)
             : orElse(elsewhere(seeSteps)),
         ],
@@ -99,9 +105,9 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
 }
 
 /** `. app1 serves all clients` */
-function describeRest(pools: readonly Pool[]): string {
+function describeRest(pools: ReadonlySet<Pool>): string {
   const [[left = []] = [], ...others] = groupAlike(
-    pools.map(each => listServing(each)),
+    [...pools].map(each => listServing(each)),
     each => listNames(each).join(),
   )
   if (others.length > 0 || left.length === 0 || !left.every(isUsable)) return ''

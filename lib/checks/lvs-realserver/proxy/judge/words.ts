@@ -76,6 +76,10 @@ export function adviseOnDefect(
       'The director itself forbids the connection. Check SELinux or AppArmor, its packet filter, and its routing policy',
       'ip rule',
     )
+  if (defect?.kind === 'no role')
+    return place(
+      look(`Check the replication of ${service}, and that it accepts the password of the health checks`),
+    )
   if (failure === 'program') return place(look(`Read the log of ${service}`))
   const passes = (each: Server): boolean =>
     isUsable(each) && !each.isUnchecked && locate(each.address).host === host

@@ -53,7 +53,7 @@ function* draftLeader({ host, leading }: Progress): Generator<Draft> {
   const isCertain: boolean = leading.some(each => each.isCertain)
   const change: string = 'another server the leader of the database, and wait until its pool uses that one'
   yield isCertain
-    ? [false, fix(`Make ${change}`)]
+    ? [false, fix(`Make ${change}`), 'writes fail during the change']
     : [undefined, fix(`If ${host.name} is the leader, make ${change}`)]
 }
 
@@ -82,6 +82,17 @@ function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] 
   })
 }
 
+/** HAProxy does not show the drain of a server that has another role. Another pool of the same director may show it. */
+function listUndrained(uses: readonly Use[]): Use[] {
+  const draining = new Set(uses.flatMap(each => (each.membership?.own.some(isPaused) ? each.director : [])))
+  return uses.filter(
+    ({ director, membership }) =>
+      !membership?.own.every(
+        each => isPaused(each) || (each.whyUnused === 'other role' && draining.has(director)),
+      ),
+  )
+}
+
 function* draftDrain(
   progress: Progress,
   isSeen: boolean,
@@ -92,7 +103,7 @@ function* draftDrain(
   yield* drain(standby, host.name)
   yield* drain(active, host.name)
   const ofProxies: Use[] = uses.filter(({ membership }) => membership)
-  const undrained: Use[] = ofProxies.filter(({ membership }) => !membership?.own.every(isPaused))
+  const undrained: Use[] = listUndrained(ofProxies)
   for (const action of switchAll(undrained.length > 0 ? undrained : ofProxies, 'drain', host.name))
     yield [undrained.length === 0, action]
   const left = describeLeft(progress)

@@ -1,0 +1,73 @@
+/** What HAProxy shows about pools with a leader. Its statistics and the answers of the servers are given. */
+import { expect, test } from 'vitest'
+import { haproxy } from '../../lib/balancers/haproxy/balancer.ts'
+import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
+import { reader } from '../../lib/balancers/haproxy/reader.ts'
+import type { RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
+import { failure, success } from '../../lib/probe/outcome.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { within } from '../support/deadline.ts'
+import { probesThatAnswer } from '../support/probes.ts'
+import { follower, makePool } from './trees.ts'
+
+const proxy = { name: 'HAProxy', words: [], loaded: 0, worker: 9 } as unknown as RunningProxy
+const patroni = ['option httpchk /primary', 'option httpchk /replica', 'check port 8008'] as const
+const redis = ['tcp-check expect string role:master', 'tcp-check expect string role:slave', 'check'] as const
+const [up, timeout, rejected] = ['UP,,', 'DOWN,Layer7 timeout,', 'DOWN,Layer7 wrong status,503']
+const rising: string = 'DOWN 1/3,Layer7 check passed,'
+
+/** Returns the state of the only server in the pools `write` and `read`. */
+async function observe(
+  [write, read, check]: typeof patroni | typeof redis,
+  given: Partial<Probes>,
+  isOpen: boolean,
+): Promise<string[]> {
+  const server: string = `server db 192.0.2.21:6432 ${check}`
+  const config = parseHaproxyConfig(
+    `global\n stats socket /run/a.sock\nlisten write\n ${write}\n ${server}\nlisten read\n ${read}\n ${server}`,
+  )
+  const tcp = async () => (isOpen ? success({} as never) : failure('refused', 'connection refused'))
+  const probes: Probes = { ...probesThatAnswer(failure('missing', '')), tcp, ...given }
+  const request = { proxy, config, pools: config.pools, isEdited: false }
+  const { pools } = await within(30, deadline => reader.observe(request, probes, deadline))
+  return pools.flatMap(({ servers }) => servers.map(each => each.defect?.kind ?? each.whyUnused ?? 'used'))
+}
+
+test.each([
+  ['a replica of Patroni', patroni, [rejected, up], true, ['other role', 'used']],
+  ['a replica whose PgBouncer is dead', patroni, [rejected, up], false, ['unchecked port', 'unchecked port']],
+  ['a member that Patroni excludes', patroni, [rejected, rejected], true, ['other role', 'other role']],
+  ['a Redis that rejects the password', redis, [timeout, timeout], true, ['no role', 'no role']],
+  ['a Redis that has just become the master', redis, [rising, timeout], true, ['other role', 'other role']],
+  ['a Redis that has just become a replica', redis, [timeout, rising], true, ['other role', 'other role']],
+])('%s', async (_, checks, [write, read], isOpen, expected) => {
+  const csv: string = `# pxname,svname,status,check_desc,check_code,\nwrite,db,${write},\nread,db,${read},\n`
+  expect(await observe(checks, { statistics: async () => success(csv) }, isOpen)).toEqual(expected)
+})
+
+test.each([
+  [true, 'other role'],
+  [false, 'refused'],
+])('a replica was dead according to the log, and its port is open: %s', async (isOpen, expected) => {
+  const line: string =
+    'lb1 haproxy[9]: Server write/db is DOWN, reason: Layer4 connection problem, info: "Connection refused"'
+  const readFileEnd = async () => success({ bytes: Buffer.from(line) } as never)
+  expect((await observe(redis, { readFileEnd }, isOpen))[0]).toBe(expected)
+})
+
+test.each([
+  ['a replica', follower, true],
+  ['a server without a health check', { ...follower, isUnchecked: true as const }, false],
+  ['a web server', {}, false],
+])('%s must pass its health check after maintenance', (_, own, isHeldBack) => {
+  const pool = makePool('db', [], [own])
+  const servers = pool.servers.map(server => ({ pool, server }))
+  const action = haproxy.switchServers({
+    to: 'ready',
+    directors: 'lb1',
+    subject: 'db1',
+    servers,
+    socket: '/a',
+  })
+  expect(action?.command?.includes('state ready; set server db/db1 health down')).toBe(isHeldBack)
+})
