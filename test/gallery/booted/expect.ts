@@ -12,6 +12,9 @@ const longestGaps = { safe: 30, degraded: 120 } as const
 
 /** Returns all differences. */
 export async function listBootedProblems(shape: BootedShape, name: string, scene: Scene): Promise<string[]> {
+  const recorded: string = JSON.stringify(scene)
+  const leaked: string | undefined = shape.secrets?.find(each => recorded.includes(each))
+  if (leaked !== undefined) return [`the recording contains the password ${leaked}`]
   const story: Story = diagnose(openLook(scene.after))
   const fault: Fault | undefined = shape.faults[name]
   if (fault !== undefined) return [...compareFault(fault, scene, story)]
@@ -47,11 +50,18 @@ function* compareFault({ clients, named }: Fault, { failing }: Scene, story: Sto
     yield `expected ${named.rule} first, but status reports ${first?.cause.rule}: ${story.sentence}`
 }
 
-function* compareVerdict(shape: BootedShape, scene: Scene, { verdict }: Predicted): Generator<string> {
+function* compareVerdict(shape: BootedShape, scene: Scene, predicted: Predicted): Generator<string> {
   const { failing } = scene
+  // what-if asks for one test of the choice of a new leader, and this scene is that test.
+  const verdict: Predicted['verdict'] = awaitsLeader(predicted) ? 'degraded' : predicted.verdict
   if (verdict === 'cannot tell' || (verdict === 'not safe') !== failing.length > 0)
     yield `the verdict is "${verdict}", but ${describeFailing(failing)}`
   else if (verdict !== 'not safe') yield* compareLosses(shape, scene, longestGaps[verdict], 0)
+}
+
+function awaitsLeader({ verdict, concerns }: Predicted): boolean {
+  const doubts = concerns.filter(({ state }) => state !== 'OK')
+  return verdict === 'cannot tell' && doubts.every(({ values }) => values?.cause === 'leader')
 }
 
 function* compareHolders({ holders }: Scene, predicted: Predicted): Generator<string> {

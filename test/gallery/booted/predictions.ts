@@ -13,7 +13,11 @@ export interface Predicted {
   readonly condition: string
   readonly verdict: 'safe' | 'degraded' | 'not safe' | 'cannot tell'
   readonly outcome?: string
-  readonly concerns: readonly { readonly text: string }[]
+  readonly concerns: readonly {
+    readonly text: string
+    readonly state: string
+    readonly values?: { readonly cause?: string }
+  }[]
   readonly vips: readonly {
     readonly vips: readonly string[]
     readonly before: readonly string[]

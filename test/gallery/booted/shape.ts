@@ -75,6 +75,8 @@ export interface BootedShape {
   readonly clients: Readonly<Record<string, Client>>
   /** The only edit after the setup. It counts only if the output of `setup` or its site file asks for it. */
   readonly credentials?: { readonly askedBy: RegExp; readonly work: Work }
+  /** Passwords in its files. No output and no look may contain them. */
+  readonly secrets?: readonly string[]
   /** Each becomes a scene with this name. */
   readonly tasks: Readonly<Record<string, Task>>
   /** The unit behind each tracker or program of `what-if`, if it has another name. */

@@ -1,0 +1,100 @@
+import { type BootedShape, type Member, onEach, type Work } from '../../booted/shape.ts'
+
+const directors: readonly string[] = ['lb1', 'lb2']
+const databases: readonly string[] = ['redis1', 'redis2', 'redis3']
+const password: string = 'correct-horse'
+const cli: string = `REDISCLI_AUTH=${password} redis-cli -e`
+const haproxyFile: string = '/etc/haproxy/haproxy.cfg'
+
+const director = (address: string): Member => ({
+  address,
+  folders: ['directors'],
+  units: ['haproxy', 'keepalived'],
+})
+
+const database = (address: string): Member => ({
+  address,
+  folders: ['databases'],
+  units: ['redis-server', 'redis-sentinel'],
+})
+
+const replica = (address: string): Member => ({
+  ...database(address),
+  prepare: "echo 'replicaof 192.0.2.21 6379' >>/etc/redis/redis.conf",
+})
+
+const onOneReplica = (command: string): Work => ({
+  monitor: `for host in ${databases.join(' ')}; do
+    ! ${cli} -h $host role | grep -qx slave || exec env ${cli} -h $host ${command}
+  done`,
+})
+
+const switchOver: Work = {
+  redis1: 'until redis-cli -e -p 26379 sentinel failover shop; do sleep 1; done; sleep 3',
+}
+
+const count = (pool: string, states: string): string =>
+  `$(echo 'show stat' | socat - /run/haproxy/admin.sock | cut -d, -f1,2,18 | grep -cE '^${pool},redis.,(${states})$')`
+
+const sentinelIsReady: string = `redis-cli -p 26379 info sentinel | grep -q 'status=ok.*slaves=2,sentinels=3'
+  [ $(redis-cli -p 26379 sentinel replicas shop | grep -cx -e slave -e ok) = 6 ]`
+
+export const shape: BootedShape = {
+  title: "Redis with Sentinel and a password, and HAProxy's ports for the master and the replicas",
+  hosts: {
+    lb1: director('192.0.2.2'),
+    lb2: director('192.0.2.3'),
+    redis1: database('192.0.2.21'),
+    redis2: replica('192.0.2.22'),
+    redis3: replica('192.0.2.23'),
+  },
+  ready: [
+    onEach(databases, sentinelIsReady),
+    onEach(directors, `[ ${count('master', 'UP')}+${count('replicas', 'UP|MAINT')} = 1+2 ]`),
+  ],
+  clients: {
+    writer: { request: `${cli} -h 192.0.2.10 incr orders` },
+    reader: { request: `${cli} -h 192.0.2.10 -p 6380 get orders` },
+  },
+  credentials: {
+    askedBy: /auth-file/,
+    work: {
+      monitor: `cd /etc/lvs-checks
+        echo default:${password} | install -m 640 -g nagios /dev/stdin redis.login
+        sed -i -e '/:6379"/s/redis }/redis, options: { auth-file: redis.login } }/' \\
+          -e '/:6380"/s/redis }/redis, options: { auth-file: redis.login, read-only: yes } }/' shop.yaml`,
+    },
+  },
+  secrets: [password],
+  trackers: { chk_haproxy: 'haproxy' },
+  byHand: [{ step: /^Make another server the leader/, work: () => switchOver, interrupts: true }],
+  tasks: {
+    reload: {
+      title: 'HAProxy and keepalived are reloaded',
+      work: onEach(directors, 'systemctl reload haproxy keepalived'),
+    },
+    switchover: { title: 'Sentinel makes a replica the master', work: switchOver },
+  },
+  faults: {
+    'password-unquoted': {
+      title: 'haproxy.cfg has lost the backslash before the password, and haproxy -c quotes it',
+      cause: { lb2: `cp ${haproxyFile} /root; sed -i 's/AUTH. /AUTH /' ${haproxyFile}` },
+      repair: { lb2: `cp /root/haproxy.cfg ${haproxyFile}` },
+      clients: 'are served',
+      named: { rule: 'proxy-would-not-start', on: 'lb2' },
+    },
+    'password-changed': {
+      title: 'One replica has a new password, which the health checks do not know',
+      cause: onOneReplica(`config set requirepass new-${password}`),
+      repair: onEach(databases, `redis-cli -a new-${password} config set requirepass ${password} || true`),
+      clients: 'are served',
+      named: { rule: 'back-end-down' },
+    },
+    'two-masters': {
+      title: 'Sentinel has stopped, and somebody promotes a replica by hand',
+      cause: [onEach(databases, 'systemctl stop redis-sentinel'), onOneReplica('replicaof no one')],
+      clients: 'fail',
+      named: { rule: 'several-leaders' },
+    },
+  },
+}
