@@ -126,10 +126,7 @@ export function aboutCourses(group: Group, servers: readonly string[], subject?:
 }
 
 const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; readonly because: string }>([
-  [
-    'leader',
-    { reason: 'back end role', because: 'the database must choose a new leader, and no check can test that' },
-  ],
+  ['leader', { reason: 'back end role', because: 'the database must first choose a new leader' }],
   [
     'unproven',
     { reason: 'back end unproven', because: 'no check shows that another one is in use and answers' },
