@@ -46,6 +46,19 @@ test.each([
 })
 
 test.each([
+  [503, '{"state": "stopped", "patroni": {}}', 'no database'],
+  [200, '{"state": "running", "patroni": {}}', 'other role'],
+  [503, 'not the primary', 'other role'],
+])('a member fails both health checks, and /health gives %d %s', async (status, body, expected) => {
+  const csv: string = `# pxname,svname,status,check_desc,check_code,\nwrite,db,${rejected},\nread,db,${rejected},\n`
+  const http = async () => success({ status, body: Buffer.from(body) } as never)
+  expect(await observe(patroni, { statistics: async () => success(csv), http }, true)).toEqual([
+    expected,
+    expected,
+  ])
+})
+
+test.each([
   [true, 'other role'],
   [false, 'refused'],
 ])('a replica was dead according to the log, and its port is open: %s', async (isOpen, expected) => {

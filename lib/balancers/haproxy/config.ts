@@ -2,6 +2,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { asksForActiveVault, findAskedRole } from '../../parsers/role.ts'
+import { patroniPort } from '../proxy/patroni.ts'
 import {
   type ConfiguredPool,
   type Entrance,
@@ -157,7 +158,8 @@ function findNeed(lines: readonly Line[]): Pool['needs'] {
   )
   const named = [...paths, ...sent, ...commands].map(findAskedRole).findLast(Boolean)
   // Patroni answers on port 8008. At its root, only the primary has the status 200.
-  const isPatroni: boolean = request !== undefined && lines.some(line => findValue(line, 'port') === '8008')
+  const isPatroni: boolean =
+    request !== undefined && lines.some(line => findValue(line, 'port') === `${patroniPort}`)
   if (named !== undefined || !isPatroni) return named ?? 'any'
   if (paths.every(path => path === '/')) return 'leader'
   return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
@@ -190,6 +192,9 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,
       isVault: pool.isVault || undefined,
+      isPatroni:
+        (pool.needs !== 'any' && checkPort === `${patroniPort}` && !has('check-ssl') && !has('addr')) ||
+        undefined,
       usesTls: has('ssl'),
       proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
     },

@@ -13,6 +13,7 @@ import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { locateDefect } from '../defect.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
+import { askPatroni } from '../proxy/patroni.ts'
 import type {
   ConfiguredPool,
   ListedServer,
@@ -42,7 +43,11 @@ export async function observeHaproxy(
   deadline: Deadline,
 ): Promise<Watched> {
   const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> =>
-    failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
+    askPatroni(
+      failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline)),
+      probes,
+      deadline,
+    )
   const { state: first, refusal } = await readStatistics(request.config, probes, deadline)
   if (first === undefined) {
     if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)

@@ -107,6 +107,8 @@ export interface ListedServer extends Server {
     readonly isRedis?: true | undefined
     /** Its health check asks for the active Vault, so the status tells a standby from a fault. */
     readonly isVault?: true | undefined
+    /** Its health check asks Patroni for its role, without TLS. */
+    readonly isPatroni?: true | undefined
     /** It speaks HTTP without TLS, so it expects no goodbye. */
     readonly isHttp?: true | undefined
     readonly usesTls?: true | undefined

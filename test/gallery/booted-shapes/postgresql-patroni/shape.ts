@@ -37,6 +37,8 @@ const switchOver: Work = {
     sleep 5`,
 }
 
+const stopPostgresql: string = 'pkill -INT -o -x postgres'
+
 const count = (pool: string, states: string): string =>
   `$(echo 'show stat' | socat - /run/haproxy/admin.sock | cut -d, -f1,2,18 | grep -cE '^${pool},pg.,(${states})$')`
 
@@ -78,6 +80,20 @@ export const shape: BootedShape = {
       repair: onEach(databases, 'systemctl start pgbouncer'),
       clients: 'fail',
       named: { rule: 'no-back-end' },
+    },
+    'replica-without-postgresql': {
+      title: 'PostgreSQL has stopped on a replica while Patroni is paused, but PgBouncer still listens',
+      cause: [
+        { pg1: `curl -fsS -X PATCH localhost:8008/config -d '{"pause": true}'` },
+        onEach(databases, 'until curl -fs localhost:8008/patroni | grep -q pause; do sleep 1; done'),
+        {
+          pg2: `if curl -fso /dev/null localhost:8008/replica; then ${stopPostgresql}; fi`,
+          pg3: `if curl -fso /dev/null pg2:8008/primary; then ${stopPostgresql}; fi`,
+        },
+      ],
+      repair: { pg1: `curl -fsS -X PATCH localhost:8008/config -d '{"pause": null}'` },
+      clients: 'are served',
+      named: { rule: 'back-end-down' },
     },
     'etcd-stopped': {
       title: 'etcd has stopped on all hosts, so Patroni demotes the primary',
