@@ -66,8 +66,20 @@ async function furnish(root: BareHost, isBuilt: boolean): Promise<void> {
   const project = join(root.folder, 'project')
   mkdirSync(project)
   const names = readdirSync('.').filter(
-    name => !['.git', '.lab', ...(isBuilt ? [] : ['dist'])].includes(name),
+    name => !['.git', '.lab', 'node_modules', ...(isBuilt ? [] : ['dist'])].includes(name),
+  )
+  // Another step of the gate may change the caches of Vitest meanwhile.
+  const modules = readdirSync('node_modules').flatMap(name =>
+    name.startsWith('.vite') ? [] : `node_modules/${name}`,
   )
   // Without capabilities, root cannot write to the folders of another user.
-  execFileSync('cp', ['-a', '--no-preserve=ownership', '--reflink=auto', ...names, project])
+  execFileSync('cp', [
+    '-a',
+    '--parents',
+    '--no-preserve=ownership',
+    '--reflink=auto',
+    ...names,
+    ...modules,
+    project,
+  ])
 }
