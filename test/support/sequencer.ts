@@ -15,7 +15,6 @@ const longest: readonly string[] = [
     'oracle/predictions/clients/verdicts',
     'scenes/vmac',
     'scenes/started-twice',
-    'scenes/journal',
     'scenes/own-network',
     'scenes/failed-script',
     'scenes/what-if',
@@ -27,10 +26,8 @@ const longest: readonly string[] = [
     'lab/pairs/pairs',
     'commands/serve/nagios',
     'hostile/limits',
-    'cluster/local-services',
     // Otherwise these files would come last, and the processors would be idle at the end.
     'oracle/oracle',
-    'cluster/agreement',
     'checks/keepalived-config/secrets',
     'releases/upgrade',
     'releases/corpus',

@@ -1,4 +1,4 @@
-/** The cases that journal.system.test.ts cannot play: its hosts have neither a syslog daemon nor a new systemd. */
+/** The cases that journal.slow.test.ts cannot play: its hosts have neither a syslog daemon nor a new systemd. */
 import { expect, test } from 'vitest'
 import type { Gap } from '../../../lib/core/gap.ts'
 import type { Keepalived } from '../../../lib/probe/host/keepalived-process.ts'
