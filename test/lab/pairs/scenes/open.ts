@@ -206,7 +206,8 @@ export const scenes: readonly Scene[] = [
     async play(pair) {
       await pair.killProxy('d1')
       await pair.untilLogged('d1', /effective priority from 150 to 90/)
-      await sleep(2000)
+      // After 9 s, script-failed becomes no-takeover. Root and the restricted agent must both ask later.
+      await sleep(9000)
       await pair.untilHeldBy(['d1'])
       await pair.untilAnswer(pair.vip, 80, /refused/)
     },
