@@ -89,10 +89,12 @@ async function lookAgain(place: SharedFile, options: ClusterOptions, context: Co
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
   const outputs = new Map<string, string | undefined>()
-  const { look, compared = 0 } = await (await import('./look/whole-cluster.ts')).surveyWhole(
+  const { look: present, compared = 0 } = await (await import('./look/whole-cluster.ts')).surveyWhole(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
+  const { rememberSettings } = await import('./remember-settings.ts')
+  const look: Look = options.standby ? present : await rememberSettings(present, options, probes)
   const own: Look = addDowntimes(look, options)
   if (moment === undefined) return own
   const text: string = (await import('./wire/saved-look.ts')).writeSavedLook({ look })

@@ -7,3 +7,11 @@ export function checksum(text: string): number {
   }
   return ~sum >>> 0
 }
+
+/**
+ * One of 251 values. Every 251st of all passwords has the same, so it cannot confirm a guess. It changes if one ASCII
+ * character is wrong, or if two neighbours are swapped. It has no salt: each salt would reveal another eight bits.
+ */
+export function makeChecksum(secret: string): string {
+  return String(Buffer.from(secret).reduce((sum, byte) => (sum * 6 + byte) % 251, 1))
+}

@@ -25,6 +25,17 @@ export const limits = {
   websites: 2_000,
   /** Of one frontend of HAProxy. A rule may have one for each backend and each alternative of its condition. */
   choices: 20_000,
+  /** The settings from one source, and their bytes. */
+  settings: 50_000,
+  unpackedSettings: 4 * MB,
+  /** Those that one look unpacks. */
+  settingsOfLook: 250_000,
+  /** Each has more than a hundred sysctls. */
+  linksWithSysctls: 16,
+  /** The journal of the changes of one host. */
+  journalDays: 30,
+  changesOfDirector: 3_000,
+  changesOfServer: 300,
 } as const
 
 /** The most bytes that a check reads of the output of a program. */

@@ -1,5 +1,6 @@
 import type { Part } from './part.ts'
 import type { SourceId } from './permissions.ts'
+import type { SettingKind } from './setting.ts'
 import type { Level } from './state.ts'
 
 /** What a problem means for the clients of the services that it is about. */
@@ -54,6 +55,8 @@ export interface Rule extends Links {
   /** From declareValues(). A rule needs that if other code reads its values. */
   readonly values?: object
   readonly traits?: readonly Trait[]
+  /** It finds fault with such settings of its host. Their changes then come first in an alarm. */
+  readonly blames?: readonly SettingKind[]
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** These replace the links of the rule. */

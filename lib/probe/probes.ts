@@ -8,6 +8,7 @@ import type { Space } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
 import type { Store, StoreReader } from './files/store.ts'
+import type { FirewallReading } from './host/firewall-reading.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
 import type { PingReply, PingRequest } from './net/ping.ts'
@@ -60,6 +61,8 @@ export interface Probes {
     owner?: Owner,
     kept?: KeptConfigs,
   ): Promise<Outcome<ConfigFiles>>
+  /** All sysctls of the network, with those of these interfaces. */
+  readSysctls?(links: readonly string[]): Promise<ReadonlyMap<string, string>>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or folder. */
@@ -104,4 +107,6 @@ export interface Probes {
   isKnownStale?(address: string): Promise<boolean>
   /** The runtime adds this for each check. Readers call it through gaps.ts. */
   noteGap?(gap: Gap): void
+  /** An agent adds this for its settings, because the facts of a check only have some of the rules. */
+  noteFirewall?(reading: Outcome<FirewallReading>): void
 }

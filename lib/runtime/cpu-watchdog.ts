@@ -61,7 +61,7 @@ export function watchComputing(
       }),
     )
   }
-  const { environment, store, door, noteGap: _, ...others } = probes
+  const { environment, store, door, noteFirewall, noteGap: _, ...others } = probes
   const watched = Object.entries<(...asked: never[]) => Promise<unknown>>(others).map(([name, ask]) => [
     name,
     async (...asked: never[]) => {
@@ -77,7 +77,7 @@ export function watchComputing(
       return answer
     },
   ])
-  return { probes: { environment, store, door, ...Object.fromEntries(watched) }, resume }
+  return { probes: { environment, store, door, noteFirewall, ...Object.fromEntries(watched) }, resume }
 }
 
 /** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */

@@ -106,6 +106,7 @@ export const unreachedByWarmCalls: readonly string[] = [
   'lib/checks/lvs-director/roles/',
   'lib/checks/lvs-realserver/proxy/',
   'lib/checks/vip-conflict/requests/',
+  'lib/cluster/agent/settings/',
   'lib/cluster/agent/standing.ts',
   'lib/commands/door/',
   'lib/parsers/arp/',

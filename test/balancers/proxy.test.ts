@@ -256,7 +256,7 @@ test('nginx.conf shows the pools behind each port', () => {
     ...['/run/php.sock yes', 'pay.example.com:443 yes', '192.0.2.31:5432 yes', '192.0.2.32:53 yes'],
   ])
   expect([needs, errorLogs?.[0]]).toEqual([['/etc/ssl/shop.pem'], '/var/log/nginx/shop.log'])
-  expect(['http {', 'a; }', 'a {'.repeat(100) + '}'.repeat(100)].map(parseNginxFile)).toEqual([
+  expect(['http {', 'a; }', 'a {'.repeat(100) + '}'.repeat(100)].map(each => parseNginxFile(each))).toEqual([
     undefined,
     undefined,
     undefined,

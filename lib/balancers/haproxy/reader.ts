@@ -1,6 +1,7 @@
 import type { ProxyReader } from '../proxy/proxy.ts'
 import { parseHaproxyConfig } from './config.ts'
 import { observeHaproxy, readPortsTraffic } from './observe.ts'
+import { listHaproxySettings } from './settings.ts'
 import { listNameFiles } from './websites.ts'
 
 const mostLists: number = 100
@@ -10,17 +11,21 @@ export const reader: ProxyReader = {
     words.includes('-c') ? undefined : { words, paths: words.filter((_, at) => words[at - 1] === '-f') },
   findWorker: async ([newest]) => newest,
   async readConfig(paths, files) {
-    const texts: string[] = []
+    const texts = new Map<string, string>()
     for (const path of paths)
       for (const file of (path.endsWith('.cfg') ? undefined : await files.list(path, '*.cfg')) ?? [path])
-        texts.push(await files.read(file))
-    const text: string = texts.join('\n')
+        texts.set(file, await files.read(file))
+    const text: string = [...texts.values()].join('\n')
     const lists = new Map<string, string>()
     for (const path of listNameFiles(text).slice(0, mostLists)) {
       const list: string | undefined = await files.readList(path)
       if (list !== undefined) lists.set(path, list)
     }
-    return parseHaproxyConfig(text, lists)
+    return {
+      ...parseHaproxyConfig(text, lists),
+      listSettings: () => listHaproxySettings(texts, lists),
+      followsDns: /^[ \t]*(?:default-)?server[^#\n]*[ \t]resolvers[ \t]/m.test(text),
+    }
   },
   spellTest: paths => ({ usual: ['-c', ...paths.flatMap(each => ['-f', each])], own: [] }),
   observe: observeHaproxy,

@@ -9,7 +9,7 @@ export interface Section {
   readonly lines: Line[]
 }
 
-const sectionKinds =
+export const sectionKinds =
   /^(?:global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|program|cache|ring|http-errors|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/
 
 export function readSections(text: string): Section[] {
@@ -40,7 +40,7 @@ export function readSections(text: string): Section[] {
   return sections
 }
 
-function splitLine(row: string): Line {
+export function splitLine(row: string): Line {
   const words: string[] = row.slice(0, 4_000).match(/#.*|(?:\\.|"[^"]*"|'[^']*'|[^\s#"'\\])+/g) ?? []
   return words.flatMap(word => (word.startsWith('#') ? [] : word.replace(/\\(.)|["']/g, '$1')))
 }

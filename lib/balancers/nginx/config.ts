@@ -10,18 +10,21 @@ import { listPasses, type Module, readServerBlock, type Way } from './server-blo
 const deepest: number = 30
 
 /** The directives of one file. undefined if its braces do not match. */
-export function parseNginxFile(text: string): Directive[] | undefined {
+export function parseNginxFile(text: string, file?: string): Directive[] | undefined {
   const top: Directive[] = []
   const open: Directive[][] = [top]
   let words: string[] = []
+  let line: number = 1
+  let counted: number = 0
   const tokens =
     /#.*|"(?:\\.|[^"\\]){0,5000}"|'(?:\\.|[^'\\]){0,5000}'|[;{}]|(?:\$\{\w{1,99}\}|\\.|[^\s;{\\]){1,5000}/g
-  for (const [token] of text.matchAll(tokens)) {
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if (words.length === 0) for (; counted < index; counted++) if (text[counted] === '\n') line++
     if (token === '}') open.pop()
-    else if (token === ';') open.at(-1)?.push({ words })
+    else if (token === ';') open.at(-1)?.push({ words, file, line })
     else if (token === '{') {
       const block: Directive[] = []
-      open.at(-1)?.push({ words, block })
+      open.at(-1)?.push({ words, block, file, line })
       open.push(block)
     } else {
       if (!token.startsWith('#')) words.push(token.replace(/^(["'])(.*)\1$/s, '$2'))

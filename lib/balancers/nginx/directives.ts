@@ -2,6 +2,9 @@ export interface Directive {
   readonly words: readonly string[]
   /** undefined unless it has a block. */
   readonly block?: Directive[]
+  /** Where it begins. */
+  readonly file?: string | undefined
+  readonly line?: number
 }
 
 export function select(directives: readonly Directive[], key: string): Directive[] {

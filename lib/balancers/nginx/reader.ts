@@ -5,10 +5,11 @@ import { failure } from '../../probe/outcome.ts'
 import type { ProxyFiles } from '../proxy/files.ts'
 import type { ProxyReader } from '../proxy/proxy.ts'
 import { parseNginxFile, readNginxConfig } from './config.ts'
-import type { Directive } from './directives.ts'
+import { type Directive, flatten } from './directives.ts'
 import { readPortsTraffic } from './logs/traffic.ts'
 import { parseComplaints } from './needs.ts'
 import { observeNginx, readErrors } from './observe.ts'
+import { listNginxSettings } from './settings.ts'
 
 export const reader: ProxyReader = {
   readCommand(line) {
@@ -23,8 +24,17 @@ export const reader: ProxyReader = {
       if ((await readCommandLine(each.pid, probes)).join('').trim() === 'nginx: worker process') return each
     return undefined
   },
-  readConfig: async ([main = ''], files) =>
-    readNginxConfig(await readDirectives(main, files), /^(\/.*)\/conf\/nginx\.conf$/.exec(main)?.[1]),
+  async readConfig([main = ''], files) {
+    const top: Directive[] = await readDirectives(main, files)
+    return {
+      ...readNginxConfig(top, /^(\/.*)\/conf\/nginx\.conf$/.exec(main)?.[1]),
+      listSettings: () => listNginxSettings(top),
+      followsDns: flatten(top).some(
+        ({ words: [key = '', ...rest] }) =>
+          rest.includes('resolve') || (key.endsWith('_pass') && rest[0]?.includes('$')),
+      ),
+    }
+  },
   spellTest: paths => ({ usual: ['-t', '-c', ...paths], own: ['-e', 'stderr'] }),
   parseComplaints,
   observe: observeNginx,
@@ -40,7 +50,7 @@ function findUsualFile(program: string): string {
 /** With the directives of the included files in their places. */
 function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
   const readFile = async (path: string, depth: number): Promise<Directive[]> => {
-    const directives = depth > 10 ? undefined : parseNginxFile(await files.read(path))
+    const directives = depth > 10 ? undefined : parseNginxFile(await files.read(path), path)
     if (directives === undefined)
       files.problem ??= failure('malformed', `the check does not understand ${path}`, [
         fix('Test it', 'nginx -t'),

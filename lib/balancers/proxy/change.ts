@@ -14,7 +14,7 @@ import type { FailedChange } from '../program.ts'
 import type { LocatedConfig, ProxyConfig, RunningProxy } from './proxy.ts'
 import { findProxies } from './running.ts'
 
-const mostNeeds: number = 100
+export const mostNeeds: number = 100
 /** Milliseconds. The start of a process is only known so exactly. */
 const tolerance: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */

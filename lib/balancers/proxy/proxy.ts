@@ -1,6 +1,8 @@
 /** What all proxies have in common: a process, files with ports that lead to pools, and ways to observe their servers. */
+
 import { isOfLoopback, parseAddress } from '../../core/address.ts'
 import type { Gap } from '../../core/gap.ts'
+import type { Setting } from '../../core/setting.ts'
 import type { Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { LoggedError } from '../../probe/host/unit-log.ts'
@@ -90,6 +92,10 @@ export interface ProxyConfig {
   readonly requestLog?: RequestLog
   /** Its counters outlast a reload. */
   readonly keepsCounters?: true | undefined
+  /** Its lines, without their secrets. */
+  readonly listSettings?: () => Setting[]
+  /** It asks for the addresses of some servers again, also without a reload. */
+  readonly followsDns?: boolean
 }
 
 /** How HAProxy logs its requests. */

@@ -5,6 +5,7 @@ export const kernelRules = {
   'slow-link': {
     state: 'WARNING',
     clients: 'slow',
+    blames: ['link'],
     when: 'an interface of the service has half duplex, or somebody has limited it with tc',
     reads: ['ip address', 'link speed'],
   },

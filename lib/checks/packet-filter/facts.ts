@@ -1,5 +1,5 @@
 import { type Action, fix } from '../../core/action.ts'
-import type { FirewallReading } from '../../probe/host/firewall.ts'
+import type { FirewallReading } from '../../probe/host/firewall-reading.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'

@@ -2,7 +2,7 @@ import { fix } from '../../core/action.ts'
 import { formatCount, limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type Noting, noteGap } from '../../probe/gaps.ts'
-import type { FirewallReading } from '../../probe/host/firewall.ts'
+import type { FirewallReading } from '../../probe/host/firewall-reading.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FirewallFacts } from './facts.ts'
@@ -25,6 +25,7 @@ export async function readPacketFilter(
 ): Promise<FirewallFacts> {
   const { readFirewall } = await import('../../probe/host/firewall.ts')
   const firewall = await readFirewall(probes, deadline, usesIpv6)
+  probes.noteFirewall?.(firewall)
   const problem = firewall.ok ? firewall.value.gap : firewall
   // With --firewall, a rule reports it.
   if (problem !== undefined && !isWanted)

@@ -28,7 +28,7 @@ import { findOwnCalls } from './own-calls.ts'
 import { addConnections, findLocalCall, withoutUntested } from './own-services.ts'
 import { gatherShortages } from './resources/gather.ts'
 import { judgeShortages } from './resources/judge.ts'
-import { type Checked, type Context, findSince, type Gathered, runCheck } from './run-check.ts'
+import { type Checked, type Context, factsOf, findSince, type Gathered, runCheck } from './run-check.ts'
 import { watchSegments } from './segments.ts'
 import { gatherServedTraffic } from './served-traffic.ts'
 import { findStandings } from './standing.ts'
@@ -60,6 +60,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const proxies = isForServices ? findProxies(context.probes, context.deadline) : undefined
   const followSegments = isForServices ? undefined : await watchSegments(context)
   const checked = await runOwnChecks(calls, context)
+  context.onChecked?.(host, checked)
   const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
   const [drift] = factsOf<DriftFacts>('check_ipvs_drift', checked)
   const since = findSince(options, context)
@@ -147,12 +148,6 @@ async function runOwnChecks(calls: readonly (readonly string[])[], context: Cont
   const first = asking && runCheck(asking, context)
   if (first !== undefined) await waitUntilIdle(headStart, first, context.deadline)
   return runInTurns(calls, words => (first && words === asking ? first : runCheck(words, context)))
-}
-
-function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
-  return checked.flatMap(({ report, facts }) =>
-    report.check === check && facts !== undefined ? (facts as Facts) : [],
-  )
 }
 
 const mostAddresses = 500

@@ -39,6 +39,8 @@ export interface Context {
   readonly isForPage?: boolean | undefined
   /** On an agent: gets what each check would print by itself. */
   readonly onResult?: (words: readonly string[], result: Result) => void
+  /** On an agent: gets the name of its host and all checks, as soon as these have ended. */
+  readonly onChecked?: (host: string, checked: readonly Checked[]) => void
   /** On the monitoring host: gets these outputs of each agent, as they were sent. */
   readonly onOutputs?: (address: string, outputs: string | undefined) => void
 }
@@ -49,6 +51,12 @@ export interface Checked {
   readonly report: Omit<Report, 'host'>
   readonly options?: Readonly<Record<string, unknown>>
   readonly facts?: unknown
+}
+
+export function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
+  return checked.flatMap(({ report, facts }) =>
+    report.check === check && facts !== undefined ? (facts as Facts) : [],
+  )
 }
 
 /** Seconds of the logs that the page shows without --since. */

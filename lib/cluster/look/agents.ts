@@ -13,9 +13,11 @@ import type { ClusterOptions } from '../site/options/options.ts'
 import type { Plan, PlanHost } from '../site/plan/plan.ts'
 import type { Report, View } from '../wire/answer.ts'
 import { splitAnswers } from '../wire/envelope.ts'
+import { readStoredList } from '../wire/fields.ts'
 import type { Lapse } from '../wire/lapse.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
 import { hasRawOutputs, readAnswer } from '../wire/read-answer.ts'
+import { sectionsSchema } from '../wire/settings/schema.ts'
 import type { MoreAnswers } from '../wire/write-answer.ts'
 import { estimateQueue } from './ssh.ts'
 import type { Survey } from './survey.ts'
@@ -128,7 +130,13 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   const error = Math.max(0, time - asked - (ended - began)) / 2
   return {
     reports: reports.map(each => ({ ...each, host, time })),
-    view: { ...view, host, time, clock: { ahead, error } },
+    view: {
+      ...view,
+      host,
+      time,
+      clock: { ahead, error },
+      ...(more.settings && { settings: readStoredList(sectionsSchema, more.settings) }),
+    },
     more,
     localCall,
   }

@@ -17,6 +17,7 @@ import { correctLook, listProblems } from './passes.ts'
 import type { Statement } from './problem.ts'
 import { isOfFollower } from './problems/leaders.ts'
 import { makeServices } from './services.ts'
+import { ClusterSettings } from './settings/settings.ts'
 import { addFollowers, makeSituation } from './situation.ts'
 import { indexVips } from './vips.ts'
 
@@ -34,6 +35,7 @@ export interface Cluster
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
+  readonly settings: ClusterSettings
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
   /** The site file lists this service or its VIP under `failover-tested`. */
@@ -57,6 +59,9 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
   const chosen = new Map([...(look.states ?? []).map(each => [each.rule, each.state] as const), ...states])
   const vouched = new Set<string | undefined>(look.failoverTested)
   const problems = listProblems(look, parts, chosen)
+  const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
+    list(look, chosen.get('certificate-expires')),
+  )
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
@@ -66,9 +71,8 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     failure: look.problem,
     problems,
     results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),
-    certificates: [listCertificates, listWebsiteCertificates].flatMap(list =>
-      list(look, chosen.get('certificate-expires')),
-    ),
+    certificates,
+    settings: new ClusterSettings(look, parts, certificates),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
     ),

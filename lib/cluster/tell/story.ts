@@ -12,6 +12,7 @@ import { isDoubt, listAsked } from '../diagnose/clients.ts'
 import { findFaults } from '../diagnose/diagnose.ts'
 import type { Fault } from '../diagnose/fault.ts'
 import { isGuess, isUnexplained } from '../diagnose/group-faults.ts'
+import { type Inquiry, inquire } from '../diagnose/settings/suspects.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem, type Statement } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
@@ -27,7 +28,15 @@ import { describeUntested } from './words/local-services.ts'
 import { describeOutlook } from './words/outlook.ts'
 import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
 import { adviseStay, describeStay } from './words/stay.ts'
-import { listSteps, type NextStep } from './words/steps.ts'
+import { listPlacesToLook, listSteps, type NextStep } from './words/steps.ts'
+import {
+  adviseOnLead,
+  adviseOnMore,
+  describeLead,
+  describeSuspect,
+  describeUnchanged,
+  describeWeak,
+} from './words/suspects.ts'
 import { describeBasis } from './words/traffic.ts'
 import { adviseOnServices } from './words/unchecked-services.ts'
 import { describeWebsites } from './words/websites.ts'
@@ -77,18 +86,25 @@ export interface ToldFault extends Fault, Omit<Account, 'cause'> {
   write(end: string): Folded
   /** The main consequence. */
   readonly headline: Brief | undefined
+  /** The changes and differences that may explain it. */
+  readonly inquiry?: Inquiry | undefined
   /** All other consequences. */
   readonly follows: readonly string[]
 }
 
 const mostPlanned = 10
+const mostInquiries: number = 10
 
 /** @param foresees also play each single failure, if the cluster is at rest */
 export function tellStory(cluster: Cluster, foresees = true): Story {
   const faults = findFaults(cluster)
   const { causes = [], planned = [] } = Object.groupBy(
     faults.map((each, at) =>
-      explain(each, cluster, at === 0 && !each.isPlanned ? describeWell(cluster, faults) : undefined),
+      explain(
+        { ...each, inquiry: at < mostInquiries ? inquire(each, cluster) : undefined },
+        cluster,
+        at === 0 && !each.isPlanned ? describeWell(cluster, faults) : undefined,
+      ),
     ),
     ({ isPlanned }) => (isPlanned ? 'planned' : 'causes'),
   )
@@ -118,8 +134,12 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
 }
 
 /** @param served the sentence about clients if none is hurt */
-export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFault {
-  const { alike, consequences, uncertain, stay, disagreement, harms } = fault
+export function explain(
+  fault: Fault & Pick<ToldFault, 'inquiry'>,
+  cluster: Cluster,
+  served?: string,
+): ToldFault {
+  const { inquiry, alike, consequences, uncertain, stay, disagreement, harms } = fault
   const isTold = (each: Statement): boolean =>
     isMeasured(each) && harms.some(({ statement }) => statement === each)
   const [certain = [], possible = []] = [false, true].map(is =>
@@ -138,17 +158,28 @@ export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFa
   const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
     text === who?.text ? [] : text,
   )
-  const reason: NonEmpty<string> = describeCause(fault, cluster)
-  const explanation: string[] = [
+  const ofRule: NonEmpty<string> = describeCause(fault, cluster)
+  const reason: NonEmpty<string> = inquiry?.weak
+    ? [result && isNews(result) ? result.text : describeLead(inquiry)]
+    : ofRule
+  const effects: string[] = [
     ...(result && isNews(result) ? [`As a result, ${result.text}`] : []),
     ...(guess && (isNews(guess) || !isGuess(fault))
       ? [`This may ${result ? 'also ' : ''}be why ${guess.text}`]
       : []),
+  ]
+  const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
+  // "As a result" must not seem to follow from a change.
+  const nearest: string[] = inquiry?.weak
+    ? [...suspects, ...describeWeak(inquiry, ofRule[0])]
+    : [...effects, ...suspects]
+  const details: string[] = [
     ...describeEvidence(fault, cluster),
     ...describeFullDisks(fault, cluster),
     ...describeStay(stay),
     ...describeVacancy(fault, cluster),
     ...(disagreement ? [describeDisagreement(disagreement)] : []),
+    ...(inquiry ? describeUnchanged(inquiry, cluster) : []),
   ]
   const start: string[] = (who === undefined ? [served] : [who.text, who.brief]).flatMap(each =>
     each === undefined ? [] : lowerFirst(each),
@@ -159,7 +190,8 @@ export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFa
   )
   const write = (end: string): Folded => {
     const { line, rest } = writeFirstLine(start, reason, [end], room)
-    return { line, rest: [...rest, ...others, ...explanation] }
+    const middle: string[] = suspects.length > 0 ? [...nearest, ...others] : [...others, ...nearest]
+    return { line, rest: [...rest, ...middle, ...details] }
   }
   const { line, rest } = write('')
   return {
@@ -168,7 +200,7 @@ export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFa
     lines: rest,
     write,
     reason,
-    explanation,
+    explanation: [...nearest, ...details],
     about: aboutAll(alike.map(aboutOf)),
     headline: result ?? guess,
     follows: [
@@ -178,9 +210,11 @@ export function explain(fault: Fault, cluster: Cluster, served?: string): ToldFa
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
-      ...listSteps(fault, cluster),
+      ...(inquiry ? adviseOnLead(inquiry, cluster) : []),
+      ...(inquiry?.weak ? listPlacesToLook([...consequences, ...alike], cluster) : listSteps(fault, cluster)),
       ...adviseStay(stay),
       ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
+      ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }
 }

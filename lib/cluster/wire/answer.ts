@@ -21,6 +21,7 @@ import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
 import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
+import { sectionsSchema } from './settings/schema.ts'
 import { segmentsSchema, servedSchema, serverTrafficSchema } from './traffic.ts'
 import { sentTunnel, tunnelEnds } from './tunnels.ts'
 
@@ -348,6 +349,8 @@ export const viewSchema = sentView.extend({
   host: name,
   /** When the monitoring host got it. */
   time: time.optional(),
+  /** They come beside the results. Absent from agents before 0.12.0. */
+  settings: sectionsSchema.optional(),
   /** Why its agent has not checked its services. */
   whyNoServices: text.optional(),
   /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */

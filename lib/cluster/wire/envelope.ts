@@ -64,11 +64,12 @@ export function explainExcess(error: unknown): Failure | undefined {
 /** The answers that addAnswers() has put beside the results. Each still needs its own reader. */
 export function splitAnswers(output: string): MoreAnswers {
   try {
-    const { describe, services, outputs } = JSON.parse(findLine(output))
+    const { describe, services, outputs, settings } = JSON.parse(findLine(output))
     return {
       describe: JSON.stringify(describe),
       services: JSON.stringify(services),
       outputs: JSON.stringify(outputs),
+      settings: JSON.stringify(settings),
     }
   } catch {
     return {}

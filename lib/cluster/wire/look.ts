@@ -7,6 +7,7 @@ import { actions, flag, name, names, port, rule, seconds, states, type TypeOf, t
 import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
+import { pastSchema } from './settings/schema.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
 import { websitesSchema } from './websites.ts'
 
@@ -124,6 +125,8 @@ export const lookSchema = z.object({
   trafficSettings: z.array(trafficSettingSchema).optional(),
   /** The services whose own requests have failed in an earlier look, with the seconds since then. */
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
+  /** The changes of settings that earlier looks have seen, and when each problem began. */
+  past: pastSchema.optional(),
   /** The replicas of the databases behind the services. */
   replicas: z.array(replicaSchema).optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */

@@ -2,11 +2,12 @@ import { withoutTree } from '../../balancers/program.ts'
 import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
 import { sumStretches, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { cutLists } from '../../core/finding.ts'
-import { limits, outputLimits } from '../../core/limits.ts'
+import { formatSize, limits, outputLimits } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { View } from './answer.ts'
 import type { Look } from './look.ts'
+import type { Section } from './settings/schema.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
 export const logNotes = {
@@ -109,12 +110,29 @@ export type MoreAnswers = {
   readonly describe?: string
   readonly services?: string
   readonly outputs?: string
+  readonly settings?: string
 }
 
 /** Adds those that fit. Older monitoring hosts ignore their keys. */
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
   return Object.entries(more).reduce((sent, [key, line]) => {
     const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`
-    return Buffer.byteLength(longer) < (isNrpe ? limit : outputLimits.other / 2) ? longer : sent
+    return Buffer.byteLength(longer) < findRoom(isNrpe) ? longer : sent
   }, answer)
+}
+
+function findRoom(isNrpe: boolean): number {
+  return isNrpe ? limit : outputLimits.other / 2
+}
+
+/** The settings get the room that is left. The largest sections only name the limit. */
+export function addSettings(answer: string, sections: readonly Section[], isNrpe: boolean): string {
+  if (sections.length === 0) return answer
+  const longer: string = addAnswers(answer, { settings: renderFacts(sections) }, isNrpe)
+  const measure = ({ used = '', pending = '' }: Section): number => used.length + pending.length
+  const largest: Section = sections.reduce((one, other) => (measure(other) > measure(one) ? other : one))
+  if (longer !== answer || measure(largest) === 0) return longer
+  const gap: string = `the answer would exceed the limit of ${formatSize(findRoom(isNrpe))}${isNrpe ? ', so use ssh' : ''}`
+  const shorter = sections.map(each => (each === largest ? { name: each.name, kind: each.kind, gap } : each))
+  return addSettings(answer, shorter, isNrpe)
 }

@@ -1,3 +1,4 @@
+import { makeChecksum } from '../../core/checksum.ts'
 import { keepDeclared } from '../schema.ts'
 import {
   configurationSchema,
@@ -6,13 +7,11 @@ import {
   type DescribedModel,
 } from './configuration.ts'
 import type { Checker, Page } from './model.ts'
+import { passwordLength } from './public-lines.ts'
 import { findPublicQuestion } from './public-question.ts'
 
 /** It only has these keys if this host has read its file. In a description, their absence proves nothing. */
 export type KnownChecker = DescribedChecker & Pick<Checker, 'question' | 'source'>
-
-/** An advert contains this many characters of auth_pass. */
-export const passwordLength = 8
 
 const errorStatuses: readonly number[] = Array.from({ length: 200 }, (_, at) => 400 + at)
 
@@ -96,12 +95,4 @@ export function makeEdition(checker: KnownChecker): string {
     hasRegex,
   ])
   return makeChecksum(JSON.stringify([source, pages]))
-}
-
-/**
- * One of 251 values. Every 251st of all passwords has the same, so it cannot confirm a guess. It changes if one ASCII
- * character is wrong, or if two neighbours are swapped. It has no salt: each salt would reveal another eight bits.
- */
-export function makeChecksum(secret: string): string {
-  return String(Buffer.from(secret).reduce((sum, byte) => (sum * 6 + byte) % 251, 1))
 }

@@ -1,12 +1,12 @@
 import { fix } from '../../core/action.ts'
 import { joinWords, quote } from '../../core/text.ts'
-import type { ArpRule } from '../../parsers/firewall/arp-rules.ts'
 import { dropUnread, hasQueues, parseQueues } from '../../parsers/firewall/queues.ts'
 import type { Ruleset } from '../../parsers/firewall/ruleset.ts'
 import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { type Asking, lookAtOutput } from './filter-program.ts'
+import type { FirewallReading } from './firewall-reading.ts'
 import { installCommand } from './install-command.ts'
 import { readIpsecPolicies } from './ipsec.ts'
 import { readIptables, type Save, tableOf } from './iptables.ts'
@@ -14,19 +14,6 @@ import { readModules } from './modules.ts'
 import { completeNft, type Listing, listNft } from './nft.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
-
-/** The packet filters of this network namespace. */
-export interface FirewallReading {
-  /** The commands that were used: `nft -j list ruleset`, `iptables-save`. */
-  readonly asked: readonly string[]
-  readonly ruleset: Ruleset
-  /** Those of nftables, if it has any. */
-  readonly arpRules?: readonly ArpRule[]
-  /** Why some rules are missing. The others can still show a fault. */
-  readonly gap?: Failure
-  /** Why the check cannot tell whether one of its packets passes these rules. */
-  readonly doubt?: string
-}
 
 /** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */
 export async function mayAdminister(probes: Asking): Promise<boolean> {

@@ -7,7 +7,7 @@ import type {
 import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
 import { parseNftRuleset } from '../../../lib/parsers/firewall/parse-nft.ts'
 import type { Ruleset } from '../../../lib/parsers/firewall/ruleset.ts'
-import type { FirewallReading } from '../../../lib/probe/host/firewall.ts'
+import type { FirewallReading } from '../../../lib/probe/host/firewall-reading.ts'
 import { type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { backup, type Edit, known, master, vip, vip6 } from './edits.ts'
 

@@ -9,6 +9,7 @@ export const differenceRules = {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the entry',
+    blames: ['ipvs'],
     when: 'a virtual server is in the IPVS table but not configured',
   },
   'real-server-stray': {
@@ -16,6 +17,7 @@ export const differenceRules = {
     shows: 'loaded file',
     breaks: ['choice'],
     setByHand: 'the entry',
+    blames: ['ipvs'],
     when: 'a real server is in the IPVS table but not configured',
   },
   'forward-differs': {
@@ -24,30 +26,35 @@ export const differenceRules = {
     shows: 'loaded file',
     breaks: ['forwarding'],
     setByHand: 'the forwarding method',
+    blames: ['ipvs'],
     when: 'the forwarding method of a real server (DR, NAT, TUN), or the type or port of its tunnel, differs from the configuration',
   },
   'scheduler-differs': {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the scheduler',
+    blames: ['ipvs'],
     when: 'the scheduler differs from the configuration',
   },
   'persistence-differs': {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the persistence',
+    blames: ['ipvs'],
     when: 'the persistence timeout or engine differs from the configuration',
   },
   'netmask-differs': {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the netmask',
+    blames: ['ipvs'],
     when: 'the netmask that groups persistent clients differs from the configuration',
   },
   'flags-differ': {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the flags',
+    blames: ['ipvs'],
     when: 'one-packet scheduling, the flags of the scheduler or the checksum of a tunnel differ from the configuration',
   },
   'port-differs': {
@@ -56,6 +63,7 @@ export const differenceRules = {
     shows: 'loaded file',
     breaks: ['forwarding'],
     setByHand: 'the port',
+    blames: ['ipvs'],
     when: 'the port of a real server differs from the configuration',
   },
   'weight-differs': {
@@ -63,12 +71,14 @@ export const differenceRules = {
     cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
     ...ofLoadedFile,
     setByHand: 'the weight',
+    blames: ['ipvs'],
     when: 'the weight of a real server differs from the configuration, and no health check may change it',
   },
   'threshold-differs': {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the limit of connections',
+    blames: ['ipvs'],
     when: 'uthreshold or lthreshold of a real server differs from the configuration',
     reads: ['ipvs limits'],
   },
@@ -76,6 +86,7 @@ export const differenceRules = {
     state: 'WARNING',
     ...ofLoadedFile,
     setByHand: 'the sorry server',
+    blames: ['ipvs'],
     when: 'the entry of a sorry server differs from the configuration, or is missing despite sorry_server_inhibit',
   },
   'timeouts-differ': {

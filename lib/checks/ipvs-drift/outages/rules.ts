@@ -18,6 +18,7 @@ export const outageRules = {
     clients: 'all fail',
     shows: 'entry',
     breaks: ['forwarding'],
+    blames: ['ipvs'],
     when: 'a virtual server is configured but missing from the IPVS table, or the whole table is empty',
   },
   'no-real-server': {

@@ -31,6 +31,7 @@ export const ipvsRules = {
     cases: { 'if it is unreadable': 'UNKNOWN' },
     clients: 'all fail',
     breaks: ['NAT'],
+    blames: ['sysctl'],
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',
     reads: ['sysctls', 'keepalived.conf'],
   },
@@ -44,6 +45,7 @@ export const ipvsRules = {
   },
   'quiescent-template': {
     state: 'WARNING',
+    blames: ['sysctl'],
     when: 'a virtual server uses persistence and inhibit_on_failure, but net.ipv4.vs.expire_quiescent_template is 0: clients stay on a failed real server',
     reads: ['keepalived.conf', 'sysctls'],
   },

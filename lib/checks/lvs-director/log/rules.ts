@@ -77,6 +77,7 @@ export const logRules = {
     clients: 'some fail',
     shows: 'health check',
     breaks: [],
+    blames: ['sysctl'],
     when: 'real servers come and go, and their clients hang because net.ipv4.vs.expire_nodest_conn is 0',
     reads: ['sysctls', 'journal', 'log file'],
   },

@@ -22,6 +22,7 @@ export const filterRules = {
   'firewall-drops-fin': {
     state: 'WARNING',
     breaks: [],
+    blames: ['filter'],
     when: 'the packet filter drops the FIN of each client as invalid, so connections through IPVS stay open',
     reads: ['packet filter', 'keepalived.conf'],
   },
@@ -36,12 +37,14 @@ export const filterRules = {
     cases: { 'on a standby': 'WARNING' },
     clients: 'all fail',
     breaks: ['forwarding'],
+    blames: ['filter'],
     when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
     reads: ['packet filter', 'keepalived.conf'],
   },
   'real-server-filtered': {
     state: 'WARNING',
     breaks: ['health check'],
+    blames: ['filter'],
     when: 'the packet filter drops the health checks of a real server',
     reads: ['packet filter', 'keepalived.conf'],
   },

@@ -29,6 +29,7 @@ export const rolesRules = {
     shows: 'interface',
     breaks: ['interface', 'way', 'reach'],
     explains: ['no-link-to-vip', 'off-link'],
+    blames: ['link'],
     when: 'an interface that an instance uses or tracks does not exist, is down or has no carrier',
     reads: ['ip address', 'keepalived.conf'],
   },

@@ -14,6 +14,7 @@ export const gatewayRules = {
     }>(),
     clients: 'some fail',
     breaks: ['gateway', 'reach'],
+    blames: ['route'],
     when: 'NAT without SNAT: no route leads the answers to the director, or the route does not follow a failover',
     reads: ['ip route', 'ip neighbour', 'clients', 'ping', 'connections'],
   },

@@ -5,6 +5,7 @@ export const interfaceRules = {
   'link-down': {
     state: 'CRITICAL',
     breaks: ['host'],
+    blames: ['link'],
     when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
     reads: ['ip address'],
   },

@@ -6,6 +6,7 @@ export const tunnelRules = {
     state: 'CRITICAL',
     clients: 'some fail',
     breaks: ['tunnel'],
+    blames: ['link'],
     when: 'TUN: the interface for this type of tunnel is missing or down, or its mode or its GRE checksum does not fit',
     reads: ['ip address'],
   },
@@ -18,6 +19,7 @@ export const tunnelRules = {
   },
   mtu: {
     state: 'WARNING',
+    blames: ['link'],
     when: 'TUN: the MTU of the tunnel interface leaves no room for the tunnel header',
     reads: ['ip address'],
   },

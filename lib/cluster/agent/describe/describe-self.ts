@@ -116,7 +116,7 @@ async function readSelf(
 }
 
 /** The monitoring host must not forget a part of the cluster because this user cannot read it. */
-async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
+export async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const read = await readWhole(files)
   if (!read.ok) return read
   const { model } = read.value

@@ -7,6 +7,9 @@ export function nameCluster({ site, config, ssh }: NamingOptions): string[] {
 }
 
 /** `lvs-checks status --site shop.yaml` */
-export function writeCommandLine(verb: 'status' | 'what-if', naming: readonly string[] = []): string {
+export function writeCommandLine(
+  verb: 'status' | 'what-if' | 'diff',
+  naming: readonly string[] = [],
+): string {
   return ['lvs-checks', verb, ...naming.map(quoteWord)].join(' ')
 }

@@ -183,7 +183,11 @@ function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster
 type PlaceToLook = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first = 'look next'): NextStep[] {
+export function listPlacesToLook(
+  failing: readonly Statement[],
+  cluster: Cluster,
+  first = 'look next',
+): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
   const unexamined = new Set(

@@ -1,4 +1,4 @@
-import { describeAge } from '../../../core/days.ts'
+import { describeAge, formatTime } from '../../../core/days.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
@@ -121,11 +121,4 @@ function remarkOn({ name, history: log, clock }: Director, since: number, now: n
 
 export function formatMoment({ time, text }: Moment, now: number): string {
   return `${formatTime(time, now)} ${text}`
-}
-
-/** `03:12:04` in the time zone of this host, with the date if it is not that of `now`. */
-export function formatTime(time: number, now?: number): string {
-  const local = (at: number) => new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString()
-  const [day, clock] = [local(time).slice(0, 10), local(time).slice(11, 19)]
-  return now !== undefined && local(now).startsWith(day) ? clock : `${day} ${clock}`
 }

@@ -5,11 +5,11 @@ import { makeFailedLook } from '../../../cluster/model/layout.ts'
 import { formatSpan, type Moment, type Span } from '../../../cluster/site/options/moment.ts'
 import type { ClusterOptions } from '../../../cluster/site/options/options.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
-import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { findGap, hasFault, type Period } from '../../../cluster/wire/history.ts'
 import type { Look } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Hint, look as lookAt } from '../../../core/action.ts'
+import { formatTime } from '../../../core/days.ts'
 import { severity } from '../../../core/state.ts'
 import {
   describeGap,

@@ -1,8 +1,7 @@
 /** `--history`: the incidents of each cluster. */
 
 import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options/options.ts'
-import { formatTime } from '../../../cluster/tell/words/timeline.ts'
-import { describeAge } from '../../../core/days.ts'
+import { describeAge, formatTime } from '../../../core/days.ts'
 import { paint, renderFacts } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'

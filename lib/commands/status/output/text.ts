@@ -1,5 +1,6 @@
 import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
+import { describeRecent } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
@@ -25,10 +26,11 @@ export function renderAnswer({ worst, others = [] }: StatusResult, style: TextSt
 export function renderStatus(status: Status, style: TextStyle): string {
   const { cluster, state, sentence, basis, causes, remarks, picture } = status
   const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
-  const [first = basis.map(each => `  ${clean(each)}`), ...others] = shown.map((cause, at) => [
-    ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
-    ...renderCause(at === 0 ? { ...cause, lines: [...cause.lines, ...basis] } : cause, status, style),
-  ])
+  const [first = [...basis, ...describeRecent(cluster)].map(each => `  ${clean(each)}`), ...others] =
+    shown.map((cause, at) => [
+      ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
+      ...renderCause(at === 0 ? { ...cause, lines: [...cause.lines, ...basis] } : cause, status, style),
+    ])
   const hidden = causes.length - shown.length
   const blocks = [
     [`${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
@@ -54,7 +56,10 @@ function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle)
     ...cause.lines.map(each => clean(`  ${each}`)),
     // Only a monitoring system takes a pipe for the start of perfdata.
     ...cause.steps.map(({ label, text }) => `${label}: ${text}`.split('|').map(clean).join('|')),
-    ...[`why, and what not to do: lvs-checks explain ${cause.cause.rule}`, ...more].map(clean),
+    ...(cause.inquiry?.weak
+      ? []
+      : [clean(`why, and what not to do: lvs-checks explain ${cause.cause.rule}`)]),
+    ...more.map(clean),
   ]
 }
 

@@ -1,6 +1,6 @@
 import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
 import type { ToldFault } from '../../../cluster/tell/story.ts'
-import { formatTime } from '../../../cluster/tell/words/timeline.ts'
+import { formatTime } from '../../../core/days.ts'
 import { severity } from '../../../core/state.ts'
 import { count, shorten } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'

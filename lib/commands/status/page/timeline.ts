@@ -1,6 +1,6 @@
 import { listStretches } from '../../../cluster/tell/words/stretches.ts'
-import { formatTime, listEvents, type Moment, makeTimeline } from '../../../cluster/tell/words/timeline.ts'
-import { describeAge } from '../../../core/days.ts'
+import { listEvents, type Moment, makeTimeline } from '../../../cluster/tell/words/timeline.ts'
+import { describeAge, formatTime } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'

@@ -3,7 +3,7 @@
 import type { Account, ToldFault } from '../../../cluster/tell/story.ts'
 import { describeStay } from '../../../cluster/tell/words/stay.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
-import { formatTime } from '../../../cluster/tell/words/timeline.ts'
+import { formatTime } from '../../../core/days.ts'
 import { count, shorten } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'

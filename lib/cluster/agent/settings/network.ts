@@ -1,0 +1,102 @@
+/** The settings of the network of this host. */
+import { explainUnread } from '../../../checks/packet-filter/facts.ts'
+import { limits } from '../../../core/limits.ts'
+import type { Setting } from '../../../core/setting.ts'
+import { networkOf } from '../../../core/subnet.ts'
+import { type Fields, objectsIn, parseObjects, textIn, textsIn } from '../../../parsers/host/json.ts'
+import { listFilterSettings } from '../../../parsers/settings/filter.ts'
+import {
+  fleetingLink,
+  listAddressSettings,
+  listLinkSettings,
+  listListenerSettings,
+  parseNeighbourSettings,
+  parseRouteSettings,
+  parseRuleSettings,
+} from '../../../parsers/settings/network.ts'
+import { askIp } from '../../../probe/host/iproute.ts'
+import { readOutput } from '../../../probe/host/program-output.ts'
+import { readSockets } from '../../../probe/host/sockets.ts'
+import { type Failure, failure } from '../../../probe/outcome.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+import type { Context } from '../run-check.ts'
+import type { Readings } from './readings.ts'
+import { makeSection } from './section.ts'
+
+export async function gatherNetwork({ firewall }: Readings, context: Context): Promise<Section[]> {
+  const { probes, deadline } = context
+  const ask = async (name: string, command: string, parse: (text: string) => Setting[]): Promise<Section> => {
+    const read = await askIp(command.split(' '), parse, probes, deadline)
+    return makeSection(name, 'route', read.ok ? read.value : read)
+  }
+  const [all, sockets, tc, ...routes] = await Promise.all([
+    askIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline),
+    readSockets(probes, deadline),
+    probes.command('tc', ['qdisc', 'show'], deadline),
+    ask('routes', 'route show table all', parseRouteSettings),
+    ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
+    ask('permanent neighbours', 'neigh show nud permanent', parseNeighbourSettings),
+  ])
+  const others: Section[] = [
+    ...routes,
+    makeSection('listeners', 'listener', sockets.ok ? listListenerSettings(sockets.value.sockets) : sockets),
+  ]
+  if (!all.ok) return [makeSection('links', 'link', all), ...others]
+  const links: Fields[] = all.value.filter(({ ifname }) => !fleetingLink.test(textIn(ifname) ?? ''))
+  const networks: string[] = listNetworks(links)
+  if (networks.some(each => each.includes(':')))
+    others.push(
+      await ask('routing rules of IPv6', '-6 rule show', text =>
+        parseRuleSettings(text, 'IPv6 routing rule'),
+      ),
+    )
+  const queues = tc.ok ? readOutput('tc', tc.value) : tc
+  const filter: Setting[] | Failure =
+    firewall?.ok && firewall.value.gap === undefined
+      ? listFilterSettings(firewall.value.ruleset, networks)
+      : explainUnread(firewall ?? 'not asked')
+  return [
+    makeSection('packet filter', 'filter', filter),
+    makeSection('links', 'link', listLinkSettings(links, queues.ok ? queues.value : undefined)),
+    makeSection('addresses', 'address', listAddressSettings(links)),
+    ...(await gatherSysctls(links, context)),
+    ...others,
+  ]
+}
+
+/** Each ban is compared with them. */
+const mostNetworks: number = 50
+
+function listNetworks(links: readonly Fields[]): string[] {
+  const all = links
+    .flatMap(({ addr_info }) => objectsIn(addr_info))
+    .flatMap(
+      ({ local, prefixlen, scope }) => (scope === 'global' && networkOf(`${local}`, Number(prefixlen))) || [],
+    )
+  return [...new Set(all)].slice(0, mostNetworks)
+}
+
+async function gatherSysctls(links: readonly Fields[], { probes }: Context): Promise<Section[]> {
+  const names: string[] = links.flatMap(({ ifname, flags }) =>
+    textsIn(flags).includes('UP') ? `${ifname}` : [],
+  )
+  const values = (await probes.readSysctls?.(names.slice(0, limits.linksWithSysctls))) ?? []
+  // The kernel derives these from its free memory.
+  const settings: Setting[] = [...values].map(([name, value]) => ({
+    name,
+    value,
+    isOwn: name.endsWith('_mem'),
+    isOptional: true,
+  }))
+  const excess: Failure = failure('malformed', `the limit is ${limits.linksWithSysctls} interfaces`)
+  return [
+    makeSection(
+      'sysctls',
+      'sysctl',
+      settings.length > 0 ? settings : failure('missing', 'cannot read /proc/sys/net'),
+    ),
+    ...(names.length > limits.linksWithSysctls
+      ? [makeSection('sysctls of further interfaces', 'sysctl', excess)]
+      : []),
+  ]
+}

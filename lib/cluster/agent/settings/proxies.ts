@@ -1,0 +1,88 @@
+/** The files of HAProxy or nginx, and the addresses of the servers that they name. */
+import { findEdit, mostNeeds } from '../../../balancers/proxy/change.ts'
+import type { LocatedConfig } from '../../../balancers/proxy/proxy.ts'
+import type { FoundProxy } from '../../../balancers/proxy/running.ts'
+import { splitAddress } from '../../../balancers/tree.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { limits } from '../../../core/limits.ts'
+import { markTime, type Setting } from '../../../core/setting.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+import { addLoaded, type Load, makeSection, nameInStore, type OwnContext } from './section.ts'
+
+/** @param name tells it from the other proxies of this host */
+export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
+  const { config, loaded: time, unit, process: program } = proxy
+  const title: string = `configuration of ${name}`
+  if (!config.ok) return [makeSection(title, 'proxy', config)]
+  const edit = await findEdit(proxy, config.value, context.probes)
+  const load: Load = { time, isEdited: 'unknown', reload: `systemctl reload ${quoteWord(unit ?? program)}` }
+  const files: Section = makeSection(title, 'proxy', config.value.listSettings?.() ?? [])
+  const sections: Section[] = [
+    await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),
+  ]
+  const certificates: Setting[] = await describeNeeds(config.value, context)
+  if (certificates.length > 0)
+    sections.push(
+      await addLoaded(
+        makeSection(`certificate files of ${name}`, 'certificate', certificates),
+        load,
+        context,
+      ),
+    )
+  const addresses: Setting[] = await resolveNames(config.value, context)
+  if (addresses.length === 0) return sections
+  const names: Section = makeSection(`named servers of ${name}`, 'name', addresses)
+  return [...sections, config.value.followsDns ? names : await addLoaded(names, load, context)]
+}
+
+/** The agent opens no certificate, because its file may contain the key. */
+async function describeNeeds({ needs }: LocatedConfig, { probes }: OwnContext): Promise<Setting[]> {
+  const all = needs.slice(0, mostNeeds).map(async (path): Promise<Setting[]> => {
+    const about = await probes.describeFile(path)
+    if (!about.ok && about.kind !== 'missing') return []
+    const value: string = about.ok ? markTime(about.value.modified) : 'missing'
+    return [{ name: `time of ${path}`, value, isOwn: true, isOptional: true }]
+  })
+  return (await Promise.all(all)).flat()
+}
+
+const resolveSeconds: number = 1
+
+async function resolveNames({ pools }: LocatedConfig, { probes, deadline }: OwnContext): Promise<Setting[]> {
+  const hosts = new Set(
+    pools.flatMap(({ servers }) => servers.flatMap(each => splitAddress(each.address).host ?? [])),
+  )
+  const names: string[] = [...hosts].filter(
+    each => /^[\w.-]+$/.test(each) && parseAddress(each) === undefined,
+  )
+  if (names.length === 0) return []
+  const soon: Deadline = withinSeconds(resolveSeconds, deadline)
+  const all = names.slice(0, limits.askedBackEnds).map(async (name): Promise<Setting[]> => {
+    const found = await probes.resolve(name, undefined, soon)
+    if (!found.ok && soon.signal.aborted) return []
+    const value: string = found.ok ? [...new Set(found.value)].sort().join(' ') : 'none'
+    return [{ name: `address of ${name}`, value, isOptional: true }]
+  })
+  return (await Promise.all(all)).flat()
+}
+
+/** That of the installed program. It is only asked after a change of its file. */
+export async function findVersion(
+  { process: program }: FoundProxy,
+  context: OwnContext,
+): Promise<string | undefined> {
+  const { probes, deadline } = context
+  const path = await probes.findProgram(program)
+  const about = path.ok ? await probes.describeFile(path.value) : path
+  if (!about.ok) return undefined
+  const file: string = nameInStore(program, context)
+  const head: string = `${about.value.modified} ${about.value.size} `
+  const stored = await probes.store.read(file, 1_000)
+  if (stored.ok && stored.value.startsWith(head)) return stored.value.slice(head.length)
+  const run = await probes.command(program, ['-v'], deadline)
+  const [version] = (run.ok && /\d{1,3}\.\d[\w.+~-]{0,40}/.exec(run.value.stdout + run.value.stderr)) || []
+  if (version !== undefined) await probes.store.write(file, head + version)
+  return version
+}

@@ -1,0 +1,58 @@
+import { checksum } from '../../../core/checksum.ts'
+import { formatCount, formatSize, limits } from '../../../core/limits.ts'
+import type { Setting, SettingKind } from '../../../core/setting.ts'
+import { shorten } from '../../../core/text.ts'
+import type { Failure } from '../../../probe/outcome.ts'
+import { version } from '../../../runtime/version.ts'
+import { packSettings } from '../../wire/settings/pack.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+import type { Context } from '../run-check.ts'
+
+export interface OwnContext extends Context {
+  /** The name of this host. */
+  readonly host: string
+}
+
+export function makeSection(
+  name: string,
+  kind: SettingKind,
+  settings: readonly Setting[] | Failure,
+): Section {
+  if ('ok' in settings) return { name, kind, gap: shorten(settings.text, 300) }
+  const used: string | undefined = packSettings(settings)
+  const limit: string = `${formatCount(limits.settings)} settings or ${formatSize(limits.unpackedSettings)}`
+  return used === undefined ? { name, kind, gap: `they exceed the limit of ${limit}` } : { name, kind, used }
+}
+
+export interface Load extends Pick<Section, 'reload'> {
+  /** When the program has last read the source of a section, in milliseconds since the epoch. */
+  readonly time: number
+  /** Whether that source has changed since. `unknown`: only its content shows that. */
+  readonly isEdited: boolean | 'unknown'
+}
+
+/** A program does not show what it has loaded. So the agent keeps the section of the first look after each reload. */
+export async function addLoaded(present: Section, load: Load, context: OwnContext): Promise<Section> {
+  const { used, ...rest } = present
+  if (used === undefined) return present
+  const { store } = context.probes
+  const file: string = nameInStore(present.name, context)
+  const stored = await store.read(file, limits.unpackedSettings)
+  const [seen, text] = stored.ok ? stored.value.split(' ') : []
+  const known: string | undefined = Number(seen) >= load.time ? text : undefined
+  const loaded: number = Math.max(0, Math.round(load.time))
+  if (known === used) return { ...present, loaded }
+  if (load.isEdited === true || (load.isEdited === 'unknown' && known !== undefined)) {
+    const gap =
+      known === undefined ? 'it has changed on the disk, and no look has seen the loaded one' : undefined
+    return { ...rest, used: known, gap, pending: used, loaded, reload: load.reload }
+  }
+  // A reload since the start of this run may have loaded something else.
+  await store.write(file, `${context.deadline.today() - context.deadline.elapsed()} ${used}`)
+  return { ...present, loaded }
+}
+
+/** Containers may share a store, and another version may describe the same files in other words. */
+export function nameInStore(subject: string, { host }: OwnContext): string {
+  return `own-settings-${checksum(`${host} ${version} ${subject}`).toString(16)}`
+}

@@ -1,0 +1,42 @@
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+
+export function identifySetting({ section, within, name }: SectionDifference): string {
+  return [section, ...within, name].join('\n')
+}
+
+/** What remains of the changes of one host. Two changes of a value are one, and one that was undone is gone. */
+export function sumChanges(oldestFirst: readonly Change[]): Change[] {
+  const remaining = new Set<Change>()
+  /** By the value that each has left, or by the one that it has removed. */
+  const open = new Map<string, Change[]>()
+  for (const change of oldestFirst) {
+    const find = (value: string | undefined, absent: string | undefined): Change[] =>
+      open.getOrInsert(`${identifySetting(change)}\n${value === undefined ? `-${absent}` : `+${value}`}`, [])
+    const candidates: Change[] = find(change.before, change.after)
+    // Within one look, two settings with the same name may exchange their values.
+    const earlier = Number(candidates.at(-1)?.until) < change.until ? candidates.pop() : undefined
+    const sum: Change =
+      earlier === undefined ? change : { ...change, before: earlier.before, from: earlier.from }
+    if (earlier !== undefined) remaining.delete(earlier)
+    if (sum.before === sum.after) continue
+    remaining.add(sum)
+    find(sum.after, sum.before).push(sum)
+  }
+  return [...remaining]
+}
+
+/** A difference that these hosts have in the same way. */
+export type OnHosts<Own extends SectionDifference> = Own & { readonly hosts: readonly string[] }
+
+/** Joins the same difference of several hosts. Its times then cover all of theirs. */
+export function joinHosts<Own extends SectionDifference & Partial<Change>>(
+  all: readonly OnHosts<Own>[],
+): OnHosts<Own>[] {
+  return groupAlike(all, each => `${identifySetting(each)}\n${each.before}\n${each.after}`).map(same => {
+    const list = (key: 'from' | 'until' | 'loaded'): number[] =>
+      same.flatMap(each => each[key] ?? []).sort((one, other) => one - other)
+    const times = { from: list('from')[0], until: list('until').at(-1), loaded: list('loaded')[0] }
+    return { ...same[0], ...times, hosts: [...new Set(same.flatMap(({ hosts }) => hosts))] }
+  })
+}

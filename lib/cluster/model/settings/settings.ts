@@ -1,0 +1,189 @@
+/** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
+import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
+import { markTime, type Setting, wordOfSetting } from '../../../core/setting.ts'
+import type { Certificate } from '../../wire/certificate.ts'
+import type { Look } from '../../wire/look.ts'
+import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
+import type { GoodLook, Section } from '../../wire/settings/schema.ts'
+import type { Parts } from '../parts.ts'
+import type { Statement } from '../problem.ts'
+import { identifyProblem } from './onsets.ts'
+
+export interface Comparison {
+  readonly differences: readonly SectionDifference[]
+  /** The names of the sections. */
+  readonly compared: readonly string[]
+  readonly gaps: readonly { readonly host: string; readonly section: string; readonly reason: string }[]
+}
+
+/** One host at one time. */
+export interface HostSections {
+  readonly host: string
+  readonly sections: readonly Section[]
+}
+
+export interface Journal {
+  /** It has all changes after this time. */
+  readonly since: number
+  /** Oldest first. */
+  readonly changes: readonly Change[]
+}
+
+export class ClusterSettings {
+  readonly #look: Look
+  readonly #parts: Parts
+  readonly #certificates: readonly Certificate[]
+  readonly #unpacker = new Unpacker()
+  readonly #sections = new Map<string, readonly Section[]>()
+  readonly #journals = new Map<string, Journal | undefined>()
+
+  constructor(look: Look, parts: Parts, certificates: readonly Certificate[]) {
+    this.#look = look
+    this.#parts = parts
+    this.#certificates = certificates
+  }
+
+  /** Those that have sent their settings in this look. */
+  listHosts(): string[] {
+    return this.#look.views.flatMap(({ host, settings }) => (settings?.length ? host : []))
+  }
+
+  /** Of a silent director, the last known ones: these have `seen`. Of any other silent host, none. */
+  of(host: string): HostSections {
+    const sections = this.#sections.getOrInsertComputed(host, () => {
+      const sent = this.#look.views.find(each => each.host === host)?.settings
+      if (sent?.length) return [...sent, ...this.#describeCertificates(host)]
+      return this.#look.past?.hosts.find(each => each.host === host)?.sections ?? []
+    })
+    return { host, sections }
+  }
+
+  /** undefined if it is unknown. */
+  read(section: Section | undefined): readonly Setting[] | undefined {
+    return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
+  }
+
+  /** Two hosts, or one host at two times. It omits what must differ, and what follows the VIPs. */
+  compare(before: HostSections, after: HostSections): Comparison {
+    const hosts: Identities | undefined =
+      before.host === after.host
+        ? undefined
+        : { before: this.#identify(before), after: this.#identify(after) }
+    const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
+    const all = [...kinds].map(([section, kind]): Comparison => {
+      const [one, other] = [before, after].map(({ sections }) =>
+        sections.find(({ name }) => name === section),
+      )
+      if (one?.used !== undefined && one.used === other?.used)
+        return { differences: [], compared: [section], gaps: [] }
+      const [old, present] = [one, other].map(each => this.read(each))
+      if (old === undefined || present === undefined) {
+        const gaps = [
+          ...(old ? [] : [{ host: before.host, section, reason: explainGap(one) }]),
+          ...(present ? [] : [{ host: after.host, section, reason: explainGap(other) }]),
+        ]
+        return { differences: [], compared: [], gaps }
+      }
+      const differences = compareSettings(old, present, hosts).map(each => ({ ...each, section, kind }))
+      return { differences, compared: [section], gaps: [] }
+    })
+    return {
+      differences: this.#withoutEffects(
+        all.flatMap(each => each.differences),
+        after.host,
+      ),
+      compared: all.flatMap(each => each.compared),
+      gaps: all.flatMap(each => each.gaps),
+    }
+  }
+
+  /** What a host uses, with what is on its disk or in DNS. */
+  comparePending(host: string): Comparison {
+    const sections = this.of(host).sections.filter(({ pending }) => pending !== undefined)
+    return this.compare(
+      { host, sections },
+      { host, sections: sections.map(each => ({ ...each, used: each.pending })) },
+    )
+  }
+
+  /** undefined if the look does not have the past of this host. */
+  readJournal(host: string): Journal | undefined {
+    return this.#journals.getOrInsertComputed(host, () => {
+      const past = this.#look.past?.hosts.find(each => each.host === host)
+      const changes = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
+      return past && changes && { since: past.since, changes }
+    })
+  }
+
+  /** The last look without any of these problems. undefined if none is known. */
+  findGoodLook(problems: readonly Statement[]): GoodLook | undefined {
+    const known = new Map(this.#look.past?.onsets.map(({ problem, before }) => [problem, before]))
+    const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
+    return looks.includes(undefined)
+      ? undefined
+      : looks.sort((one, other) => Number(one?.time) - Number(other?.time))[0]
+  }
+
+  #identify({ host, sections }: HostSections): Set<string> {
+    const { directors, realServers, index } = this.#parts
+    const addresses = this.read(sections.find(({ kind }) => kind === 'address')) ?? []
+    const own: string[] = [
+      ...addresses.flatMap(({ label }) => label ?? []),
+      ...([...directors, ...realServers].find(({ name }) => name === host)?.addresses ?? []),
+    ]
+    const name: string = this.#parts.findDirector(host)?.description?.hostName ?? host
+    return new Set([host, name, ...own.filter(each => !index.isVip(each))])
+  }
+
+  /** A failover moves addresses, with their routes and listeners. A switch for forwarding sets that of each interface. */
+  #withoutEffects(all: readonly SectionDifference[], host: string): SectionDifference[] {
+    if (all.length === 0) return []
+    const { findDirector, instances, vips } = this.#parts
+    const moving = new Set([
+      ...instances.flatMap(each => each.vips),
+      ...vips.flatMap(each => each.floating?.address ?? []),
+    ])
+    const followsVip = ({ kind, name, before = '', after = '' }: SectionDifference): boolean =>
+      (kind === 'address' || kind === 'route' || kind === 'listener') &&
+      findDirector(host) !== undefined &&
+      ![before, after].some(each => each.endsWith(' on lo')) &&
+      (`${name} ${before} ${after}`.match(wordOfSetting) ?? []).some(word => moving.has(word))
+    const names = new Set(all.map(({ name }) => name))
+    const followsSwitch = ({ name }: SectionDifference): boolean =>
+      switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
+    return all.filter(each => !followsVip(each) && !followsSwitch(each))
+  }
+
+  /** Those that the requests of the monitoring host have seen. */
+  #describeCertificates(host: string): Section[] {
+    const { index, findVip } = this.#parts
+    const findHolder = (key: string): string | undefined => {
+      const [service] = index.findServices(key)
+      return service?.scheduler === undefined ? findVip(service?.vip).holders[0] : undefined
+    }
+    const ends = new Map(
+      this.#certificates.flatMap(({ service, website = service, host: own = findHolder(service), chain }) =>
+        own === host && chain !== undefined ? [[website, chain.end]] : [],
+      ),
+    )
+    const settings = [...ends].map(([name, end]) => ({
+      name: `end of the certificate for ${name}`,
+      value: markTime(end),
+      isOptional: true,
+    }))
+    return settings.length === 0
+      ? []
+      : [{ name: 'certificates', kind: 'certificate', used: packSettings(settings) }]
+  }
+}
+
+const switches: readonly (readonly [main: string, others: RegExp])[] = [
+  ['net.ipv4.ip_forward', /^net\.ipv4\.conf\.(?:.*\.forwarding|all\.accept_redirects)$/],
+  ['net.ipv6.conf.all.forwarding', /^net\.ipv6\.conf\..*\.forwarding$/],
+  ['net.ipv6.conf.all.disable_ipv6', /\.disable_ipv6$/],
+]
+
+function explainGap(section: Section | undefined): string {
+  if (section === undefined) return 'its agent has not sent that'
+  return section.gap ?? 'the text is damaged, or the look exceeds the limit of its settings'
+}

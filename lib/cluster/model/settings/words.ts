@@ -1,0 +1,76 @@
+/** A difference of settings in words. */
+import { formatTime } from '../../../core/days.ts'
+import { omission, readMarkedTime, type SettingKind, withoutChecksum } from '../../../core/setting.ts'
+import { joinWords, shorten } from '../../../core/text.ts'
+import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import type { OnHosts } from './changes.ts'
+
+/** `changed between 03:11 and 03:12, on lvs1: MTU of eth0 from 1500 to 1400` */
+export function describeChange(change: OnHosts<Change>, now: number): string {
+  return `changed ${describeSpan(change, now)}, on ${joinWords(change.hosts, 3)}: ${describeEdit(change, now)}`
+}
+
+/** Whole minutes, unless both times have the same. */
+export function describeSpan({ from, until }: Pick<Change, 'from' | 'until'>, now: number): string {
+  const end: number | undefined = Math.floor(from / 60_000) === Math.floor(until / 60_000) ? undefined : -3
+  return `between ${formatTime(from, now).slice(0, end)} and ${formatTime(until, from).slice(0, end)}`
+}
+
+/** `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)` */
+export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>, now: number): string {
+  const { name, within, loaded } = change
+  const [before, after] = [change.before, change.after].map(each => spellValue(each, now))
+  const source: string = describeSource(
+    change,
+    loaded === undefined ? [] : [`reloaded at ${formatTime(loaded, now)}`],
+  )
+  if (before === undefined) return `${nameSetting(change, after)} was added${source}`
+  if (after === undefined) return `${nameSetting(change, before)} was removed${source}`
+  if (name === 'start') return `${within.join()} was started again at ${after}`
+  if (before === after) return `${nameSetting(change, after)} has another value${source}`
+  return `${nameSetting(change)} from ${before || 'nothing'} to ${after || 'nothing'}${source}`
+}
+
+/**
+ * `MTU of eth0 is 1400 on lvs2, but 1500 on lvs1`
+ * @param first the host with the value `before`
+ */
+export function describeDifference(
+  difference: SectionDifference,
+  first: string,
+  second: string,
+  now: number,
+): string {
+  const [before, after] = [difference.before, difference.after].map(each => spellValue(each, now))
+  const source: string = describeSource(difference)
+  if (before === undefined)
+    return `${nameSetting(difference, after)} exists on ${second}, but not on ${first}${source}`
+  if (after === undefined)
+    return `${nameSetting(difference, before)} is missing on ${second}, but exists on ${first}${source}`
+  if (before === after)
+    return `${nameSetting(difference, after)} differs between ${second} and ${first}${source}`
+  return `${nameSetting(difference)} is ${after || 'empty'} on ${second}, but ${before || 'empty'} on ${first}${source}`
+}
+
+export function spellValue(value: string | undefined, now?: number): string | undefined {
+  if (value === undefined) return undefined
+  const time: number | undefined = readMarkedTime(value)
+  return time === undefined ? shorten(withoutChecksum(value), 150) : formatTime(time, now)
+}
+
+function nameSetting({ name, within }: SectionDifference, value: string = ''): string {
+  const own: string = value === '' || value === omission ? name : `${name} ${value}`
+  // The outermost blocks tell most: a virtual server and its real server, or a website and its location.
+  const blocks: string[] = within.slice(0, 2).toReversed()
+  return withoutChecksum(blocks.length === 0 ? own : `${own} of ${blocks.join(' in ')}`)
+}
+
+const sources: Partial<Record<SettingKind, string>> = { ipvs: 'IPVS table', name: 'DNS' }
+
+function describeSource({ kind, place }: SectionDifference, more: readonly string[] = []): string {
+  const parts: string[] = [
+    place?.replace(/^\/etc\/(?:keepalived|haproxy|nginx)\//, '') ?? sources[kind] ?? [],
+    more,
+  ].flat()
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`
+}

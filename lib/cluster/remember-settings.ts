@@ -1,0 +1,120 @@
+/** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
+import type * as z from 'zod'
+import { limits } from '../core/limits.ts'
+import type { Probes } from '../probe/probes.ts'
+import { type ClusterKey, nameInCache } from './look/last-known.ts'
+import { dayMs } from './model/certificates.ts'
+import { type Cluster, makeCluster } from './model/cluster.ts'
+import { continueOnsets } from './model/settings/onsets.ts'
+import { time } from './wire/fields.ts'
+import type { Look } from './wire/look.ts'
+import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
+import {
+  goodLookSchema,
+  type HostPast,
+  hostPastSchema,
+  mostOnsets,
+  mostSections,
+  onsetsSchema,
+  type Section,
+} from './wire/settings/schema.ts'
+
+const lastLookSchema = goodLookSchema.extend({ began: time, onsets: onsetsSchema })
+
+/** Adds the past to a look at a whole cluster, and stores this look for the next one. */
+export async function rememberSettings(look: Look, key: ClusterKey, probes: Probes): Promise<Look> {
+  if (!look.views.some(({ settings }) => settings?.length)) return look
+  const cluster: Cluster = makeCluster(look)
+  const { directors, realServers, began, ended } = cluster
+  const addresses = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
+  const file: string = nameInCache(key, 'last-look', addresses)
+  const last = (await recall(file, lastLookSchema, probes))?.value
+  const answering = new Set(cluster.settings.listHosts())
+  const named = new Map(
+    [...realServers.filter(({ name }) => answering.has(name)), ...directors].map(each => [each.name, each]),
+  )
+  const hosts: HostPast[] = []
+  for (const {
+    name: host,
+    addresses: [address],
+  } of named.values()) {
+    const own: string = nameInCache(key, `settings-${host}`, address)
+    const stored = await recall(own, hostPastSchema, probes)
+    // An unchanged file only gets a new time, at the end of its look.
+    const known = stored && markSeen(stored.value, Math.min(stored.time, last?.began ?? began, began))
+    if (answering.has(host)) {
+      const { sections, ...past } = continuePast(host, known, cluster)
+      await probes.remember(own, JSON.stringify({ ...past, sections }))
+      hosts.push(past)
+    } else if (known !== undefined) hosts.push(known)
+  }
+  const onsets = continueOnsets(
+    cluster.problems.slice(0, mostOnsets),
+    last && { time: last.time, active: last.active, onsets: last.onsets },
+  )
+  const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
+  await probes.remember(file, JSON.stringify({ began, time: ended, active, onsets }))
+  return { ...look, past: { hosts, onsets } }
+}
+
+/** undefined for a damaged file, too. */
+async function recall<Value>(
+  name: string,
+  schema: z.ZodType<Value>,
+  probes: Probes,
+): Promise<{ value: Value; time: number } | undefined> {
+  const stored = await probes.recall(name)
+  try {
+    return stored.ok
+      ? { value: schema.parse(JSON.parse(stored.value.text)), time: stored.value.time }
+      : undefined
+  } catch {
+    return undefined
+  }
+}
+
+function markSeen(past: HostPast, seen: number): HostPast {
+  return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
+}
+
+function continuePast(host: string, known: HostPast | undefined, cluster: Cluster): HostPast {
+  const { settings, findDirector } = cluster
+  const until: number = Math.floor(cluster.ended)
+  const present: Section[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
+  const old: readonly Section[] = known?.sections ?? []
+  const find = (all: readonly Section[], section: string) => all.find(({ name }) => name === section)
+  const { differences, compared } = settings.compare({ host, sections: old }, { host, sections: present })
+  const changes = differences.map((each): Change => {
+    const from: number = find(old, each.section)?.seen ?? until
+    const loaded: number = (find(present, each.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
+    // A log only shows whole seconds.
+    return {
+      ...each,
+      from,
+      until,
+      loaded: loaded > from - 1_000 && loaded <= until ? Math.round(loaded) : undefined,
+    }
+  })
+  const oldest: number = until - limits.journalDays * dayMs
+  // A stopped program, or a user with fewer rights, must not make us forget a section.
+  const unseen: Section[] = old.filter(({ name, seen = 0 }) => !find(present, name) && seen > oldest)
+  const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(
+    0,
+    mostSections,
+  )
+  const isComplete: boolean = present.every(({ name }) => compared.includes(name) || !find(old, name))
+  const since: number = known !== undefined && isComplete ? Math.min(known.since, until) : until
+  if (changes.length === 0) return { host, since, journal: known?.journal, sections }
+  const earlier = known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
+  const all: Change[] = [...(earlier ?? []), ...changes]
+  const most: number = findDirector(host) ? limits.changesOfDirector : limits.changesOfServer
+  const kept: Change[] = all.slice(
+    Math.max(
+      all.length - most,
+      all.findIndex(each => each.until > oldest),
+    ),
+  )
+  const journal: string | undefined = packChanges(kept)
+  const lost: number = earlier && journal ? (all.at(-kept.length - 1)?.until ?? 0) : until
+  return { host, since: Math.max(since, lost), journal, sections }
+}

@@ -1,0 +1,115 @@
+/** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
+import { fitToDirectors } from '../../../checks/fit-hints.ts'
+import { daemon, fix, look } from '../../../core/action.ts'
+import { formatTime } from '../../../core/days.ts'
+import { count, joinWords } from '../../../core/text.ts'
+import { type Inquiry, incubation, listChanges, type Suspect } from '../../diagnose/settings/suspects.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeChange, describeDifference, describeEdit } from '../../model/settings/words.ts'
+import { writeCommandLine } from '../../site/options/command-line.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+import { makeStep, type NextStep } from './steps.ts'
+
+export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
+  const hosts: string = joinWords(suspect.hosts, 3)
+  switch (suspect.found) {
+    case 'changed':
+      return describeChange(suspect, ended)
+    case 'earlier':
+      return `before the last good look, ${describeChange(suspect, ended)}`
+    case 'not loaded':
+      return `changed, but not reloaded, on ${hosts}: ${describeEdit(suspect, ended)}`
+    case 'differs':
+      return `a difference: ${describeDifference(suspect, suspect.other, hosts, ended)}`
+  }
+}
+
+/** If nothing has changed on the way of a fault: what was compared, and what was not. */
+export function describeUnchanged(
+  { good, unchanged, suspects, hosts }: Inquiry,
+  { settings, ended }: Cluster,
+): string[] {
+  const hasNews: boolean = suspects.some(
+    each =>
+      each.found === 'not loaded' ||
+      (each.found === 'changed' && each.hosts.some(host => hosts.includes(host))),
+  )
+  if (good === undefined || unchanged.length === 0 || hasNews) return []
+  const sections: Section[] = unchanged.flatMap(host => settings.of(host).sections)
+  const nameBriefly = ({ kind, name }: Section): string =>
+    kind === 'program'
+      ? 'programs'
+      : kind === 'route'
+        ? 'routes'
+        : kind === 'certificate'
+          ? 'certificates'
+          : name
+  const missing = new Set(sections.flatMap(each => (each.used === undefined ? nameBriefly(each) : [])))
+  const compared = new Set(sections.map(nameBriefly)).difference(missing)
+  const since: string = `since the last good look at ${formatTime(good.time, ended)}`
+  const gaps: string = missing.size === 0 ? '' : `. Not compared: ${[...missing].join(', ')}`
+  return [
+    `no setting has changed on ${joinWords(unchanged, 3)} ${since}. Compared: ${[...compared].join(', ')}${gaps}`,
+  ]
+}
+
+/** What the first line says in place of a weak suspect. */
+export function describeLead({ suspects: [first] }: Inquiry): string {
+  return first?.found === 'changed'
+    ? `a setting has changed on ${joinWords(first.hosts, 3)}`
+    : 'the cause is unknown'
+}
+
+export function describeWeak({ weak }: Inquiry, cause: string): string[] {
+  if (weak === undefined) return []
+  const reason = weak.asOn
+    ? `${weak.asOn} works with the same setting`
+    : 'this setting was the same in the last good look'
+  return [`a weak suspect, because ${reason}: ${cause}`]
+}
+
+/** The step for the likeliest suspect, if no rule knows the cause. */
+export function adviseOnLead(
+  { suspects: [first], isLead }: Inquiry,
+  { settings, findDirector }: Cluster,
+): NextStep[] {
+  if (!isLead || first === undefined || first.kind === 'listener' || first.name === 'start') return []
+  if (first.found === 'changed')
+    return [
+      makeStep('look first', look('Check whether each change above was intended. If not, undo it'), false),
+    ]
+  if (first.found !== 'not loaded') return []
+  const { hosts, section } = first
+  const load = (names: string): string => `If this change is intended, load it on ${names}`
+  const { reload } = settings.of(hosts[0] ?? '').sections.find(({ name }) => name === section) ?? {}
+  const directors = hosts.map(host => ({ host, manager: findDirector(host)?.manager }))
+  const actions = reload
+    ? [fix(load(joinWords(hosts, 3)), reload)]
+    : fitToDirectors(directors, names => fix(load(names), daemon.reload))
+  return actions.map(action => makeStep('fix it', action, false))
+}
+
+export function adviseOnMore({ more, good }: Inquiry, { naming }: Cluster): NextStep[] {
+  if (more === 0 || good === undefined) return []
+  const time: string = formatTime(good.time + 1_000).replace(' ', 'T')
+  const action = look(
+    `Show ${count(more, 'more change')}`,
+    writeCommandLine('diff', [...naming, '--since', time]),
+  )
+  return [makeStep('also', action, false)]
+}
+
+const mostRecent: number = 3
+
+/** Whoever asks by hand may know of a fault that no check sees. */
+export function describeRecent(cluster: Cluster): string[] {
+  const { settings, ended, naming } = cluster
+  const changes = listChanges(settings.listHosts(), ended - incubation, cluster)
+    .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
+    .sort((one, other) => other.until - one.until)
+  const lines: string[] = changes.slice(0, mostRecent).map(each => describeChange(each, ended))
+  const command: string = writeCommandLine('diff', [...naming, '--since', `${incubation / 60_000}m`])
+  return changes.length > mostRecent
+    ? [...lines, `${count(changes.length - mostRecent, 'more change')}: ${command}`]
+    : lines
+}

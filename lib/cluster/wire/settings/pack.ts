@@ -1,0 +1,163 @@
+/** Settings and changes as compressed rows of text. Each text is a valid row, so they need no schema. A later version may add columns. */
+import type { SettingDifference } from '../../../core/compare-settings.ts'
+import { limits } from '../../../core/limits.ts'
+import {
+  omission,
+  type Setting,
+  type SettingKind,
+  settingKinds,
+  withChecksum,
+} from '../../../core/setting.ts'
+
+/** A difference in one section. */
+export interface SectionDifference extends SettingDifference {
+  readonly section: string
+  readonly kind: SettingKind
+}
+
+/** Times are milliseconds since the epoch, on the clock of the monitoring host. */
+export interface Change extends SectionDifference {
+  /** The last look with the old value, and the first one with the new value. */
+  readonly from: number
+  readonly until: number
+  /** When its program has loaded it. */
+  readonly loaded?: number | undefined
+}
+
+type Row = readonly (string | number | undefined)[]
+
+const flags = ['isOwn', 'isItem', 'isOrdered', 'isOptional'] as const
+const deepest: number = 12
+const longestCell: number = 500
+
+/** undefined above the limit. The distances of the lines repeat, unlike their numbers. */
+export function packSettings(settings: readonly Setting[]): string | undefined {
+  const rows: Row[] = []
+  let lastFile: string | undefined
+  let lastLine: number = 0
+  const add = (setting: Setting, depth: number): void => {
+    const { name, value, label, block = [], file, line } = setting
+    const bits: number = flags.reduce((sum, flag, at) => sum + (setting[flag] ? 2 ** at : 0), 0)
+    rows.push([depth, name, value, label, bits, line && line - lastLine, file === lastFile ? '' : file])
+    lastFile = file ?? lastFile
+    lastLine = line ?? lastLine
+    for (const each of block) add(each, depth + 1)
+  }
+  for (const each of settings) add(each, 0)
+  return packRows(rows)
+}
+
+export function packChanges(changes: readonly Change[]): string | undefined {
+  const mark = (value: string | undefined): string => (value === undefined ? '' : `=${value}`)
+  return packRows(
+    changes.map(({ from, until, loaded, kind, section, name, before, after, place, within }) => [
+      ...[from, until, loaded, kind, section, name, mark(before), mark(after), place],
+      within.join('\v'),
+    ]),
+  )
+}
+
+function packRows(rows: readonly Row[]): string | undefined {
+  if (rows.length > limits.settings) return undefined
+  const writeCell = (cell: Row[number] = ''): string | number => {
+    if (typeof cell === 'number') return cell
+    const isLong: boolean = cell.length > longestCell
+    return (isLong ? withChecksum(cell.slice(0, longestCell - 10) + omission, cell) : cell).replace(
+      /[\t\n]/g,
+      ' ',
+    )
+  }
+  const bytes: Buffer = Buffer.from(rows.map(row => row.map(writeCell).join('\t')).join('\n'))
+  if (bytes.length > limits.unpackedSettings) return undefined
+  return process.getBuiltinModule('node:zlib').deflateRawSync(bytes).toString('base64')
+}
+
+/** Reads the packed texts of one look. Each result is undefined if its text is damaged, or beyond the limits. */
+export class Unpacker {
+  #rows: number = limits.settingsOfLook
+  #bytes: number = 8 * limits.unpackedSettings
+  readonly #known = new Map<string, Setting[] | undefined>()
+
+  readSettings(packed: string): readonly Setting[] | undefined {
+    return this.#known.getOrInsertComputed(packed, () => {
+      const rows: string[][] | undefined = this.#readRows(packed)
+      return rows && toSettings(rows)
+    })
+  }
+
+  readChanges(packed: string): Change[] | undefined {
+    return this.#readRows(packed)?.map(toChange)
+  }
+
+  #readRows(packed: string): string[][] | undefined {
+    if (this.#rows <= 0 || this.#bytes <= 0) return undefined
+    const text: string | undefined = inflate(packed)
+    this.#bytes -= text?.length ?? limits.unpackedSettings
+    if (text === undefined) return undefined
+    const lines: string[] = text === '' ? [] : text.split('\n', limits.settings + 1)
+    this.#rows -= lines.length
+    if (lines.length > limits.settings) return undefined
+    return lines.map(line => line.split('\t', 10).map(cell => cell.slice(0, longestCell)))
+  }
+}
+
+function inflate(packed: string): string | undefined {
+  // Not imported: a healthy look unpacks nothing.
+  const { inflateRawSync } = process.getBuiltinModule('node:zlib')
+  try {
+    return inflateRawSync(Buffer.from(packed, 'base64'), {
+      maxOutputLength: limits.unpackedSettings,
+    }).toString()
+  } catch {
+    return undefined
+  }
+}
+
+function toSettings(rows: readonly string[][]): Setting[] {
+  const top: Setting[] = []
+  const open: { block?: Setting[] }[] = [{ block: top }]
+  let file: string | undefined
+  let line: number = 0
+  for (const [depth, name = '', value = '', label, bits, distance, ownFile] of rows) {
+    file = ownFile || file
+    line += Number(distance) | 0
+    const [isOwn, isItem, isOrdered, isOptional] = flags.map((_, at) => (Number(bits) & (2 ** at)) > 0)
+    const setting: Setting & { block?: Setting[] } = {
+      ...{ name, value, label: label || undefined, isOwn, isItem, isOrdered, isOptional },
+      ...(distance && { file, line }),
+    }
+    open.length = Math.min(open.length, deepest, 1 + (Number(depth) >>> 0))
+    const parent = open.at(-1) ?? {}
+    parent.block ??= []
+    parent.block.push(setting)
+    open.push(setting)
+  }
+  return top
+}
+
+function toChange([
+  from,
+  until,
+  loaded,
+  kind,
+  section = '',
+  name = '',
+  before,
+  after,
+  place,
+  within,
+]: string[]): Change {
+  const readTime = (text: string = ''): number => (/^\d{1,13}$/.test(text) ? Number(text) : 0)
+  return {
+    from: readTime(from),
+    until: readTime(until),
+    loaded: readTime(loaded) || undefined,
+    kind: settingKinds.find(each => each === kind) ?? 'program',
+    section,
+    within: within ? within.split('\v', deepest) : [],
+    name,
+    before: before ? before.slice(1) : undefined,
+    after: after ? after.slice(1) : undefined,
+    place: place || undefined,
+  }
+}

@@ -1,0 +1,59 @@
+/** The settings of a host, and their past. Most looks only need to know that they are the same, so they stay packed. */
+import * as z from 'zod'
+import { settingKinds } from '../../../core/setting.ts'
+import { name, type TypeOf, text, time } from '../fields.ts'
+
+const packed = z.string().max(1_000_000)
+
+const section = z.object({
+  /** `keepalived.conf`, `routes` */
+  name,
+  kind: z.enum(settingKinds).catch('program'),
+  /** What the host uses, as packSettings() writes it. */
+  used: packed.optional(),
+  /** Why that is absent. */
+  gap: text.optional(),
+  /** What a reload would load, if that may differ. */
+  pending: packed.optional(),
+  /** When its program has last loaded it, on the clock of its host. */
+  loaded: time.optional(),
+  /** With `pending`: the command for a reload, unless it is that of keepalived. */
+  reload: name.optional(),
+  /** Only for a section that the monitoring host remembers: when a look has last had it. */
+  seen: time.optional(),
+})
+/** The settings from one source. */
+export type Section = TypeOf<typeof section>
+
+export const mostSections: number = 60
+export const sectionsSchema = z.array(section).max(mostSections)
+
+export const hostPastSchema = z.object({
+  host: name,
+  /** The journal has all changes after this time. */
+  since: time,
+  /** As packChanges() writes it. */
+  journal: packed.optional(),
+  /** In a look, only those of a silent director. */
+  sections: sectionsSchema.optional(),
+})
+export type HostPast = TypeOf<typeof hostPastSchema>
+
+export const goodLookSchema = z.object({
+  time,
+  /** The directors that had a VIP. */
+  active: z.array(name).max(100),
+})
+export type GoodLook = TypeOf<typeof goodLookSchema>
+
+export const mostOnsets: number = 500
+export const onsetsSchema = z
+  .array(z.object({ problem: name, before: goodLookSchema.optional() }))
+  .max(mostOnsets)
+
+export const pastSchema = z.object({
+  hosts: z.array(hostPastSchema),
+  /** For each problem, the last look without it. */
+  onsets: onsetsSchema,
+})
+export type SettingsPast = TypeOf<typeof pastSchema>

@@ -1,0 +1,64 @@
+/** The settings of a host, as named values. compare-settings.ts compares them. */
+import { makeChecksum } from './checksum.ts'
+
+export const settingKinds = [
+  'keepalived',
+  'proxy',
+  'name',
+  'ipvs',
+  'filter',
+  'link',
+  'address',
+  'route',
+  'sysctl',
+  'listener',
+  'certificate',
+  'program',
+] as const
+
+export type SettingKind = (typeof settingKinds)[number]
+
+/** A line of a file, a rule, an address, a value of the kernel. It contains no secret. */
+export interface Setting {
+  /** `lb_kind`, `MTU`. Several settings of a block may share it. */
+  readonly name: string
+  readonly value: string
+  /** Tells it from others with its name, also after a change of its value. A sentence calls a block by it. */
+  readonly label?: string | undefined
+  readonly block?: readonly Setting[] | undefined
+  readonly file?: string | undefined
+  readonly line?: number | undefined
+  /** Each host has its own value, such as a priority. */
+  readonly isOwn?: boolean | undefined
+  /** It is an item of a list: another one with its name does not replace it. */
+  readonly isItem?: boolean | undefined
+  /** Its place among those with its name matters. */
+  readonly isOrdered?: boolean | undefined
+  /** Its absence proves nothing, because a kernel or a user may not see it. */
+  readonly isOptional?: boolean | undefined
+}
+
+/** Stands for words that must not leave their host. */
+export const omission: string = '…'
+
+/** A value that only shows whether the rest of it differs. */
+export function withChecksum(shown: string, whole: string): string {
+  return `${shown}§${makeChecksum(whole)}`
+}
+
+export function withoutChecksum(value: string): string {
+  return value.replace(/\xa7\d+/g, '')
+}
+
+/** A time as a value. Its reader may live in another zone. */
+export function markTime(time: number): string {
+  return `@${Math.floor(time / 1000)}`
+}
+
+/** Milliseconds since the epoch. undefined for any other value. */
+export function readMarkedTime(value: string): number | undefined {
+  return /^@\d{9,11}$/.test(value) ? Number(value.slice(1)) * 1000 : undefined
+}
+
+/** Finds each address of IPv6, and each other word without its port or prefix. */
+export const wordOfSetting: RegExp = /(?:[\da-f]{0,4}:){2,7}[\da-f]{0,4}|[\w.-]+/g

@@ -1,0 +1,70 @@
+/** A summary of the packet filter: its policies and rules, without bans, and without the chains that programs keep changing. */
+import { omission, type Setting, withChecksum } from '../../core/setting.ts'
+import { describeRule } from '../firewall/describe-rule.ts'
+import { type Chain, listValues, programIn, type Rule, type Ruleset } from '../firewall/ruleset.ts'
+import { contains, type Span, spanOf } from '../firewall/span.ts'
+
+const managed: RegExp =
+  /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
+
+/** A longer chain only shows that it has changed. */
+const mostRules: number = 300
+
+/** @param networks those of this host. A ban of a neighbour counts, because that may be a director. */
+export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
+  const near: Span[] = networks.map(spanOf)
+  return ruleset.flatMap((chain): Setting[] => {
+    if (managed.test(`${chain.table} ${chain.name}`)) return []
+    const name: string = nameChain(chain)
+    const rules: string[] = chain.rules.flatMap(rule => {
+      const kept: Rule | undefined = withoutBans(rule, near)
+      const isManaged: boolean = rule.actions.some(each => 'chain' in each && managed.test(each.chain))
+      return kept === undefined || isManaged || rule.text === '' ? [] : spellRule(kept, chain)
+    })
+    const values: string[] =
+      rules.length > mostRules ? [withChecksum(`(${rules.length} rules)`, rules.join())] : rules
+    // A table appears as soon as somebody lists it, so an empty chain that accepts is not a setting.
+    return [
+      ...(chain.base?.drops ? [{ name: `${name} policy`, value: 'DROP' }] : []),
+      ...values.map(value => ({ name: `${name} rule`, value, isItem: true, isOrdered: true })),
+    ]
+  })
+}
+
+function nameChain({ table, name }: Chain): string {
+  const [program = '', ...rest] = table.split(' ')
+  return `${/^ip6?tables/.test(program) ? programIn(program, rest) : table} ${name}`
+}
+
+/** undefined if it only drops the packets of some strangers. */
+function withoutBans(rule: Rule, near: readonly Span[]): Rule | undefined {
+  const namesSender: boolean = rule.conditions.some(({ on, not }) => on === 'source' && !not)
+  if (!namesSender || !rule.actions.some(each => each.do === 'drop')) return rule
+  const values: string[] = listValues(rule.conditions, 'source').filter(value => {
+    const span: Span = spanOf(value)
+    return near.some(each => contains(each, span) || contains(span, each))
+  })
+  if (values.length === 0) return undefined
+  const conditions = rule.conditions.map(each =>
+    each.on === 'source' && !each.not ? { ...each, values } : each,
+  )
+  return { ...rule, conditions }
+}
+
+const freeText: RegExp = /(--(?:hex-)?string) (?:"(?:\\.|[^"\\])*"|\S+)/g
+const comment: RegExp = /-m comment --comment (?:"(?:\\.|[^"\\])*"|\S+) ?/g
+
+function spellRule(rule: Rule, { table }: Chain): string {
+  // These programs only show a handle, which changes with each reload.
+  if (/^(?:nft|tc) /.test(table)) {
+    const words: string = describeRule(rule)
+    const isComplete: boolean = !words.includes(omission) && !rule.actions.some(each => each.do === 'mark')
+    return isComplete ? words : withChecksum(words, JSON.stringify([rule.conditions, rule.actions]))
+  }
+  const whole: string = rule.text
+    .slice(0, 2_000)
+    .replace(comment, '')
+    .replace(/ -m (?:tcp|udp)\b/, '')
+  const shown: string = whole.replace(freeText, `$1 ${omission}`)
+  return shown === whole ? shown : withChecksum(shown, whole)
+}

@@ -1,0 +1,30 @@
+/** Hundreds of small files. Through readFile(), they would cost as much as a whole check. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { attempt } from '../files/store.ts'
+
+/** Secrets, counters, second names, and lists of modules. The kernel logs a warning if somebody reads one of the last two. */
+const skipped: RegExp =
+  /key|secret|seed|_available_|^(?:nf_conntrack_count|nf_log|flush|unres_qlen|mtu|base_reachable_time|retrans_time)$/
+
+/** All readable values below /proc/sys/net, by their names for sysctl. It skips the folders of other interfaces than these. */
+export function readNetworkSysctls(links: readonly string[]): Map<string, string> {
+  const values = new Map<string, string>()
+  const readFolder = (path: string, prefix: string): void => {
+    const hasLinks: boolean = /\.(?:conf|neigh)$/.test(prefix)
+    for (const entry of attempt(() => readdirSync(path, { withFileTypes: true })) ?? []) {
+      const name: string = `${prefix}.${entry.name.replaceAll('.', '/')}`
+      // The limits of the table of neighbours only exist there.
+      const common: string = prefix.endsWith('.neigh') ? 'default' : 'all'
+      if (hasLinks ? entry.name !== common && !links.includes(entry.name) : skipped.test(entry.name)) continue
+      if (entry.isDirectory()) readFolder(`${path}/${entry.name}`, name)
+      else {
+        const text: string | undefined = attempt(() => readFileSync(`${path}/${entry.name}`, 'utf8'))
+        if (text !== undefined) values.set(name, text.trim().replaceAll('\t', ' '))
+      }
+    }
+  }
+  readFolder('/proc/sys/net', 'net')
+  values.delete('net.nf_conntrack_max')
+  values.delete('net.ipv4.conf.all.forwarding')
+  return values
+}
