@@ -11,6 +11,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
   {
     status,
     'what-if': whatIf,
+    diff,
     setup,
     init,
     explain,
@@ -61,6 +62,11 @@ async function status(words: readonly string[], signal: AbortSignal): Promise<Re
 async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runWhatIf } = await import('../lib/commands/what-if/command.ts')
   return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+}
+
+async function diff(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runDiff } = await import('../lib/commands/diff/command.ts')
+  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteFolder })
 }
 
 async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {

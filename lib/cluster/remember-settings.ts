@@ -102,9 +102,13 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
     0,
     mostSections,
   )
-  const isComplete: boolean = present.every(({ name }) => compared.includes(name) || !find(old, name))
-  const since: number = known !== undefined && isComplete ? Math.min(known.since, until) : until
-  if (changes.length === 0) return { host, since, journal: known?.journal, sections }
+  const since: number = Math.min(known?.since ?? until, until)
+  const later = sections.flatMap(({ name }) =>
+    known && find(present, name) && !compared.includes(name)
+      ? { name, since: until }
+      : (known?.later?.find(each => each.name === name) ?? []),
+  )
+  if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
   const earlier = known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
   const all: Change[] = [...(earlier ?? []), ...changes]
   const most: number = findDirector(host) ? limits.changesOfDirector : limits.changesOfServer
@@ -116,5 +120,5 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   )
   const journal: string | undefined = packChanges(kept)
   const lost: number = earlier && journal ? (all.at(-kept.length - 1)?.until ?? 0) : until
-  return { host, since: Math.max(since, lost), journal, sections }
+  return { host, since: Math.max(since, lost), later, journal, sections }
 }

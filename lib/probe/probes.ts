@@ -61,8 +61,8 @@ export interface Probes {
     owner?: Owner,
     kept?: KeptConfigs,
   ): Promise<Outcome<ConfigFiles>>
-  /** All sysctls of the network, with those of these interfaces. */
-  readSysctls?(links: readonly string[]): Promise<ReadonlyMap<string, string>>
+  /** All sysctls of the network, with those of these interfaces. Half of them only matter with IPv6. */
+  readSysctls?(links: readonly string[], usesIpv6: boolean): Promise<ReadonlyMap<string, string>>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or folder. */

@@ -184,6 +184,16 @@ _lvs_checks_about() {
         rules=''
         operands=
         ;;
+    'diff')
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output '
+        files=' --site --check-nrpe --from '
+        rules=''
+        operands=files
+        case $2 in
+        --output) choices='text json' ;;
+        esac
+        ;;
     'objects')
         options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --remove --main --verify --replace --textfile-folder -t --timeout -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe -o --out --main --textfile-folder -t --timeout '
@@ -266,7 +276,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'status what-if setup init explain objects permissions door try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'status what-if diff setup init explain objects permissions door try-script ssh-setup serve install docs help check_lvs_cluster check_lvs_failover check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi

@@ -1,4 +1,5 @@
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
+import { diffOptions } from '../../lib/commands/diff/options.ts'
 import { doorOptions } from '../../lib/commands/door/options.ts'
 import { ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
@@ -52,6 +53,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
     { key: 'what-if', table: whatIfOptions, rules: [], takesFiles: true },
     { key: 'setup', table: setupOptions, rules: [], takesFiles: false },
     { key: 'init', table: initOptions, rules: [], takesFiles: false },
+    { key: 'diff', table: diffOptions, rules: [], takesFiles: true },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
     { key: 'door', table: doorOptions, rules: [], takesFiles: false },
@@ -70,6 +72,7 @@ export function programWords(checks: readonly Check[]) {
     subcommands: [
       'status',
       'what-if',
+      'diff',
       'setup',
       'init',
       'explain',

@@ -1,4 +1,5 @@
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
+import { diffOptions } from '../../lib/commands/diff/options.ts'
 import { doorOptions } from '../../lib/commands/door/options.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
@@ -84,6 +85,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ['init', '[OPTIONS]', 'HOST ...'],
     ['CHECK', '[OPTIONS]'],
     ['explain', '[CHECK]', '[RULE]'],
+    ['diff', '[OPTIONS]', '[HOST ...]'],
     ['objects', 'FORMAT', '[OPTIONS]', '[FILE ...]'],
     ['permissions', '[OPTIONS]', '[CHECK ...]'],
     ['door', '[OPTIONS]'],
@@ -142,6 +144,10 @@ function renderProgramPage(checks: readonly Check[]): string {
       'Opens or closes the door for the user of the monitoring agent. Through it, the checks of this host see what root sees, but change nothing. Run it as root.',
     ),
     ...tagged(
+      `${bold('diff')} ${italic('[HOST ...]')}`,
+      'Shows how the settings of the directors, or of these hosts, differ. With --since, it shows what has changed on each host.',
+    ),
+    ...tagged(
       `${bold('try-script')} ${italic('[NAME]')}`,
       'Runs a vrrp_script or a MISC_CHECK once, as keepalived does. Shows the result, and what differs from your shell. Run it as root on a director. Without NAME, it lists the scripts.',
     ),
@@ -173,6 +179,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...renderOptions(statusOptions, ' of status'),
     ...renderOptions(whatIfOptions, ' of what-if'),
     ...renderOptions(setupOptions, ' of setup'),
+    ...renderOptions(diffOptions, ' of diff'),
     ...renderOptions(initOptions, ' of init'),
     ...renderOptions(permissionsOptions, ' of permissions'),
     ...renderOptions(doorOptions, ' of door'),

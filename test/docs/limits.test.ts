@@ -46,6 +46,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['filters of tc', 'probe/host/traffic-control limit'],
   ['output of `ip -j` and tc', outputLimits.network],
   ['output of other programs', outputLimits.other],
+  ['settings', limits.settings, limits.unpackedSettings, limits.settingsOfLook, limits.linksWithSysctls],
+  ['changes of settings', limits.changesOfDirector, limits.changesOfServer, limits.journalDays],
   ['routes', limits.routes],
   [
     'other lists of the kernel',

@@ -40,6 +40,7 @@ import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
 import { resources } from './resources.ts'
 import { savedLookTarget } from './saved-looks.ts'
+import { settings } from './settings.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 import { typedHost } from './typed-host.ts'
 
@@ -96,6 +97,7 @@ export async function listParsers(): Promise<Target[]> {
     websites,
     accessLog,
     resources,
+    ...settings,
     haproxyLog,
     journaldConfig,
     doorTexts,

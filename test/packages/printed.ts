@@ -14,6 +14,7 @@ const subcommands: string[] = [
   'explain',
   'objects',
   'permissions',
+  'diff',
   'door',
   'try-script',
   'setup',

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
+import { diffOptions } from '../../lib/commands/diff/options.ts'
 import { doorOptions } from '../../lib/commands/door/options.ts'
 import { describeProgram } from '../../lib/commands/help/program.ts'
 import { initOptions } from '../../lib/commands/init/options.ts'
@@ -34,6 +35,7 @@ export const tables: ReadonlyMap<string, readonly [table: Table, positional?: st
   readonly [Table, string?]
 >([
   ...variants.map(({ title, table, mode }) => [title, [table, mode.positional]] as const),
+  ['lvs-checks diff', [diffOptions, 'config']],
   ['lvs-checks door', [doorOptions]],
   ['lvs-checks init', [initOptions, 'director']],
   ['lvs-checks objects', [objectsOptions, 'config']],

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { diffHelp } from '../../lib/commands/diff/options.ts'
 import { showDocs } from '../../lib/commands/docs/docs.ts'
 import { doorHelp } from '../../lib/commands/door/options.ts'
 import { explain } from '../../lib/commands/explain/explain.ts'
@@ -32,6 +33,7 @@ const ofVerbs: Readonly<Record<string, string>> = {
   explain: (await explain(['--help'], checks)).stdout,
   objects: objectsHelp(undefined),
   permissions: permissionsHelp(),
+  diff: diffHelp(),
   door: doorHelp(),
   'try-script': tryScriptHelp(),
   setup: setupHelp(),

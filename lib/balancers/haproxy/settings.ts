@@ -14,7 +14,7 @@ const vocabulary: Vocabulary = {
   fixedWords:
     listWords(`if unless or ! { } -i -m -f http tcp global check inter fastinter downinter rise fall weight backup
     disabled maxconn maxqueue port addr ssl verify none required crt alpn h2 http/1.1 h2,http/1.1 proto send-proxy send-proxy-v2
-    accept-proxy check-ssl resolvers init-addr slowstart cookie roundrobin leastconn source uri first random static-rr consistent
+    accept-proxy check-ssl resolvers init-addr slowstart roundrobin leastconn source uri first random static-rr consistent
     deny deny_status reject accept allow tarpit return status redirect scheme https location prefix code auth set-header add-header
     del-header set-path replace-path set-var connection content session inspect-delay expect send connect meth hdr string rstatus
     GET HEAD POST OPTIONS path path_beg path_end path_reg src ssl_fc safe never always aggressive socket enable timeout

@@ -7,9 +7,9 @@ const vocabulary: Vocabulary = {
   withNames:
     /^(?:server|server_name|upstream|location|listen|(?:proxy|fastcgi|uwsgi|grpc)_pass|proxy_bind|root|alias|index|user|resolver|(?:access|error)_log|ssl_(?:trusted_|client_)?certificate(?:_key)?|[a-z_]{3,20}_temp_path)$/,
   withNumbers:
-    /^(?:(?:proxy|fastcgi|uwsgi|grpc|client|ssl|gzip|keepalive|worker|limit|send|tcp|http2|open_file|large_client|real_ip|set_real_ip|types_hash|server_names|resolver|lingering)(?:_[a-z]{2,15}){0,4}|events|http|stream|allow|deny|least_conn|ip_hash|random|zone|sendfile|server_tokens|multi_accept|expires|error_page|internal|dav_methods)$/,
+    /^(?:(?:proxy|fastcgi|uwsgi|grpc|client|ssl|gzip|keepalive|worker|limit|send|tcp|http2|open_file|large_client|real_ip|set_real_ip|types_hash|server_names|resolver|lingering)(?:_[a-z]{2,15}){0,4}|events|http|stream|allow|least_conn|ip_hash|random|zone|sendfile|server_tokens|multi_accept|expires|error_page|internal|dav_methods)$/,
   withSecrets:
-    /^(?:[a-z]{3,10}_(?:set_header|set_body|param|cache_key|cache_bypass|no_cache)|add_header|auth_basic(?:_user_file)?|auth_request|return|rewrite|set|if|map|geo|hash|try_files|log_format|default_type|load_module|env|pid)$/,
+    /^(?:[a-z]{3,10}_(?:set_header|set_body|param|cache_key|cache_bypass|no_cache)|add_header|auth_basic(?:_user_file)?|auth_request|deny|return|rewrite|set|if|map|geo|hash|try_files|log_format|default_type|load_module|env|pid)$/,
   fixedWords:
     listWords(`on off auto all any = ~ ~* ^~ ssl http2 quic udp default_server proxy_protocol reuseport backup down
     resolve error timeout invalid_header non_idempotent http_500 http_502 http_503 http_504 http_404 1.0 1.1 TLSv1 TLSv1.1 TLSv1.2
@@ -20,11 +20,14 @@ const vocabulary: Vocabulary = {
 /** Any other block contains data or code. */
 const withDirectives: RegExp = /^(?:events|http|stream|server|upstream|location|if|limit_except)$/
 
+const fewDenials: number = 5
+
 export function listNginxSettings(directives: readonly Directive[], isKnown: boolean = true): Setting[] {
+  const hasBans: boolean = select(directives, 'deny').length > fewDenials
   return directives.flatMap(({ words, block, file, line }): Setting[] => {
     const [keyword = ''] = words
     // Such a block lists clients, and so does a list of bans.
-    if (keyword === 'geo' || (keyword === 'deny' && words[1] !== 'all')) return []
+    if (keyword === 'geo' || (hasBans && keyword === 'deny' && words[1] !== 'all')) return []
     // Nearly everything is in this block, so its name would tell nothing.
     if (keyword === 'http' && block !== undefined) return listNginxSettings(block, isKnown)
     const { name, value } = isKnown ? describeLine(words, vocabulary) : describeUnknown(words)

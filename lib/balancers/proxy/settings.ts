@@ -29,18 +29,20 @@ export function describeLine(
   const whole: string = words.join(' ')
   const takesSecrets: boolean = withSecrets.test(keyword)
   const takesNames: boolean = withNames.test(keyword)
-  if (!takesSecrets && !takesNames && !withNumbers.test(keyword)) return describeUnknown([keyword, ...words])
+  const takesNumbers: boolean = withNumbers.test(keyword) && !/passw|secret/.test(keyword)
+  if (!takesSecrets && !takesNames && !takesNumbers) return describeUnknown([keyword, ...words])
+  const kept: string[] = []
   const isPublic = (word: string, at: number): boolean => {
     if (fixedWords.has(word)) return true
     if (takesSecrets && !takesNames) return /^[1-5]\d\d$/.test(word)
-    if (amount.test(word) || endpoint.test(word)) return true
-    // The options after the first words may have secret values.
+    // A number after an unknown option may be a password.
+    if (amount.test(word) || endpoint.test(word)) return word.includes('=') || kept.at(-1) !== omission
     return takesNames && at < 2 && plainPath.test(word.replace(hostOrName, ''))
   }
-  const shown: string = words
-    .map((word, at) => (isPublic(word, at) ? word : omission))
-    .filter((word, at, all) => word !== omission || all[at - 1] !== omission)
-    .join(' ')
+  for (const [at, word] of words.entries())
+    if (isPublic(word, at)) kept.push(word)
+    else if (kept.at(-1) !== omission) kept.push(omission)
+  const shown: string = kept.join(' ')
   return { name: keyword, value: shown === whole ? shown : withChecksum(shown, whole) }
 }
 

@@ -56,8 +56,10 @@ export async function answerAll(options: ClusterOptions, own: Context): Promise<
   const more = calls.map(call => tolerate(answer(call)))
   const [look, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
-  const sent: string = addAnswers(writeAnswer(look), all, isNrpe)
-  return { ...look, description: addSettings(sent, (await settings) ?? [], isNrpe) }
+  const sections: Section[] = (await settings) ?? []
+  const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
+  const sent: string = addAnswers(writeAnswer(look, reserved), all, isNrpe)
+  return { ...look, description: addSettings(sent, sections, isNrpe) }
 }
 
 /** The other calls of a look only ask about services. */

@@ -34,6 +34,7 @@ import {
 import { judgePresent } from './present.ts'
 import { judgeStandbyData, listUnseenStandbys } from './replicas.ts'
 import { judgeCutConnections } from './services/losses.ts'
+import { describeDifferences, judgeGateway } from './way/differences.ts'
 import type { Aftermath } from './way/follow.ts'
 import { listScripts } from './way/handicaps.ts'
 import { judgeWays } from './way/judge.ts'
@@ -48,6 +49,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
       ...judgeWays(cluster, { events, after, vips, services, isPlanned }),
       ...judgeLeaders(vips, after, cluster),
       ...judgeStandbyData(vips, cluster),
+      ...judgeGateway(vips, cluster),
       ...judgePresent(vips, cluster),
     ]
     return {
@@ -72,7 +74,11 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
     vips: moves,
     services,
     broken: cluster.isFilesOnly || isRerouted ? undefined : countBroken([...services, cut]),
-    notes: isRerouted ? [...cut.notes, 'its open connections may break'] : cut.notes,
+    notes: [
+      ...cut.notes,
+      ...(isRerouted ? ['its open connections may break'] : []),
+      ...(isPlanned && isLeaving ? describeDifferences(moves, cluster) : []),
+    ],
     unseen: [...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
   })
   return { ...prediction, after }

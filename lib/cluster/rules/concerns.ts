@@ -47,6 +47,7 @@ export type ReasonId =
   | 'alone'
   | 'filter unseen'
   | 'finds itself'
+  | 'gateway differs'
   | 'gateway unseen'
   | 'SNAT unseen'
   | 'load unseen'

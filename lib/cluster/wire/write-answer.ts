@@ -23,11 +23,15 @@ const limit = 60_000
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
  * the course of its traffic, its traffic, its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
  * read-answer.ts reads it.
+ * @param reserved the bytes that will be added. It is compressed for them, but loses nothing.
  */
-export function writeAnswer({ problem, began, ended, reports, views: [view] }: Look): string {
+export function writeAnswer(
+  { problem, began, ended, reports, views: [view] }: Look,
+  reserved: number = 0,
+): string {
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
-  if (Buffer.byteLength(plain) < limit) return `${plain}\n`
+  if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const change = (parts: Partial<View>) => ({ ...whole, view: { ...view, forwarded: undefined, ...parts } })

@@ -21,6 +21,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     '',
     '  lvs-checks status         shows what is wrong with this host or the cluster',
     '  lvs-checks what-if        predicts a failure, a stop, a reboot or a reload',
+    '  lvs-checks diff           shows how hosts differ, and what has changed',
     '  lvs-checks setup HOST ... sets up the monitoring of a cluster',
     '  lvs-checks init HOST ...  asks the directors, and writes the site file',
     '  lvs-checks CHECK --help   shows the options of a check',

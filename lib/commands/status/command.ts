@@ -8,10 +8,8 @@ import {
   type StatusOptions,
   statusOptions,
 } from '../../cluster/site/options/options.ts'
-import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { expandWords } from '../../cluster/site/options/typed-words.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
-import { spellHint } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
@@ -22,7 +20,7 @@ import { afterFailedWrite, describeUnwritten } from '../../runtime/print.ts'
 import type { Result } from '../../runtime/run.ts'
 import { adviseSudo } from './advise-sudo.ts'
 import { type Asking, takeLooks } from './answer.ts'
-import { loadLooks, mentionMoment } from './from.ts'
+import { loadLooks, mentionMoment, spellRefusal } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { makeAnswer, type StatusResult } from './output/status.ts'
@@ -120,11 +118,6 @@ async function findLooks(
     (await loadLooks(values, options, asking, now).catch(spellRefusal)) ??
     withProgress(values.output, progress => takeLooks(options, signal, { ...asking, progress }))
   )
-}
-
-function spellRefusal(error: unknown): string {
-  if (!(error instanceof Refusal)) throw error
-  return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
 }
 
 function validatePast(values: StatusOptions): string | undefined {

@@ -6,6 +6,7 @@ import type { ClusterOptions, StatusOptions } from '../../cluster/site/options/o
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
+import { spellHint } from '../../core/action.ts'
 import { formatTime } from '../../core/days.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
@@ -96,4 +97,10 @@ export function describeStranger({ planned }: ClusterOptions, looks: readonly Lo
   const stranger = planned.find(host => looks.every(look => lacks(look, host)))
   if (stranger === undefined) return undefined
   return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
+}
+
+/** @throws any other error */
+export function spellRefusal(error: unknown): string {
+  if (!(error instanceof Refusal)) throw error
+  return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
 }

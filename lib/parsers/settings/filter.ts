@@ -2,7 +2,7 @@
 import { omission, type Setting, withChecksum } from '../../core/setting.ts'
 import { describeRule } from '../firewall/describe-rule.ts'
 import { type Chain, listValues, programIn, type Rule, type Ruleset } from '../firewall/ruleset.ts'
-import { contains, type Span, spanOf } from '../firewall/span.ts'
+import { overlaps, type Span, spanOf } from '../firewall/span.ts'
 
 const managed: RegExp =
   /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
@@ -16,19 +16,44 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
   return ruleset.flatMap((chain): Setting[] => {
     if (managed.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
-    const rules: string[] = chain.rules.flatMap(rule => {
+    const rules = chain.rules.flatMap((rule): Setting | [] => {
       const kept: Rule | undefined = withoutBans(rule, near)
       const isManaged: boolean = rule.actions.some(each => 'chain' in each && managed.test(each.chain))
-      return kept === undefined || isManaged || rule.text === '' ? [] : spellRule(kept, chain)
+      if (kept === undefined || isManaged || rule.text === '') return []
+      return {
+        name: `${name} rule`,
+        value: spellRule(kept, chain),
+        label: labelSnat(rule),
+        isItem: true,
+        isOrdered: true,
+      }
     })
-    const values: string[] =
-      rules.length > mostRules ? [withChecksum(`(${rules.length} rules)`, rules.join())] : rules
+    const summarize = (): Setting => ({
+      name,
+      value: withChecksum(`${rules.length} rules`, rules.map(({ value }) => value).join()),
+    })
     // A table appears as soon as somebody lists it, so an empty chain that accepts is not a setting.
     return [
       ...(chain.base?.drops ? [{ name: `${name} policy`, value: 'DROP' }] : []),
-      ...values.map(value => ({ name: `${name} rule`, value, isItem: true, isOrdered: true })),
+      ...(rules.length > mostRules ? [summarize()] : rules),
     ]
   })
+}
+
+/** Only for a rule that translates all packets of its senders. */
+function labelSnat({ conditions, actions }: Rule): string | undefined {
+  const isGeneral: boolean = conditions.every(({ on, not }) =>
+    not ? on !== 'source' : ['source', 'in', 'out', 'family'].includes(on),
+  )
+  return isGeneral && actions.some(each => each.do === 'source')
+    ? ['SNAT', ...listValues(conditions, 'source')].join(' ')
+    : undefined
+}
+
+/** The senders whose address this rule translates: none stands for all. undefined for any other setting. */
+export function readTranslated({ label = '' }: Setting): string[] | undefined {
+  const [kind, ...senders] = label.split(' ')
+  return kind === 'SNAT' ? senders : undefined
 }
 
 function nameChain({ table, name }: Chain): string {
@@ -42,7 +67,7 @@ function withoutBans(rule: Rule, near: readonly Span[]): Rule | undefined {
   if (!namesSender || !rule.actions.some(each => each.do === 'drop')) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
     const span: Span = spanOf(value)
-    return near.some(each => contains(each, span) || contains(span, each))
+    return near.some(each => overlaps(each, span))
   })
   if (values.length === 0) return undefined
   const conditions = rule.conditions.map(each =>

@@ -1,6 +1,8 @@
 /** The output of ip and tc as settings. It skips whatever comes and goes by itself. */
+
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Setting } from '../../core/setting.ts'
+import { overlaps, type Span, spanOf } from '../firewall/span.ts'
 import { type Fields, isObject, objectsIn, textIn, textsIn } from '../host/json.ts'
 import type { Socket } from '../host/socket.ts'
 
@@ -76,11 +78,17 @@ export function listAddressSettings(links: readonly Fields[]): Setting[] {
 /** keepalived moves its own with the VIPs, and routing daemons follow their peers. */
 const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|rip|babel|redirect)\b/
 
-/** The output of `ip route show table all`. */
-export function parseRouteSettings(text: string): Setting[] {
+/**
+ * The output of `ip route show table all`.
+ * @param networks those of this host. A route that drops the packets for one address elsewhere is a ban.
+ */
+export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
+  const near: Span[] = networks.map(spanOf)
   return splitLines(text.replaceAll('\n\t', ' ')).flatMap((line): Setting | [] => {
     const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
-    if (followsAddress || ofDaemon.test(line) || isOfFleetingLink(line)) return []
+    const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
+    const isBan: boolean = dropped !== undefined && !near.some(each => overlaps(each, spanOf(dropped)))
+    if (followsAddress || isBan || ofDaemon.test(line) || isOfFleetingLink(line)) return []
     const steady: string = line.replace(
       / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,
       '',

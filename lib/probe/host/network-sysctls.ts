@@ -7,7 +7,7 @@ const skipped: RegExp =
   /key|secret|seed|_available_|^(?:nf_conntrack_count|nf_log|flush|unres_qlen|mtu|base_reachable_time|retrans_time)$/
 
 /** All readable values below /proc/sys/net, by their names for sysctl. It skips the folders of other interfaces than these. */
-export function readNetworkSysctls(links: readonly string[]): Map<string, string> {
+export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean): Map<string, string> {
   const values = new Map<string, string>()
   const readFolder = (path: string, prefix: string): void => {
     const hasLinks: boolean = /\.(?:conf|neigh)$/.test(prefix)
@@ -17,7 +17,11 @@ export function readNetworkSysctls(links: readonly string[]): Map<string, string
       const common: string = prefix.endsWith('.neigh') ? 'default' : 'all'
       if (hasLinks ? entry.name !== common && !links.includes(entry.name) : skipped.test(entry.name)) continue
       if (entry.isDirectory()) readFolder(`${path}/${entry.name}`, name)
-      else {
+      else if (
+        usesIpv6 ||
+        !prefix.startsWith('net.ipv6') ||
+        /^(?:disable_ipv6|bindv6only)$/.test(entry.name)
+      ) {
         const text: string | undefined = attempt(() => readFileSync(`${path}/${entry.name}`, 'utf8'))
         if (text !== undefined) values.set(name, text.trim().replaceAll('\t', ' '))
       }

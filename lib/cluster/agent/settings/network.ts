@@ -29,27 +29,21 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
     const read = await askIp(command.split(' '), parse, probes, deadline)
     return makeSection(name, 'route', read.ok ? read.value : read)
   }
-  const [all, sockets, tc, ...routes] = await Promise.all([
-    askIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline),
-    readSockets(probes, deadline),
-    probes.command('tc', ['qdisc', 'show'], deadline),
-    ask('routes', 'route show table all', parseRouteSettings),
-    ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
-    ask('permanent neighbours', 'neigh show nud permanent', parseNeighbourSettings),
-  ])
-  const others: Section[] = [
-    ...routes,
-    makeSection('listeners', 'listener', sockets.ok ? listListenerSettings(sockets.value.sockets) : sockets),
-  ]
-  if (!all.ok) return [makeSection('links', 'link', all), ...others]
+  const all = await askIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline)
+  if (!all.ok) return [makeSection('network', 'link', all)]
   const links: Fields[] = all.value.filter(({ ifname }) => !fleetingLink.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
-  if (networks.some(each => each.includes(':')))
-    others.push(
-      await ask('routing rules of IPv6', '-6 rule show', text =>
-        parseRuleSettings(text, 'IPv6 routing rule'),
-      ),
-    )
+  const usesIpv6: boolean = networks.some(each => each.includes(':'))
+  const [sockets, tc, ...routes] = await Promise.all([
+    readSockets(probes, deadline),
+    probes.command('tc', ['qdisc', 'show'], deadline),
+    ask('routes', 'route show table all', text => parseRouteSettings(text, networks)),
+    ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
+    ask('permanent neighbours', 'neigh show nud permanent', parseNeighbourSettings),
+    ...(usesIpv6
+      ? [ask('routing rules of IPv6', '-6 rule show', text => parseRuleSettings(text, 'IPv6 routing rule'))]
+      : []),
+  ])
   const queues = tc.ok ? readOutput('tc', tc.value) : tc
   const filter: Setting[] | Failure =
     firewall?.ok && firewall.value.gap === undefined
@@ -59,8 +53,9 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
     makeSection('packet filter', 'filter', filter),
     makeSection('links', 'link', listLinkSettings(links, queues.ok ? queues.value : undefined)),
     makeSection('addresses', 'address', listAddressSettings(links)),
-    ...(await gatherSysctls(links, context)),
-    ...others,
+    ...(await gatherSysctls(links, usesIpv6, context)),
+    ...routes,
+    makeSection('listeners', 'listener', sockets.ok ? listListenerSettings(sockets.value.sockets) : sockets),
   ]
 }
 
@@ -76,11 +71,15 @@ function listNetworks(links: readonly Fields[]): string[] {
   return [...new Set(all)].slice(0, mostNetworks)
 }
 
-async function gatherSysctls(links: readonly Fields[], { probes }: Context): Promise<Section[]> {
+async function gatherSysctls(
+  links: readonly Fields[],
+  usesIpv6: boolean,
+  { probes }: Context,
+): Promise<Section[]> {
   const names: string[] = links.flatMap(({ ifname, flags }) =>
     textsIn(flags).includes('UP') ? `${ifname}` : [],
   )
-  const values = (await probes.readSysctls?.(names.slice(0, limits.linksWithSysctls))) ?? []
+  const values = (await probes.readSysctls?.(names.slice(0, limits.linksWithSysctls), usesIpv6)) ?? []
   // The kernel derives these from its free memory.
   const settings: Setting[] = [...values].map(([name, value]) => ({
     name,

@@ -22,7 +22,7 @@ export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnC
   const sections: Section[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),
   ]
-  const certificates: Setting[] = await describeNeeds(config.value, context)
+  const certificates: Setting[] = proxy.distrust ? [] : await describeNeeds(config.value, context)
   if (certificates.length > 0)
     sections.push(
       await addLoaded(

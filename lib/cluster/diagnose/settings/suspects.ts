@@ -1,14 +1,16 @@
 /** Asks for each fault what has changed since it worked, and how the failing host differs from one that works. */
-import { ofHealth } from '../../../balancers/ipvs/settings.ts'
+
 import type { Cluster } from '../../model/cluster.ts'
 import type { Statement } from '../../model/problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
-import { findRule, hasTrait } from '../../rules/rule-index.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import type { Fault } from '../fault.ts'
 import { isGuess } from '../group-faults.ts'
-import { findWay, isBeside, namesFailing, rate, type Way } from './way.ts'
+import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
+import { findWay, isBeside, rate, type Way } from './way.ts'
+import { type Alibi, findAlibi } from './weak.ts'
 
 export type Suspect =
   /** `earlier`: shortly before the last good look, or while this director was a standby. */
@@ -27,13 +29,11 @@ export interface Inquiry {
   /** The hosts on the way, and those of them without any change since the last good look. */
   readonly hosts: readonly string[]
   readonly unchanged: readonly string[]
-  /** The cause blames a setting that was the same in the last good look, or is the same on this host, which works. */
-  readonly weak: { readonly asOn?: string | undefined } | undefined
+  /** Why the cause is only a weak suspect. */
+  readonly weak: Alibi | undefined
 }
 
 const mostSuspects: number = 3
-/** Milliseconds. Health checks, caches and timeouts may hide a harmful change from some looks. */
-export const incubation: number = 15 * 60_000
 const handicaps: Readonly<Record<Suspect['found'], number>> = {
   changed: 0,
   'not loaded': 1,
@@ -61,12 +61,14 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     host => isCovered(host, good, cluster) && !changes.some(each => each.hosts.includes(host)),
   )
   const earlier = good === undefined ? [] : listEarlier(hosts, good, cluster)
-  const weak = findWeakness(fault, way, good, [...changes, ...earlier], cluster)
+  const weak = findAlibi(fault, way, good, [...changes, ...earlier], cluster)
   const isOpen: boolean = weak !== undefined || cause.shows !== undefined || isGuess(fault)
   const isNear = (each: Suspect): boolean =>
     way.blamed.includes(each.kind) || (isOpen && !isBeside(each, way))
   const others: Suspect[] = [
-    ...listPending(asked, cluster),
+    ...listPending(asked, cluster).filter(
+      each => each.kind === 'keepalived' || each.hosts.some(host => way.hosts.has(host)),
+    ),
     ...earlier.filter(isNear),
     ...listDifferences(hosts, way, good, cluster).filter(isNear),
   ]
@@ -86,23 +88,6 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   }
 }
 
-function isCovered(host: string, good: GoodLook | undefined, { settings }: Cluster): boolean {
-  return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
-}
-
-/** What remains of the changes after a time. */
-export function listChanges(
-  hosts: readonly string[],
-  since: number,
-  cluster: Cluster,
-): (OnHosts<Change> & { found: 'changed' })[] {
-  const all = hosts.flatMap(host => {
-    const changes = cluster.settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
-    return withoutEchoes(sumChanges(changes), host, cluster)
-  })
-  return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
-}
-
 function listEarlier(hosts: readonly string[], good: GoodLook, cluster: Cluster): Suspect[] {
   const all = hosts.flatMap(host => {
     const since: number = hasTakenOver(host, good, cluster) ? 0 : good.time - incubation
@@ -117,10 +102,6 @@ function listEarlier(hosts: readonly string[], good: GoodLook, cluster: Cluster)
   return joinHosts(all)
     .sort((one, other) => other.until - one.until)
     .map(each => ({ ...each, found: 'earlier' }))
-}
-
-function hasTakenOver(host: string, { active }: GoodLook, { findDirector }: Cluster): boolean {
-  return findDirector(host)?.isActive === true && !active.includes(host)
 }
 
 function listPending(hosts: readonly string[], cluster: Cluster): Suspect[] {
@@ -160,24 +141,6 @@ function listDifferences(
   return joinHosts(all).map(each => ({ ...each, found: 'differs' }))
 }
 
-/** keepalived writes the IPVS table, according to its file and its health checks. Only the work of others counts there. */
-function withoutEchoes<Own extends SectionDifference>(
-  all: readonly Own[],
-  host: string,
-  { problems }: Cluster,
-): OnHosts<Own>[] {
-  const isByHand: boolean = problems.some(
-    each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'),
-  )
-  const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
-  const isEcho = ({ kind, name, within: [service] }: Own): boolean => {
-    if (kind !== 'ipvs' || isByHand) return false
-    if (service === undefined) return name === 'virtual server'
-    return edited.has(service) || name === ofHealth.server || name === ofHealth.weight
-  }
-  return all.flatMap(each => (isEcho(each) ? [] : { ...each, hosts: [host] }))
-}
-
 /** One action often changes many settings of one kind. They must not displace all others. */
 function choose(all: readonly Suspect[], way: Way): Suspect[] {
   let left = all.map(suspect => ({ suspect, points: rate(suspect, way) - handicaps[suspect.found] }))
@@ -194,47 +157,4 @@ function choose(all: readonly Suspect[], way: Way): Suspect[] {
     })
   }
   return chosen
-}
-
-/** With these lines, keepalived.conf tells the checks what the other settings must be. */
-const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
-
-function findWeakness(
-  fault: Fault,
-  way: Way,
-  good: GoodLook | undefined,
-  changes: readonly Suspect[],
-  cluster: Cluster,
-): Inquiry['weak'] {
-  const { alike, consequences } = fault
-  if (
-    way.blamed.length === 0 ||
-    way.blamed.some(kind => ['ipvs', 'keepalived', 'certificate'].includes(kind))
-  )
-    return undefined
-  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
-  const working = alike.find(
-    ({ place, host }) => place === 'real server' && failing.size > 0 && !failing.has(host),
-  )
-  if (working !== undefined && isGuess(fault)) return { asOn: working.host }
-  // A failover brings other settings into play.
-  if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
-    return undefined
-  const isSame = ({ host }: Statement): boolean =>
-    isCovered(host, good, cluster) &&
-    cluster.settings
-      .of(host)
-      .sections.every(({ kind, used }) => used !== undefined || !way.blamed.includes(kind)) &&
-    !changes.some(({ hosts, kind }) => hosts.includes(host) && way.blamed.includes(kind))
-  const hasNewDemand: boolean = changes.some(
-    each =>
-      each.kind === 'keepalived' &&
-      demanding.test(each.name) &&
-      // A new server has never worked.
-      (each.before !== undefined || !each.name.endsWith('_server')) &&
-      (namesFailing(each, way) || way.words.size === 0) &&
-      !isBeside(each, way),
-  )
-  const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
-  return (hasNewDemand || (isGuess(fault) && isOlder)) && alike.every(isSame) ? {} : undefined
 }

@@ -73,10 +73,7 @@ function compareDirectors(statement: Statement, { directors, trees, findDirector
     : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
   const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
   const action: Action = isSame
-    ? look(
-        `Compare the routes, the packet filter and the health check with those of ${names[0]}. Test the way`,
-        test,
-      )
+    ? look(`Find out why only ${names[0]} reaches it. Test the way`, test)
     : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
   return {
     ...statement,

@@ -76,6 +76,9 @@ export class ClusterSettings {
       )
       if (one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }
+      // A look does not ask each host for its certificates, and a standby may have no address of IPv6.
+      if ((kind === 'certificate' || kind === 'route') && !(one && other))
+        return { differences: [], compared: [], gaps: [] }
       const [old, present] = [one, other].map(each => this.read(each))
       if (old === undefined || present === undefined) {
         const gaps = [
@@ -113,6 +116,14 @@ export class ClusterSettings {
       const changes = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
       return past && changes && { since: past.since, changes }
     })
+  }
+
+  /** The sections of a host whose changes after this time are unknown, although it has a journal. */
+  listUncovered(host: string, time: number): Section[] {
+    const { later = [] } = this.#look.past?.hosts.find(each => each.host === host) ?? {}
+    return this.of(host).sections.filter(
+      ({ name, used }) => used === undefined || later.some(each => each.name === name && each.since > time),
+    )
   }
 
   /** The last look without any of these problems. undefined if none is known. */

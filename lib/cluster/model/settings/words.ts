@@ -10,6 +10,10 @@ export function describeChange(change: OnHosts<Change>, now: number): string {
   return `changed ${describeSpan(change, now)}, on ${joinWords(change.hosts, 3)}: ${describeEdit(change, now)}`
 }
 
+export function describePending(difference: OnHosts<SectionDifference>, now: number): string {
+  return `changed, but not reloaded, on ${joinWords(difference.hosts, 3)}: ${describeEdit(difference, now)}`
+}
+
 /** Whole minutes, unless both times have the same. */
 export function describeSpan({ from, until }: Pick<Change, 'from' | 'until'>, now: number): string {
   const end: number | undefined = Math.floor(from / 60_000) === Math.floor(until / 60_000) ? undefined : -3
@@ -52,7 +56,21 @@ export function describeDifference(
   return `${nameSetting(difference)} is ${after || 'empty'} on ${second}, but ${before || 'empty'} on ${first}${source}`
 }
 
-export function spellValue(value: string | undefined, now?: number): string | undefined {
+/** For JSON. */
+export function publishDifference(difference: SectionDifference & Partial<Change>): object {
+  const writeTime = (time: number | undefined) =>
+    time === undefined ? undefined : new Date(time).toISOString()
+  const write = (value: string | undefined) =>
+    value && (writeTime(readMarkedTime(value)) ?? withoutChecksum(value))
+  const { name, within, before, after, from, until, loaded } = difference
+  return {
+    ...difference,
+    ...{ name: write(name), within: within.map(write), before: write(before), after: write(after) },
+    ...{ from: writeTime(from), until: writeTime(until), loaded: writeTime(loaded) },
+  }
+}
+
+function spellValue(value: string | undefined, now?: number): string | undefined {
   if (value === undefined) return undefined
   const time: number | undefined = readMarkedTime(value)
   return time === undefined ? shorten(withoutChecksum(value), 150) : formatTime(time, now)

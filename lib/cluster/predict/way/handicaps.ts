@@ -75,7 +75,7 @@ function judgeHandicap(
   }
 }
 
-function addHost(action: Action, host: string): Action {
+export function addHost(action: Action, host: string): Action {
   if (action.isElsewhere) return action
   const text = `On ${host}, ${lowerFirst(action.text)}`
   return elsewhere({ ...action, isSelfEvident: undefined, text })

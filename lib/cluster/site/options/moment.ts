@@ -70,13 +70,13 @@ export function formatSpan({ from, to }: Span): string {
 }
 
 /** People forget the quotes in `--at yesterday 23:50`. The second word would be the name of a director. */
-export function joinMoment(words: readonly string[]): readonly string[] {
-  const option = words.findIndex(each => each === '--at' || each.startsWith('--at='))
+export function joinMoment(words: readonly string[], name: string = '--at'): readonly string[] {
+  const option = words.findIndex(each => each === name || each.startsWith(`${name}=`))
   if (option < 0) return words
-  const at = words[option] === '--at' ? option + 1 : option
+  const at = words[option] === name ? option + 1 : option
   for (const length of [4, 3, 2]) {
     const joined = words.slice(at, at + length).join(' ')
-    if (moment.parse(joined.replace(/^--at=/, ''))) return words.toSpliced(at, length, joined)
+    if (moment.parse(joined.replace(`${name}=`, ''))) return words.toSpliced(at, length, joined)
   }
   return words
 }

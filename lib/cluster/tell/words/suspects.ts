@@ -1,12 +1,16 @@
 /** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
+
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, fix, look } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
+import { withoutChecksum } from '../../../core/setting.ts'
 import { count, joinWords } from '../../../core/text.ts'
-import { type Inquiry, incubation, listChanges, type Suspect } from '../../diagnose/settings/suspects.ts'
+import { incubation, listChanges } from '../../diagnose/settings/past.ts'
+import type { Inquiry, Suspect } from '../../diagnose/settings/suspects.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeChange, describeDifference, describeEdit } from '../../model/settings/words.ts'
+import { describeChange, describeDifference, describePending } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
+import { writeMoment } from '../../site/options/moment.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
@@ -18,7 +22,7 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
     case 'earlier':
       return `before the last good look, ${describeChange(suspect, ended)}`
     case 'not loaded':
-      return `changed, but not reloaded, on ${hosts}: ${describeEdit(suspect, ended)}`
+      return describePending(suspect, ended)
     case 'differs':
       return `a difference: ${describeDifference(suspect, suspect.other, hosts, ended)}`
   }
@@ -44,7 +48,7 @@ export function describeUnchanged(
         : kind === 'certificate'
           ? 'certificates'
           : name
-  const missing = new Set(sections.flatMap(each => (each.used === undefined ? nameBriefly(each) : [])))
+  const missing = new Set(unchanged.flatMap(host => settings.listUncovered(host, good.time).map(nameBriefly)))
   const compared = new Set(sections.map(nameBriefly)).difference(missing)
   const since: string = `since the last good look at ${formatTime(good.time, ended)}`
   const gaps: string = missing.size === 0 ? '' : `. Not compared: ${[...missing].join(', ')}`
@@ -56,7 +60,7 @@ export function describeUnchanged(
 /** What the first line says in place of a weak suspect. */
 export function describeLead({ suspects: [first] }: Inquiry): string {
   return first?.found === 'changed'
-    ? `a setting has changed on ${joinWords(first.hosts, 3)}`
+    ? `A setting has changed on ${joinWords(first.hosts, 3)}`
     : 'the cause is unknown'
 }
 
@@ -76,7 +80,13 @@ export function adviseOnLead(
   if (!isLead || first === undefined || first.kind === 'listener' || first.name === 'start') return []
   if (first.found === 'changed')
     return [
-      makeStep('look first', look('Check whether each change above was intended. If not, undo it'), false),
+      makeStep(
+        'look first',
+        look(
+          `Check whether the change of ${withoutChecksum(first.name)} on ${joinWords(first.hosts, 3)} was intended`,
+        ),
+        false,
+      ),
     ]
   if (first.found !== 'not loaded') return []
   const { hosts, section } = first
@@ -91,7 +101,7 @@ export function adviseOnLead(
 
 export function adviseOnMore({ more, good }: Inquiry, { naming }: Cluster): NextStep[] {
   if (more === 0 || good === undefined) return []
-  const time: string = formatTime(good.time + 1_000).replace(' ', 'T')
+  const time: string = writeMoment(good.time + 1_000)
   const action = look(
     `Show ${count(more, 'more change')}`,
     writeCommandLine('diff', [...naming, '--since', time]),

@@ -1,7 +1,9 @@
 import { describeAge, formatTime } from '../../../core/days.ts'
-import { joinWords } from '../../../core/text.ts'
+import { count, joinWords } from '../../../core/text.ts'
+import { listAllChanges } from '../../diagnose/settings/past.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
+import { describeEdit } from '../../model/settings/words.ts'
 import type { LogEvent } from '../../wire/answer.ts'
 import { logNotes } from '../../wire/write-answer.ts'
 
@@ -30,7 +32,8 @@ interface Burst {
 const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
 
 /** Puts the events of all directors within so many seconds in order. */
-export function makeTimeline({ directors, index, began }: Cluster, seconds: number): Timeline {
+export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
+  const { directors, index, began } = cluster
   const since = began - seconds * 1000
 
   const bursts: Burst[] = []
@@ -55,7 +58,26 @@ export function makeTimeline({ directors, index, began }: Cluster, seconds: numb
   }))
   const remarks = directors.flatMap(each => remarkOn(each, since, began))
   if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
-  return { moments: moments.filter(({ time }) => time >= since), remarks }
+  const all: Moment[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
+  return { moments: all.sort((one, other) => one.time - other.time), remarks }
+}
+
+const mostOfLook: number = 3
+
+/** A change of a setting has the time of its reload, or else that of the look which has found it. */
+function listEdits(since: number, cluster: Cluster): Moment[] {
+  return listAllChanges(since, cluster).flatMap(all =>
+    all.slice(0, mostOfLook).map((each, at) => {
+      const { hosts, loaded, until } = each
+      const rest: number = at === mostOfLook - 1 ? all.length - mostOfLook : 0
+      const edit: string = describeEdit({ ...each, loaded: undefined }, cluster.ended)
+      const more: string = rest > 0 ? `, and ${count(rest, 'more change')}` : ''
+      return {
+        time: loaded ?? until,
+        text: `${joinWords(hosts)}: ${loaded ? 'loaded' : 'found'} a change: ${edit}${more}`,
+      }
+    }),
+  )
 }
 
 /** The events of all directors on the clock of this host, oldest first. */

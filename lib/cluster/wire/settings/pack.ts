@@ -69,7 +69,10 @@ function packRows(rows: readonly Row[]): string | undefined {
   }
   const bytes: Buffer = Buffer.from(rows.map(row => row.map(writeCell).join('\t')).join('\n'))
   if (bytes.length > limits.unpackedSettings) return undefined
-  return process.getBuiltinModule('node:zlib').deflateRawSync(bytes).toString('base64')
+  // With deflate, 500 virtual servers would need twice the room in an answer of NRPE.
+  const { brotliCompressSync, constants } = process.getBuiltinModule('node:zlib')
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 4, [constants.BROTLI_PARAM_LGWIN]: 16 }
+  return brotliCompressSync(bytes, { params }).toString('base64')
 }
 
 /** Reads the packed texts of one look. Each result is undefined if its text is damaged, or beyond the limits. */
@@ -91,7 +94,7 @@ export class Unpacker {
 
   #readRows(packed: string): string[][] | undefined {
     if (this.#rows <= 0 || this.#bytes <= 0) return undefined
-    const text: string | undefined = inflate(packed)
+    const text: string | undefined = decompress(packed)
     this.#bytes -= text?.length ?? limits.unpackedSettings
     if (text === undefined) return undefined
     const lines: string[] = text === '' ? [] : text.split('\n', limits.settings + 1)
@@ -101,11 +104,11 @@ export class Unpacker {
   }
 }
 
-function inflate(packed: string): string | undefined {
+function decompress(packed: string): string | undefined {
   // Not imported: a healthy look unpacks nothing.
-  const { inflateRawSync } = process.getBuiltinModule('node:zlib')
+  const { brotliDecompressSync } = process.getBuiltinModule('node:zlib')
   try {
-    return inflateRawSync(Buffer.from(packed, 'base64'), {
+    return brotliDecompressSync(Buffer.from(packed, 'base64'), {
       maxOutputLength: limits.unpackedSettings,
     }).toString()
   } catch {

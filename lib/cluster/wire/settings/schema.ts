@@ -32,6 +32,11 @@ export const hostPastSchema = z.object({
   host: name,
   /** The journal has all changes after this time. */
   since: time,
+  /** These sections are only known since a later time. */
+  later: z
+    .array(z.object({ name, since: time }))
+    .max(mostSections)
+    .optional(),
   /** As packChanges() writes it. */
   journal: packed.optional(),
   /** In a look, only those of a silent director. */

@@ -1,9 +1,12 @@
 /** Follows each fault through the periods of a history. */
 
+import { listAllChanges } from '../../../cluster/diagnose/settings/past.ts'
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import { hostsOf } from '../../../cluster/model/problem.ts'
+import type { OnHosts } from '../../../cluster/model/settings/changes.ts'
 import { type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
 import { findGap, type Gap, isOnSchedule, type Period } from '../../../cluster/wire/history.ts'
+import type { Change } from '../../../cluster/wire/settings/pack.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { type History, readLook } from './find.ts'
 
@@ -38,6 +41,29 @@ export interface Blank {
   readonly start: number
   /** Absent if it lasts. */
   readonly end?: number
+}
+
+/** The changes of settings that one look has found. */
+export interface Edit {
+  /** The look before it. */
+  readonly start: number
+  readonly end: number
+  readonly changes: readonly OnHosts<Change>[]
+}
+
+/** Each look has the journal of the changes before it. */
+export async function listEdits(history: History, since: number): Promise<Edit[]> {
+  const period: Period | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
+  for (const each of new Set([history.periods.at(-1), period])) {
+    const look = each && (await readLook(history, each, each.end))
+    if (typeof look === 'object' && look.past !== undefined)
+      return listAllChanges(since, makeCluster(look)).map(changes => ({
+        start: changes[0]?.from ?? 0,
+        end: changes[0]?.until ?? 0,
+        changes,
+      }))
+  }
+  return []
 }
 
 /** In the order of their starts. */

@@ -1,9 +1,10 @@
 /** `--history`: the incidents of each cluster. */
 
+import { describeEdit, publishDifference } from '../../../cluster/model/settings/words.ts'
 import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options/options.ts'
 import { describeAge, formatTime } from '../../../core/days.ts'
 import { paint, renderFacts } from '../../../core/render.ts'
-import { clean, count } from '../../../core/text.ts'
+import { clean, count, joinWords } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'
 import type { TextStyle } from '../output/text.ts'
 import {
@@ -14,7 +15,7 @@ import {
   type RecordedCluster,
   writeCommandAt,
 } from './find.ts'
-import { type Blank, type Incident, listEvents } from './incidents.ts'
+import { type Blank, type Edit, type Incident, listEdits, listEvents } from './incidents.ts'
 
 interface Listed {
   readonly cluster: RecordedCluster
@@ -23,9 +24,11 @@ interface Listed {
   readonly start: number
   readonly end: number
   readonly events: readonly (Incident | Blank)[]
+  readonly edits: readonly Edit[]
 }
 
 const mostShown: number = 20
+const mostChanges: number = 3
 const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
 
 /** @throws Refusal */
@@ -44,7 +47,8 @@ export async function showHistory(
         each => (each.end ?? ('gap' in each ? now : each.lastSeen)) >= from,
       )
       const [start, end] = [history.periods[0]?.start ?? 0, history.periods.at(-1)?.end ?? 0]
-      lists.push({ cluster, history, events, start: Math.max(start, Math.min(from, end)), end })
+      const edits: Edit[] = await listEdits(history, Math.max(start, from))
+      lists.push({ cluster, history, events, edits, start: Math.max(start, Math.min(from, end)), end })
     }
   if (output === 'json') return `${renderFacts({ version, histories: lists.map(describeList), remarks })}\n`
   const style = { colour: program.colour, isVerbose: verbose > 0 }
@@ -56,12 +60,16 @@ function isIncident(event: Incident | Blank): event is Incident {
 }
 
 /** The newest incident comes last, next to the prompt. */
-function renderList({ cluster, history, start, end, events }: Listed, style: TextStyle): string {
+function renderList({ cluster, history, start, end, events, edits }: Listed, style: TextStyle): string {
   const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
     each.isPlanned ? 'planned' : 'faults',
   )
   const shown = style.isVerbose ? events : events.slice(-mostShown)
-  const hidden = events.length - shown.length
+  // Changes must not push the incidents off the list.
+  const left: Edit[] = edits.slice(style.isVerbose ? 0 : -mostShown)
+  const hidden = events.length - shown.length + edits.length - left.length
+  const takeEdits = (until: number): string[] =>
+    left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(each => renderEdit(each, style))
   const source = cluster.histories.length > 1 ? `, according to ${recorders[history.recorder]}` : ''
   const number =
     (faults.length === 0 ? 'no incident' : count(faults.length, 'incident')) +
@@ -69,7 +77,11 @@ function renderList({ cluster, history, start, end, events }: Listed, style: Tex
   return [
     `${clean(cluster.name)}: ${number} in the looks from ${formatTime(start)} to ${formatTime(end)}${source}`,
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier entry', 'earlier entries')}: use -v`]),
-    ...shown.map(each => (isIncident(each) ? renderIncident(each, cluster, style) : renderBlank(each))),
+    ...shown.flatMap(each => [
+      ...takeEdits(each.start),
+      isIncident(each) ? renderIncident(each, cluster, style) : renderBlank(each),
+    ]),
+    ...takeEdits(Number.POSITIVE_INFINITY),
   ].join('\n\n')
 }
 
@@ -79,6 +91,17 @@ function renderIncident(incident: Incident, cluster: RecordedCluster, style: Tex
     describeTimes(incident),
     `  ${isPlanned ? 'planned' : paint(state, style)}: ${clean(sentence)}`,
     `  ${clean(writeCommandAt(cluster, worstLook))}`,
+  ].join('\n')
+}
+
+function renderEdit({ start, end, changes }: Edit, { isVerbose }: TextStyle): string {
+  const shown = isVerbose ? changes : changes.slice(0, mostChanges)
+  return [
+    `between ${formatTime(start)} and ${formatTime(end, start)}`,
+    ...shown.map(each => clean(`  changed on ${joinWords(each.hosts)}: ${describeEdit(each, end)}`)),
+    ...(shown.length < changes.length
+      ? [`  ${count(changes.length - shown.length, 'more change')}: use -v`]
+      : []),
   ].join('\n')
 }
 
@@ -100,7 +123,7 @@ function renderBlank({ gap, start, end }: Blank): string {
   return `${formatTime(start)} to ${until}\n  unknown: ${describeGap(gap)}`
 }
 
-function describeList({ cluster, history, start, end, events }: Listed): object {
+function describeList({ cluster, history, start, end, events, edits }: Listed): object {
   const write = (time: number | undefined) => (time === undefined ? undefined : new Date(time).toISOString())
   return {
     cluster: cluster.name,
@@ -114,6 +137,7 @@ function describeList({ cluster, history, start, end, events }: Listed): object 
       end: write(each.end),
       command: writeCommandAt(cluster, worstLook),
     })),
+    changes: edits.flatMap(({ changes }) => changes.map(publishDifference)),
     gaps: events.flatMap(each =>
       isIncident(each) ? [] : { reason: each.gap, start: write(each.start), end: write(each.end) },
     ),

@@ -1,5 +1,6 @@
 import type { StayReason } from '../../../cluster/diagnose/stay/reason.ts'
 import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problem.ts'
+import { publishDifference } from '../../../cluster/model/settings/words.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
 import { measureCluster } from '../../../cluster/tell/rates.ts'
@@ -35,6 +36,8 @@ function describeStatus(status: Status): object {
     clients: each.clients,
     steps: each.steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
     stay: each.stay && { ...each.stay, reason: each.stay.reason && describeReason(each.stay.reason) },
+    suspects: each.inquiry?.suspects.map(publishDifference),
+    isWeak: each.inquiry?.weak && true,
     statements: each.alike.map(describe),
     consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
   })

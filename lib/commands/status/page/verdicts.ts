@@ -3,6 +3,7 @@
 import type { Account, ToldFault } from '../../../cluster/tell/story.ts'
 import { describeStay } from '../../../cluster/tell/words/stay.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
+import { describeSuspect } from '../../../cluster/tell/words/suspects.ts'
 import { formatTime } from '../../../core/days.ts'
 import { count, shorten } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
@@ -27,8 +28,11 @@ export function renderCause({ verdicts, status }: Board, listed: number = most.o
   const [first, ...others] = verdicts.causes
   if (first === undefined)
     return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
-  const describe = ({ reason, stay }: Account & Pick<ToldFault, 'stay'>) =>
-    shorten([reason[0], ...describeStay(stay)].join('. '), most.characters)
+  const describe = ({ reason, stay, inquiry }: Account & Pick<ToldFault, 'stay' | 'inquiry'>): string => {
+    const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
+    const changes: string[] = lead.map(each => describeSuspect(each, status.cluster))
+    return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), most.characters)
+  }
   const [step] = first.steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
   const rest = others.length - listed

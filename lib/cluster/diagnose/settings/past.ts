@@ -1,0 +1,64 @@
+/** The changes in the journals of a look that somebody has made. */
+import { ofHealth } from '../../../balancers/ipvs/settings.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
+import { findRule } from '../../rules/rule-index.ts'
+import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import type { GoodLook } from '../../wire/settings/schema.ts'
+
+/** Milliseconds. Health checks, caches and timeouts may hide a harmful change from some looks. */
+export const incubation: number = 15 * 60_000
+
+/** The journal of this host has all changes since that look. */
+export function isCovered(host: string, good: GoodLook | undefined, { settings }: Cluster): boolean {
+  return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
+}
+
+/** What remains of the changes after a time. */
+export function listChanges(
+  hosts: readonly string[],
+  since: number,
+  cluster: Cluster,
+): (OnHosts<Change> & { found: 'changed' })[] {
+  const all = hosts.flatMap(host => {
+    const changes = cluster.settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
+    return withoutEchoes(sumChanges(changes), host, cluster)
+  })
+  return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
+}
+
+/** Also those that were undone: one list for each look that has found some, the oldest first. */
+export function listAllChanges(since: number, cluster: Cluster): OnHosts<Change>[][] {
+  const { settings, directors } = cluster
+  const all = [...new Set([...directors.map(({ name }) => name), ...settings.listHosts()])].flatMap(host => {
+    const changes = settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
+    return groupAlike(changes, ({ until }) => until).flatMap(own => withoutEchoes(own, host, cluster))
+  })
+  return groupAlike(
+    all.sort((one, other) => one.until - other.until),
+    ({ until }) => until,
+  ).map(joinHosts)
+}
+
+export function hasTakenOver(host: string, { active }: GoodLook, { findDirector }: Cluster): boolean {
+  return findDirector(host)?.isActive === true && !active.includes(host)
+}
+
+/** keepalived writes the IPVS table, according to its file and its health checks. Only the work of others counts there. */
+export function withoutEchoes<Own extends SectionDifference>(
+  all: readonly Own[],
+  host: string,
+  { problems }: Cluster,
+): OnHosts<Own>[] {
+  const isByHand: boolean = problems.some(
+    each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'),
+  )
+  const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
+  const isEcho = ({ kind, name, within: [service] }: Own): boolean => {
+    if (kind !== 'ipvs' || isByHand) return false
+    if (service === undefined) return name === 'virtual server'
+    return edited.has(service) || name === ofHealth.server || name === ofHealth.weight
+  }
+  return all.flatMap(each => (isEcho(each) ? [] : { ...each, hosts: [host] }))
+}

@@ -1,0 +1,57 @@
+/** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
+import type { Cluster } from '../../model/cluster.ts'
+import type { Statement } from '../../model/problem.ts'
+import type { OnHosts } from '../../model/settings/changes.ts'
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+import type { GoodLook } from '../../wire/settings/schema.ts'
+import type { Fault } from '../fault.ts'
+import { isGuess } from '../group-faults.ts'
+import { hasTakenOver, incubation, isCovered } from './past.ts'
+import { isBeside, namesFailing, type Way } from './way.ts'
+
+/** The blamed setting was the same in the last good look, or is the same on this host, which works. */
+export interface Alibi {
+  readonly asOn?: string
+}
+
+/** With these lines, keepalived.conf tells the checks what the other settings must be. */
+const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
+
+/** A proven cause only has one if keepalived.conf has changed what it must be. */
+export function findAlibi(
+  fault: Fault,
+  way: Way,
+  good: GoodLook | undefined,
+  changes: readonly OnHosts<SectionDifference>[],
+  cluster: Cluster,
+): Alibi | undefined {
+  const { alike, consequences } = fault
+  if (
+    way.blamed.length === 0 ||
+    way.blamed.some(kind => ['ipvs', 'keepalived', 'certificate'].includes(kind))
+  )
+    return undefined
+  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
+  const working = alike.find(
+    ({ place, host }) => place === 'real server' && failing.size > 0 && !failing.has(host),
+  )
+  if (working !== undefined && isGuess(fault)) return { asOn: working.host }
+  // A failover brings other settings into play.
+  if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
+    return undefined
+  const isSame = ({ host }: Statement): boolean =>
+    isCovered(host, good, cluster) &&
+    !cluster.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
+    !changes.some(({ hosts, kind }) => hosts.includes(host) && way.blamed.includes(kind))
+  const hasNewDemand: boolean = changes.some(
+    each =>
+      each.kind === 'keepalived' &&
+      demanding.test(each.name) &&
+      // A new server has never worked.
+      (each.before !== undefined || !each.name.endsWith('_server')) &&
+      (namesFailing(each, way) || way.words.size === 0) &&
+      !isBeside(each, way),
+  )
+  const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
+  return (hasNewDemand || (isGuess(fault) && isOlder)) && alike.every(isSame) ? {} : undefined
+}

@@ -1,0 +1,107 @@
+/** How the director that takes over differs from the one that has the clients. No request passes a gateway, so only that shows its faults. */
+import { setSysctls } from '../../../checks/lasting.ts'
+import { type Action, fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { Setting } from '../../../core/setting.ts'
+import { count, joinWords } from '../../../core/text.ts'
+import { contains, spanOf } from '../../../parsers/firewall/span.ts'
+import { readTranslated } from '../../../parsers/settings/filter.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import type { HostSections } from '../../model/settings/settings.ts'
+import { describeDifference } from '../../model/settings/words.ts'
+import { writeCommandLine } from '../../site/options/command-line.ts'
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+import type { Move } from '../moves.ts'
+import { addHost, groupArrivals } from './handicaps.ts'
+
+interface Handover {
+  readonly holder: string
+  readonly host: string
+  readonly vips: readonly string[]
+}
+
+function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): Handover[] {
+  const known: string[] = settings.listHosts()
+  if (known.length === 0) return []
+  return [...groupArrivals(moves)].flatMap(([host, all]) =>
+    groupAlike(all, vip => findVip(vip).holders[0]).flatMap(vips => {
+      const [holder = host] = findVip(vips[0]).holders
+      return holder !== host && [holder, host].every(each => known.includes(each))
+        ? { holder, host, vips }
+        : []
+    }),
+  )
+}
+
+const mostShown: number = 3
+
+/** Sentences for whoever plans a failover. They change no verdict. */
+export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
+  const { settings, ended, naming } = cluster
+  return listHandovers(moves, cluster).flatMap(({ holder, host }) => {
+    // The prediction itself compares the tables.
+    const all = settings
+      .compare(settings.of(holder), settings.of(host))
+      .differences.filter(({ kind }) => kind !== 'ipvs')
+    const lines = all
+      .slice(0, mostShown)
+      .map(each => `a difference: ${describeDifference(each, holder, host, ended)}`)
+    const rest: string = `${count(all.length - mostShown, 'more difference')}: ${writeCommandLine('diff', naming)}`
+    return all.length > mostShown ? [...lines, rest] : lines
+  })
+}
+
+export function judgeGateway(moves: readonly Move[], cluster: Cluster): Problem[] {
+  return listHandovers(moves, cluster).flatMap(handover => {
+    const { holder, host, vips } = handover
+    // A notify script may set up the gateway. The rule for NAT of IPVS knows more.
+    const isScripted = cluster.findDirector(host)?.model.instances.some(({ candidate }) => candidate?.notify)
+    const isReported: boolean = cluster.problems.some(
+      each => each.host === host && each.rule === 'ip-forward-off',
+    )
+    const lack = isScripted || isReported ? undefined : findLack(handover, cluster)
+    if (lack === undefined) return []
+    return {
+      rule: 'service-would-fail',
+      state: 'CRITICAL',
+      text: `${host} takes over, but cannot work as the gateway ${joinWords(vips, 3)}`,
+      because: describeDifference(lack.difference, holder, host, cluster.ended),
+      actions: [addHost(lack.action, host)],
+      about: { host, vips },
+      values: { reason: 'gateway differs', director: host },
+    }
+  })
+}
+
+const forwarding: string = 'net.ipv4.ip_forward'
+
+/** A holder that forwards, and translates the addresses of the network of a VIP, is its gateway. Docker translates other networks. */
+function findLack(
+  { holder, host, vips }: Handover,
+  { settings }: Cluster,
+): { difference: SectionDifference; action: Action } | undefined {
+  const select = (name: string, ...kinds: readonly string[]): HostSections => ({
+    host: name,
+    sections: settings.of(name).sections.filter(({ kind }) => kinds.includes(kind)),
+  })
+  const read = (name: string, kind: string): readonly Setting[] =>
+    settings.read(select(name, kind).sections[0]) ?? []
+  const namesVip = (rule: Setting): boolean =>
+    readTranslated(rule)?.some(network => vips.some(vip => contains(spanOf(network), spanOf(vip)))) === true
+  const findRule = (name: string): Setting | undefined =>
+    read(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
+  const rule: Setting | undefined = findRule(holder)
+  if (rule === undefined || read(holder, 'sysctl').find(({ name }) => name === forwarding)?.value !== '1')
+    return undefined
+  const hasRule: boolean = findRule(host) !== undefined
+  // On one director alone, a rule for all senders may belong to a VPN.
+  if (!hasRule && !namesVip(rule)) return undefined
+  const kinds: string[] = ['sysctl', 'filter', 'address']
+  const { differences } = settings.compare(select(holder, ...kinds), select(host, ...kinds))
+  const off = differences.find(({ name, after }) => name === forwarding && after === '0')
+  if (off !== undefined)
+    return { difference: off, action: setSysctls([[forwarding, 1]], 'Turn on forwarding') }
+  const missing = hasRule ? undefined : differences.find(({ before }) => before === rule.value)
+  return missing && { difference: missing, action: fix('Add this rule, also to the saved ones') }
+}

@@ -1,0 +1,150 @@
+import { describe, expect, test } from 'vitest'
+import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { show } from '../support.ts'
+import { Monitor, readFilter, readKeepalived, section } from './support.ts'
+
+const tuned = [section('sysctl', { 'net.a': '2' })]
+const linesOf = (look: Look) =>
+  makeStatus(look).causes[0]?.lines.filter(each => /chang|difference|weak/.test(each))
+
+/** r4 passes its health check, but its clients get errors. */
+const fault = 'real-server-broken-behind-healthy-vip'
+
+test('a change keeps its time while the fault lasts', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  for (const _ of [1, 2, 3])
+    expect(linesOf(await monitor.look(fault, { r4: tuned }))).toEqual([
+      'changed between 03:10 and 03:11, on r4: net.a from 1 to 2',
+    ])
+})
+
+test('a change that was undone is none, and a source that was not read is not called unchanged', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  await monitor.look(fault, { r4: tuned })
+  expect(
+    linesOf(await monitor.look(fault, { r4: [{ name: 'filter', kind: 'filter', gap: 'denied' }] })),
+  ).toEqual([
+    'no setting has changed on d1 and r4 since the last good look at 03:10:02. Compared: sysctl, routes. Not compared: filter',
+  ])
+})
+
+test('a source that the good look lacked is not called unchanged', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  expect(
+    linesOf(await monitor.look(fault, { r4: [section('filter', { policy: 'DROP' })] }))?.join(),
+  ).toContain('Not compared: filter')
+})
+
+test('a change alone is no fault, but a later fault shows it', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  const good = await monitor.look('reload', { r4: tuned })
+  expect(makeStatus(good).state).toBe('OK')
+  expect(show(good, 3_600)).toContain('03:11:02 r4: found a change: net.a from 1 to 2')
+  expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(
+    /^before the last good look, changed .* on r4: net.a/,
+  )
+})
+
+test('a lasting warning does not hide the last good look of a new fault', async () => {
+  const monitor = new Monitor()
+  await monitor.look('sync-daemon-stopped')
+  expect(linesOf(await monitor.look('sync-daemon-stopped+slow-page', { d1: tuned }))).toEqual([
+    expect.stringMatching(/^changed between 03:10/),
+  ])
+})
+
+test('it shows three changes, the one on the way first', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  const look = await monitor.look(fault, { d2: [section('sysctl', { b: '1', c: '1', d: '1' })], r4: tuned })
+  expect(linesOf(look)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4', 'd2', 'd2'])
+  expect(show(look)).toMatch(/Show 2 more changes: lvs-checks diff .*--since 2026-12-31T03:10:03/)
+})
+
+test('a real server is compared with its siblings, unless it has worked with that difference', async () => {
+  const monitor = new Monitor()
+  expect(linesOf(await monitor.look(fault, { r4: tuned }))).toEqual([
+    'a difference: net.a is 2 on r4, but 1 on r1',
+  ])
+  await monitor.look('reload', { r4: tuned })
+  expect(linesOf(await monitor.look(fault, { r4: tuned }))).toEqual([
+    expect.stringMatching(/^no setting has changed/),
+  ])
+})
+
+test('a damaged store starts again', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload')
+  for (const file of monitor.files.values()) file.text = file.text.slice(0, 20)
+  expect(linesOf(await monitor.look(fault))).toEqual([])
+})
+
+describe('the gateway of a real server', () => {
+  const directors = (lines: string) => {
+    const own = [
+      makeSection(
+        'keepalived.conf',
+        'keepalived',
+        readKeepalived(`virtual_server 192.0.2.10 8081 {\n${lines}\n}`),
+      ),
+    ]
+    return { d1: own, d2: own }
+  }
+  const play = async (lines: string, more = {}) => {
+    const monitor = new Monitor()
+    await monitor.look('reload', directors('lb_kind DR'))
+    return show(await monitor.look('nat-gateway-wrong', { ...directors(lines), ...more }))
+  }
+
+  test('is a weak suspect after a change of lb_kind', async () => {
+    const output = await play('lb_kind NAT')
+    expect(output.split('\n').slice(0, 3)).toEqual([
+      expect.stringMatching(
+        /is CRITICAL: clients get no answer from 192.0.2.10:8081. A setting has changed on d1 and d2$/,
+      ),
+      '  changed between 03:10 and 03:11, on d1 and d2: lb_kind of 192.0.2.10:8081 from DR to NAT (keepalived.conf:2)',
+      expect.stringContaining('a weak suspect'),
+    ])
+    expect(output).not.toContain('fix it')
+  })
+
+  test('stays the cause if it has changed too, or beside an unrelated change', async () => {
+    expect(await play('lb_kind NAT', { n1: [section('route', {})] })).toContain('fix it on n1')
+    expect(await play('lb_kind DR\ndelay_loop 3')).toContain('fix it on n1')
+  })
+})
+
+test.each([
+  ['-s 198.51.100.0/24', 'the same', '0', 'net.ipv4.ip_forward is 0 on d2, but 1 on d1'],
+  ['-o eth0', 'the same', '0', 'net.ipv4.ip_forward is 0 on d2, but 1 on d1'],
+  ['-s 198.51.100.0/24', 'no', '1', 'MASQUERADE is missing on d2'],
+  ['-s 198.51.100.0/24', 'the same', '1', undefined],
+  ['-s 172.17.0.0/16 ! -o docker0', 'no', '0', undefined],
+  ['-o eth0', 'no', '0', undefined],
+])(
+  'the MASTER translates %s, and its standby has %s rule and ip_forward %s',
+  async (match, rule, forwards, reason) => {
+    const describeHost = (hasRule: boolean, value: string) => [
+      section('sysctl', { 'net.ipv4.ip_forward': value }),
+      makeSection(
+        'filter',
+        'filter',
+        hasRule ? readFilter(`*nat\n:POSTROUTING ACCEPT [0:0]\n-A POSTROUTING ${match} -j MASQUERADE`) : [],
+      ),
+    ]
+    const look = await new Monitor().look('reload', {
+      d1: describeHost(true, '1'),
+      d2: describeHost(rule !== 'no', forwards),
+    })
+    const own = makeStatus(look).outlook?.weaknesses.filter(
+      ({ values }) => values?.reason === 'gateway differs',
+    )
+    expect(own?.map(({ because }) => because)).toEqual(reason ? [expect.stringContaining(reason)] : [])
+  },
+)

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+import { directors } from '../../lab/pairs/configs.ts'
+import { Pair, pairNeeds } from '../../lab/pairs/pair.ts'
+import { withNginx } from '../../lab/pairs/proxies.ts'
+import { backEnds, stopWebServers } from '../../lab/pairs/servers.ts'
+import { need } from '../../support/need.ts'
+
+const [[first, port] = [], [second] = []] = [backEnds.app1, backEnds.app2].map(each => each.split(':'))
+
+need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () => {
+  test('a gateway that does not forward, a failover, and a name that nginx has not loaded', {
+    timeout: 900_000,
+  }, async () => {
+    const onBoth = ({ hosts }: Pair, command: string) =>
+      Promise.all(directors.map(each => hosts[each].shell(command)))
+    await using pair = await Pair.start(withNginx({ servers: [`server app.internal:${port};`] }), own =>
+      onBoth(
+        own,
+        `echo '${first} app.internal' >>/etc/hosts; sysctl -w net.ipv4.ip_forward=1; iptables -t nat -A POSTROUTING -o eth9 -j MASQUERADE`,
+      ),
+    )
+    const { m, d2 } = pair.hosts
+    const ask = (words: string) =>
+      m.run(['lvs-checks', ...words.split(' '), '--site', '/run/shop.yaml', '-t', '50'])
+
+    await d2.shell('iptables -A INPUT -s 203.0.113.66 -j DROP')
+    expect(await ask('diff d1 d2')).toMatchObject({
+      exitCode: 0,
+      stdout: '',
+      stderr: expect.stringContaining('packet filter'),
+    })
+
+    await d2.shell('sysctl -w net.ipv4.ip_forward=0')
+    expect(await ask('check_lvs_cluster --about redundancy')).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringContaining('net.ipv4.ip_forward is 0 on d2, but 1 on d1'),
+    })
+    await d2.shell('sysctl -w net.ipv4.ip_forward=1')
+
+    await pair.stopKeepalived('d1')
+    await pair.untilHeldBy(['d2'])
+    await onBoth(pair, `echo "$(sed 's/^${first} app/${second} app/' /etc/hosts)" >/etc/hosts`)
+    await stopWebServers(pair, 'app1')
+    await pair.untilAnswer(pair.vip, 80, / 502 /)
+    const pending = `changed, but not reloaded, on d1 and d2: address of app.internal from ${first} to ${second} (DNS)`
+    expect((await ask('diff --since 1h')).stdout.match(/^changed.*/gm)).toEqual([pending])
+    const { stdout } = await ask('status')
+    expect(stdout).toContain(pending)
+    await onBoth(pair, /load it on d1 and d2: (.*)/.exec(stdout)?.[1] ?? 'false')
+    await pair.untilServed()
+  })
+})

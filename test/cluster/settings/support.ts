@@ -1,0 +1,76 @@
+import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
+import { rememberSettings } from '../../../lib/cluster/remember-settings.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readSavedLook, writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingKind } from '../../../lib/core/setting.ts'
+import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
+import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
+import { listFilterSettings } from '../../../lib/parsers/settings/filter.ts'
+import { listKeepalivedSettings } from '../../../lib/parsers/settings/keepalived.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { sourcesOf } from '../../support/config-sources.ts'
+import { deafProbes } from '../../support/probes.ts'
+import { recorded } from '../support.ts'
+
+export function readKeepalived(text: string) {
+  const sources = sourcesOf(text)
+  return listKeepalivedSettings(readConfig(sources, { configId: 'lvs1' }), sources)
+}
+
+export function readFilter(text: string) {
+  return listFilterSettings(parseIptablesSave(`${text}\nCOMMIT\n`, 4) ?? [], ['192.0.2.0/24'])
+}
+
+export function section(kind: SettingKind, values: Record<string, string>): Section {
+  return makeSection(
+    kind,
+    kind,
+    Object.entries(values).map(([name, value]) => ({ name, value })),
+  )
+}
+
+export const usual = [
+  section('sysctl', { 'net.a': '1' }),
+  section('route', { 'route default': 'via 192.0.2.1' }),
+]
+
+/** A monitoring host that sees recorded scenes of the lab, one in each minute from 03:10 on. */
+export class Monitor {
+  readonly files = new Map<string, { text: string; time: number }>()
+  now = new Date(2026, 11, 31, 3, 9).getTime()
+
+  /** @param own for some hosts, the sections that replace or extend the usual ones */
+  async look(scene: string, own: Record<string, Section[] | 'silent'> = {}): Promise<Look> {
+    this.now += 60_000
+    const probes: Probes = {
+      ...deafProbes,
+      remember: async (name, text) => {
+        this.files.set(name, { text, time: this.now + 2_000 })
+        return success(name)
+      },
+      recall: async name => {
+        const found = this.files.get(name)
+        return found ? success(found) : failure('missing', name)
+      },
+    }
+    const look = recorded(scene)
+    const views = look.views.flatMap(view => {
+      const sections = own[view.host] ?? []
+      if (sections === 'silent') return []
+      return {
+        ...view,
+        settings: [...new Map([...usual, ...sections].map(each => [each.name, each])).values()],
+      }
+    })
+    const taken = { ...look, views, began: this.now, ended: this.now + 2_000 }
+    const saved = readSavedLook(
+      writeSavedLook({
+        look: await rememberSettings(taken, { site: '/shop.yaml', 'ssh-option': [] }, probes),
+      }),
+    )
+    if (!saved.ok) throw new Error(saved.text)
+    return saved.value.look
+  }
+}
