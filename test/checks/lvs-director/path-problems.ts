@@ -169,8 +169,29 @@ export const pathProblems = {
   'large-packets-lost': {
     'to one real server': {
       facts: master(withPath({ cables: [large, { ...cable, address: '192.0.2.21' }] })),
-      names: ['192.0.2.22', 'MTU'],
+      names: ['from 192.0.2.22', '192.0.2.21 answers'],
       hints: ['MTU of 192.0.2.22'],
+    },
+    'to one real server behind a router, but another site proves nothing': {
+      facts: master(
+        withPath({
+          cables: [
+            { ...large, address: '198.51.100.22', isRouted: true, losesMedium: true },
+            { ...cable, address: '198.51.100.21', isRouted: true },
+            { ...large, address: '203.0.113.23', isRouted: true },
+          ],
+        }),
+      ),
+      names: ['from 198.51.100.22 get', '198.51.100.21 answers'],
+    },
+    'all of them filter large pings': {
+      facts: master(
+        withPath({
+          cables: ['192.0.2.21', '192.0.2.22'].map(address => ({ ...large, address, losesMedium: true })),
+        }),
+      ),
+      state: 'OK',
+      names: ['a filter'],
     },
     'to all of them': {
       facts: master(withPath({ cables: [large, { ...large, address: '192.0.2.21' }] })),

@@ -140,8 +140,12 @@ export interface PingedServer {
   /** The interface that leads there, and its MTU. */
   readonly link: string
   readonly mtu: number
+  /** It is behind a router, so the check measures neither loss nor delay. */
+  readonly isRouted?: true
   /** Small pings arrive, but none of full size. */
   readonly losesLarge?: true
+  /** Those of 1280 bytes get lost too. */
+  readonly losesMedium?: true
   /** The time of the fastest answer, if all are slow. */
   readonly delayMs?: number
   readonly loss?: Omit<PingLoss, 'address'>

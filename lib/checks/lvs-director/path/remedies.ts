@@ -180,7 +180,10 @@ export const pathRemedies = {
     means:
       'Health checks and short requests pass, but uploads and long requests may hang. A network card or a switch port drops packets that exceed its MTU, and tells nobody.',
     confirm: [
-      { run: 'ping -c 3 -s 1472 RIP', text: 'It gets no answer, but ping without -s does.' },
+      {
+        run: 'ping -c 3 -s 1472 RIP',
+        text: 'It gets no answer, but ping without -s does. Try another real server too.',
+      },
       { run: 'ip link show', text: 'Compare the MTU on the directors and on the real server.' },
     ],
     fix: [

@@ -126,6 +126,7 @@ export const pathRules = {
   },
   'large-packets-lost': {
     state: 'WARNING',
+    cases: { 'if all real servers seem to filter large pings': 'advice' },
     clients: 'some fail',
     shows: 'way',
     when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',

@@ -17,13 +17,15 @@ const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
 const period = 600_000
 /** Bytes in the largest packets of clients. */
 const usual = 1500
+/** Bytes. Hardly any MTU is smaller, because IPv6 needs this one. But filters for large pings usually have a lower limit. */
+const medium = 1280
 /** Packet filters often limit pings to one a second after the first five. */
 const unlimited = 5
 const few = unlimited - 1
 /** A network that spans two data centres needs a tenth of this. */
 const slowMs = 150
-/** Milliseconds that all pings to one host, and the rest of the check, need. */
-const needed = 6_000
+/** Milliseconds that the pings to one host, and the rest of the check, need. */
+const needed = { forSize: 4_000, forLoss: 5_000 }
 
 /** Health checks are small, and TCP repeats what gets lost. Pings of full size show what the network does to packets of clients. */
 export async function pingServers(
@@ -32,7 +34,7 @@ export async function pingServers(
   probes: Asking,
   deadline: Deadline,
 ): Promise<PingedServer[]> {
-  if (remaining(deadline) < needed) return []
+  if (remaining(deadline) < needed.forSize) return []
   // Both families use the same cable.
   const four = servers.filter(({ address }) => familyOf(address) === 4)
   const all = [...new Set((four.length > 0 ? four : servers).map(({ address }) => address))]
@@ -40,18 +42,20 @@ export async function pingServers(
   const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
   const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
     const { device, hasGateway } = findRoute(address) ?? {}
-    // A router tells the sender that a packet is too large.
-    return device === undefined || hasGateway ? [] : pingServer(address, device, probes, deadline)
+    if (device === undefined) return []
+    return pingServer({ address, link: device, ...(hasGateway && { isRouted: true }) }, probes, deadline)
   })
   return (await Promise.all(asked)).flat()
 }
 
 async function pingServer(
-  address: string,
-  link: string,
+  server: Pick<PingedServer, 'address' | 'link' | 'isRouted'>,
   probes: Asking,
   deadline: Deadline,
 ): Promise<PingedServer[]> {
+  const { address, link, isRouted } = server
+  // A busy host discards each short run with a loss. But load cannot explain that only the large pings get lost.
+  const despiteLoad: Deadline = { ...deadline, lost: undefined }
   const read = async (file: string) => Number(await readLink(link, file, probes))
   const countRefused = async () =>
     (await read('statistics/rx_dropped')) + (await read('statistics/rx_errors'))
@@ -59,31 +63,49 @@ async function pingServer(
     bytes: number,
     packets: number,
     seconds = 1,
+    within = despiteLoad,
   ): Promise<Partial<PingReply> | undefined> => {
     const size = bytes - (familyOf(address) === 6 ? 48 : 28)
-    const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, deadline)
+    const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, within)
     // If the driver refuses all packets, ping prints no valid summary.
-    if (!reply.ok) return reply.kind === 'malformed' ? { received: 0 } : undefined
+    if (!reply.ok) return reply.kind === 'malformed' ? { sent: packets, received: 0 } : undefined
+    // A router may tell the sender that a packet is too large. It tells clients too.
     return reply.value.notices.length === 0 ? reply.value : undefined
   }
   const [mtu, refused] = [await read('mtu'), await countRefused()]
-  const about = { address, link, mtu }
-  const first = await ping(usual, few)
+  if (isRouted && mtu < usual) return []
+  const about = { ...server, mtu }
+  const first = await ping(usual, isRouted ? 1 : few)
   if (first === undefined) return []
   if (first.received === 0) {
-    // The host may be down or ignore pings, or a bad cable may lose any packet.
-    const isSize = (await ping(84, 3))?.received === 3 && (await ping(usual, few))?.received === 0
+    const lost = await findLostSizes(ping)
     // In a network with a smaller MTU the pings are fragments, which many filters drop. Only answers that this host refuses count.
-    return isSize && (mtu >= usual || (await countRefused()) - refused >= few)
-      ? [{ ...about, losesLarge: true }]
+    return lost !== undefined && (mtu >= usual || (await countRefused()) - refused >= few)
+      ? [{ ...about, ...lost }]
       : []
   }
-  if (first.received === first.sent && (first.rtmin ?? 0) < slowMs) return [about]
-  const { sent = 0, received = 0, rtmin = 0, rtmax = 0 } = (await ping(usual, 12, 3)) ?? {}
+  // Behind a router, some loss and delay may be normal.
+  if (isRouted || (first.received === first.sent && (first.rtmin ?? 0) < slowMs)) return [about]
+  if (remaining(deadline) < needed.forLoss) return [about]
+  const { sent = 0, received = 0, rtmin = 0, rtmax = 0 } = (await ping(usual, 12, 3, deadline)) ?? {}
   if (rtmin >= slowMs) return [{ ...about, delayMs: Math.round(rtmin) }]
   // A limit for pings lets only a few pass. Late answers look like lost ones.
   const isLossy = sent - received >= 2 && received > sent * 0.45 && rtmax < slowMs
   return [isLossy ? { ...about, loss: { sent, received } } : about]
+}
+
+/** undefined unless the size is the reason: the host may be down or ignore pings, or a bad cable may lose any packet. */
+async function findLostSizes(
+  ping: (bytes: number, packets: number) => Promise<Partial<PingReply> | undefined>,
+): Promise<Pick<PingedServer, 'losesLarge' | 'losesMedium'> | undefined> {
+  const isLost = async (bytes: number): Promise<boolean> => {
+    const { sent = 0, received } = (await ping(bytes, few)) ?? {}
+    // A ping that got no processor has sent too few packets.
+    return received === 0 && sent >= few - 1
+  }
+  if ((await ping(84, 3))?.received !== 3) return undefined
+  if (await isLost(medium)) return { losesLarge: true, losesMedium: true }
+  return (await isLost(usual)) ? { losesLarge: true } : undefined
 }
 
 /** Real servers that work, to find out whether this host loses packets to everybody. */

@@ -1,11 +1,14 @@
 import { elsewhere, look, runCommand } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
+import { networkOf } from '../../../../core/subnet.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { keepNetwork } from '../../../lasting.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
 import { addressesOf, listHosts } from '../../words.ts'
+import type { PingedServer } from '../facts.ts'
 import { report } from '../rules.ts'
 
 export function judgePings(view: DirectorView): Finding[] {
@@ -14,8 +17,11 @@ export function judgePings(view: DirectorView): Finding[] {
 
 /** Packets that get lost now and then: a bad cable, a bad port, or a link with too much traffic. */
 function judgeLosses(view: DirectorView): Finding | undefined {
-  const { losses = [], cables = [] } = view.facts.path ?? {}
-  const sampled = cables.map(({ address, loss = { sent: 1, received: 1 } }) => ({ address, ...loss }))
+  const { losses = [] } = view.facts.path ?? {}
+  const sampled = listNeighbours(view).map(({ address, loss = { sent: 1, received: 1 } }) => ({
+    address,
+    ...loss,
+  }))
   // If a host was asked twice, the worse result counts.
   const all = [...sampled, ...losses].filter(({ received }) => received > 0)
   const sorted = all.toSorted(
@@ -43,35 +49,57 @@ function judgeLosses(view: DirectorView): Finding | undefined {
 
 /** Connections open and health checks pass, but uploads and long requests hang. */
 function judgeLargePackets(view: DirectorView): Finding[] {
-  return [...Map.groupBy(view.facts.path?.cables ?? [], ({ link }) => link)].flatMap(([link, asked]) => {
-    const lost = asked.filter(({ losesLarge }) => losesLarge)
+  return [...Map.groupBy(view.facts.path?.cables ?? [], keyOfNetwork).values()].flatMap(asked => {
+    const { lost = [], siblings } = Object.groupBy(asked, ({ losesLarge }) =>
+      losesLarge ? 'lost' : 'siblings',
+    )
     const [first] = lost
     if (first === undefined) return []
-    const realServers = listAffected(lost, asked)
-    const facts = {
-      about: { realServers, interfaces: [link] },
-      clients: ifServing(view, 'some fail'),
-      values: { mtu: first.mtu },
+    const { address, link, mtu } = first
+    const names = listHosts(addressesOf(lost), 3)
+    const facts = { about: { interfaces: [link] }, clients: ifServing(view, 'some fail'), values: { mtu } }
+    if (mtu < 1500) {
+      const text = say`${link} drops large packets: its MTU is ${mtu}, but that of ${names} is larger`
+      return report('large-packets-lost', text, {
+        ...facts,
+        actions: [keepNetwork(runCommand(mtuReset(link)))],
+      })
     }
-    if (first.mtu < 1500) {
-      const text = say`${link} drops large packets: its MTU is ${first.mtu}, but that of ${listHosts(addressesOf(lost), 3)} is larger`
-      const actions = [keepNetwork(runCommand(mtuReset(link)))]
-      return report('large-packets-lost', text, { ...facts, about: { interfaces: [link] }, actions })
+    const test = look('Then test it', `ping -c 3 -s ${familyOf(address) === 6 ? 1452 : 1472} ${address}`)
+    const ofServers = {
+      about: { realServers: addressesOf(lost), interfaces: [link] },
+      actions: [
+        elsewhere(look(`Check the MTU of ${address} and its switch port, and its packet filter`)),
+        test,
+      ],
     }
-    const text = say`pings of 1500 bytes to ${listHosts(addressesOf(lost), 3)} get lost, but small ones arrive: an MTU is probably too small`
-    const actions = [
-      realServers === undefined
-        ? look(`Check the MTU of the switch port of ${quoteWord(link)}`)
-        : elsewhere(look(`Check the MTU of ${first.address} and its switch port`)),
-      look('Then test it', `ping -c 3 -s 1472 ${first.address}`),
-    ]
-    return report('large-packets-lost', text, { ...facts, actions })
+    if (siblings !== undefined) {
+      const others = say`${listHosts(addressesOf(siblings), 2)} ${siblings.length > 1 ? 'answer' : 'answers'}`
+      const text = say`large packets to or from ${names} get lost: ${others} pings of 1500 bytes, but ${names} only smaller ones`
+      return report('large-packets-lost', text, { ...facts, ...ofServers })
+    }
+    // The way to a whole site may have a smaller MTU, to which a router limits the segments of TCP.
+    if (first.isRouted) return []
+    const isPolicy = lost.every(({ losesMedium }) => losesMedium)
+    const reason = isPolicy ? 'a filter probably drops large pings' : 'an MTU is probably too small'
+    const text = say`pings of 1500 bytes to ${names} get lost, but small ones arrive: ${reason}`
+    const actions = [look(`Check the MTU of the switch port of ${quoteWord(link)}`), test]
+    return report('large-packets-lost', text, {
+      ...facts,
+      ...(lost.length > 1 ? { actions } : ofServers),
+      ...(isPolicy && { case: 'if all real servers seem to filter large pings', clients: 'nothing yet' }),
+    })
   })
+}
+
+/** Another site may have another firewall or MTU. The size of a network behind a router is unknown, so the usual one counts. */
+function keyOfNetwork({ address, link, isRouted }: PingedServer): string {
+  return isRouted ? `${link} ${networkOf(address, familyOf(address) === 6 ? 64 : 24)}` : link
 }
 
 /** In one network, a ping needs about a millisecond. */
 function judgeDelays(view: DirectorView): Finding | undefined {
-  const asked = view.facts.path?.cables ?? []
+  const asked = listNeighbours(view)
   const slow = asked.filter(({ delayMs }) => delayMs !== undefined)
   const [first] = slow
   if (first?.delayMs === undefined) return undefined
@@ -85,6 +113,10 @@ function judgeDelays(view: DirectorView): Finding | undefined {
       elsewhere(look('If it finds no cause, check the speed and the load of the switch ports')),
     ],
   })
+}
+
+function listNeighbours({ facts }: DirectorView): PingedServer[] {
+  return facts.path?.cables?.filter(({ isRouted }) => !isRouted) ?? []
 }
 
 type Servers = readonly { readonly address: string }[]
