@@ -45,7 +45,7 @@ export const world: Probes = {
   readFileEnd: async (...asked) => (await import('../probe/files/file-end.ts')).readFileEnd(...asked),
   listFolder: async (...asked) => (await import('../probe/files/folder.ts')).listFolder(...asked),
   readSysctls: async (...asked) =>
-    (await import('../probe/host/network-sysctls.ts')).readNetworkSysctls(...asked),
+    (await import('../probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
   configFiles: async (...asked) => (await import('../probe/files/config-files.ts')).readConfigFiles(...asked),
   describeFile: async path => (await import('../probe/files/file-facts.ts')).describeFile(path),
   describeSpace: async (...asked) => (await import('../probe/files/disk-space.ts')).describeSpace(...asked),

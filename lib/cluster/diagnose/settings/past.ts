@@ -49,14 +49,15 @@ export function hasTakenOver(host: string, { active }: GoodLook, { findDirector 
 export function withoutEchoes<Own extends SectionDifference>(
   all: readonly Own[],
   host: string,
-  { problems }: Cluster,
+  { problems, findDirector }: Cluster,
 ): OnHosts<Own>[] {
-  const isByHand: boolean = problems.some(
-    each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'),
-  )
+  const isByHand: boolean =
+    findDirector(host)?.keepalived.or(false) === true &&
+    problems.some(each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'))
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
   const isEcho = ({ kind, name, within: [service] }: Own): boolean => {
-    if (kind !== 'ipvs' || isByHand) return false
+    if (kind !== 'ipvs') return false
+    if (isByHand) return name === ofHealth.weight && edited.has(service ?? '')
     if (service === undefined) return name === 'virtual server'
     return edited.has(service) || name === ofHealth.server || name === ofHealth.weight
   }

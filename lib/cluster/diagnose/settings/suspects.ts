@@ -9,7 +9,8 @@ import type { GoodLook } from '../../wire/settings/schema.ts'
 import type { Fault } from '../fault.ts'
 import { isGuess } from '../group-faults.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
-import { findWay, isBeside, rate, type Way } from './way.ts'
+import { rate } from './rate.ts'
+import { findWay, isBeside, type Way } from './way.ts'
 import { type Alibi, findAlibi } from './weak.ts'
 
 export type Suspect =
@@ -26,9 +27,10 @@ export interface Inquiry {
   readonly isLead: boolean
   /** The number of further changes since the last good look. */
   readonly more: number
-  /** The hosts on the way, and those of them without any change since the last good look. */
-  readonly hosts: readonly string[]
+  /** If nothing has changed on the way since then: the hosts that show it. */
   readonly unchanged: readonly string[]
+  /** The hosts and back ends on the way whose settings are unknown. */
+  readonly unseen: readonly string[]
   /** Why the cause is only a weak suspect. */
   readonly weak: Alibi | undefined
 }
@@ -37,55 +39,55 @@ const mostSuspects: number = 3
 const handicaps: Readonly<Record<Suspect['found'], number>> = {
   changed: 0,
   'not loaded': 1,
-  earlier: 5,
-  differs: 6,
+  earlier: 4,
+  differs: 7,
 }
 
-/** undefined if settings cannot explain this fault, or are unknown. */
+/** undefined for planned work, and if no host has sent its settings. */
 export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const { cause, alike, hurting, hurtsUsers } = fault
   const known: string[] = cluster.settings.listHosts()
-  const isOfSilentHost: boolean =
-    hasTrait(cause.rule, 'silent host') && cause.place !== 'VIP' && !known.includes(cause.host)
-  const isOfMonitoring: boolean = fault.state === 'UNKNOWN' || hasTrait(cause.rule, 'of monitoring')
-  if (known.length === 0 || fault.isPlanned || isOfMonitoring || isOfSilentHost) return undefined
+  if (known.length === 0 || fault.isPlanned) return undefined
   const seen: Statement[] = hurting.filter(({ place }) => place === 'service')
   const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
-  const way: Way = findWay(fault, cluster)
+  const way: Way = findWay(fault, good, cluster)
   const hosts: string[] = known.filter(each => way.hosts.has(each))
-  const asked: string[] = known.filter(
-    each => hurtsUsers || way.hosts.has(each) || cluster.findDirector(each),
-  )
-  const changes = good === undefined ? [] : listChanges(asked, good.time, cluster)
-  const unchanged: string[] = hosts.filter(
-    host => isCovered(host, good, cluster) && !changes.some(each => each.hosts.includes(host)),
-  )
-  const earlier = good === undefined ? [] : listEarlier(hosts, good, cluster)
+  const isOnWay = (suspect: Suspect): boolean => suspect.hosts.some(each => way.hosts.has(each))
+  const changes = good === undefined ? [] : listChanges(known, good.time, cluster)
+  const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
   const weak = findAlibi(fault, way, good, [...changes, ...earlier], cluster)
-  const isOpen: boolean = weak !== undefined || cause.shows !== undefined || isGuess(fault)
+  const isOpen: boolean = weak !== undefined || (way.blamed.length === 0 && showsOnlySymptom(fault))
   const isNear = (each: Suspect): boolean =>
-    way.blamed.includes(each.kind) || (isOpen && !isBeside(each, way))
-  const others: Suspect[] = [
-    ...listPending(asked, cluster).filter(
-      each => each.kind === 'keepalived' || each.hosts.some(host => way.hosts.has(host)),
-    ),
-    ...earlier.filter(isNear),
-    ...listDifferences(hosts, way, good, cluster).filter(isNear),
+    way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))
+  // Whatever has caused a failover, the clients depend on the new director.
+  const isUntried = (each: Suspect): boolean =>
+    each.hosts.every(host => good !== undefined && hasTakenOver(host, good, cluster))
+  const older: Suspect[] = [...earlier, ...listDifferences(hosts, way, good, cluster)]
+  const all: Suspect[] = [
+    ...changes,
+    ...listPending(known, cluster).filter(each => each.kind === 'keepalived' || isOnWay(each)),
+    ...older.filter(each => isNear(each) || (each.found === 'earlier' && isUntried(each))),
   ]
-  const suspects: Suspect[] = choose(
-    [...changes, ...others],
-    weak ? { ...way, blamed: ['keepalived'], failing: way.hosts } : way,
-  )
+  const suspects: Suspect[] = choose(all, weak ? { ...way, blamed: ['keepalived'], failing: way.hosts } : way)
   const [first] = suspects
+  const isCalm: boolean =
+    (isOpen || hurtsUsers) && !all.some(each => each.found === 'changed' && isOnWay(each))
   return {
     good,
     suspects,
-    isLead: isOpen && first?.hosts.some(each => way.hosts.has(each)) === true && !isBeside(first, way),
+    isLead: isOpen && first !== undefined && isOnWay(first) && !isBeside(first, way),
     more: changes.length - suspects.filter(({ found }) => found === 'changed').length,
-    hosts,
-    unchanged,
+    unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
+    unseen: [...way.hosts].filter(each => !known.includes(each)),
     weak,
   }
+}
+
+/** A program that does not run needs no further search. */
+function showsOnlySymptom(fault: Fault): boolean {
+  const { rule, shows, place, values } = fault.cause
+  if (shows === 'keepalived' || values.program !== undefined) return false
+  return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || isGuess(fault)
 }
 
 function listEarlier(hosts: readonly string[], good: GoodLook, cluster: Cluster): Suspect[] {
@@ -128,7 +130,7 @@ function listDifferences(
   const all = unproven.slice(0, mostCompared).flatMap(host => {
     const twins: string[] = findDirector(host) ? directors.map(({ name }) => name) : [...way.siblings]
     const isFailing: boolean = way.failing.has(host)
-    if (!isFailing && hosts.some(each => way.failing.has(each))) return []
+    if (!isFailing && good === undefined && hosts.some(each => way.failing.has(each))) return []
     const [other, ...rest] = twins
       .filter(each => each !== host && !way.failing.has(each) && settings.of(each).sections.length > 0)
       .slice(0, mostCompared)
@@ -153,8 +155,15 @@ function choose(all: readonly Suspect[], way: Way): Suspect[] {
       const isRepeat =
         isOnSameHost && identifySetting(suspect) === identifySetting(best) && suspect.found !== best.found
       if (suspect === best || isRepeat) return []
-      return { suspect, points: points - (isOnSameHost && suspect.name === best.name ? 3 : 0) }
+      return { suspect, points: points - (isOnSameHost && mayFollow(suspect, best) ? 3 : 0) }
     })
   }
   return chosen
+}
+
+/** A link takes its addresses with it, and an address its routes. */
+function mayFollow({ name, kind, after }: Suspect, first: Suspect): boolean {
+  if (name === first.name) return kind !== 'filter'
+  const isGone: boolean = after === undefined && (kind === 'address' || kind === 'route')
+  return isGone && (first.name === 'state' || (first.kind === 'address' && first.before !== undefined))
 }

@@ -1,13 +1,14 @@
-/** How near a setting lies to the way of the failing clients. It only orders facts, and proves nothing. */
+/** The way of the clients that a fault hurts, or would hurt. */
 import { shortenKey } from '../../../core/service.ts'
 import { type SettingKind, wordOfSetting } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Statement } from '../../model/problem.ts'
-import type { OnHosts } from '../../model/settings/changes.ts'
 import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
+import type { GoodLook } from '../../wire/settings/schema.ts'
 import type { Fault } from '../fault.ts'
+import { hasTakenOver } from './past.ts'
 
 export interface Way {
   /** The hosts that the checks name. */
@@ -16,6 +17,10 @@ export interface Way {
   readonly hosts: ReadonlySet<string>
   /** The real servers of the same services that no check names. */
   readonly siblings: ReadonlySet<string>
+  /** The directors that have served the clients before a failover. */
+  readonly former: ReadonlySet<string>
+  /** Clients get errors, so their packets pass. */
+  readonly isAnswered: boolean
   /** The addresses, ports and names of all that fails. */
   readonly words: ReadonlySet<string>
   /** The services, pools and websites that work. */
@@ -25,7 +30,11 @@ export interface Way {
   readonly usesIpv6: boolean
 }
 
-export function findWay({ cause, alike, consequences }: Fault, cluster: Cluster): Way {
+export function findWay(
+  { cause, alike, consequences }: Fault,
+  good: GoodLook | undefined,
+  cluster: Cluster,
+): Way {
   const { index, findVip } = cluster
   const all: Statement[] = [...alike, ...consequences]
   const services: Service[] = [...new Set(all.flatMap(each => [...(each.services ?? [])]))]
@@ -34,7 +43,17 @@ export function findWay({ cause, alike, consequences }: Fault, cluster: Cluster)
   ]
   const servers = new Set(all.flatMap(each => [...(each.servers ?? [])]))
   const behind = new Set(services.flatMap(each => index.serversOf(each)))
-  const failing = servers.union(new Set(alike.flatMap(({ host, peer }) => [host, peer ?? host])))
+  // A director only witnesses the fault of one real server.
+  const reporters = alike.filter(
+    ({ place, rule, shows }) =>
+      (place === 'director' || place === 'real server') && rule !== 'server-outlier' && shows !== 'answers',
+  )
+  const failing = servers.union(new Set(reporters.flatMap(({ host, peer }) => [host, peer ?? host])))
+  const successors = cluster.directors.flatMap(({ name }) =>
+    good && hasTakenOver(name, good, cluster) ? name : [],
+  )
+  const former =
+    successors.length === 0 ? [] : (good?.active.filter(each => !cluster.findDirector(each)?.isActive) ?? [])
   const pools = cluster.trees.flatMap(each => each.pools)
   const named: string[] = [
     ...all.flatMap(({ about }) => Object.values(about).flat()),
@@ -57,10 +76,17 @@ export function findWay({ cause, alike, consequences }: Fault, cluster: Cluster)
     failing,
     hosts: new Set([
       ...failing,
-      ...vips.flatMap(each => findVip(each).holders),
+      ...successors,
+      ...alike.flatMap(({ place, host }) => (place === 'director' ? host : [])),
+      // Without a holder, each director may be at fault.
+      ...vips.flatMap(each =>
+        findVip(each).holders.length > 0 ? findVip(each).holders : cluster.directors.map(({ name }) => name),
+      ),
       ...(servers.size > 0 ? [] : behind),
     ]),
     siblings: servers.size > 0 ? behind.difference(servers) : new Set(),
+    former: new Set(former),
+    isAnswered: all.some(({ rule, values }) => hasTrait(values.reason ?? rule, 'error answer')),
     words,
     working: new Set([...others.map(({ key }) => shortenKey(key)), ...otherPools.map(({ name }) => name)]),
     blamed: hasTrait(cause.values.reason ?? cause.rule, 'certificate')
@@ -70,38 +96,6 @@ export function findWay({ cause, alike, consequences }: Fault, cluster: Cluster)
       each.includes(':'),
     ),
   }
-}
-
-/** A listener or a start usually follows from another change, and most sysctls only tune. */
-const weights: Readonly<Record<SettingKind, number>> = {
-  name: 4,
-  keepalived: 4,
-  proxy: 4,
-  filter: 4,
-  link: 4,
-  ipvs: 3,
-  address: 3,
-  route: 3,
-  sysctl: 2,
-  program: 2,
-  listener: 0,
-  certificate: 0,
-}
-
-/** A higher number comes first. */
-export function rate(difference: OnHosts<SectionDifference>, way: Way): number {
-  const { kind, name, hosts } = difference
-  const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
-  const reasons: readonly (readonly [applies: boolean, points: number])[] = [
-    [isOn(way.hosts), 4],
-    [isOn(way.failing), 1],
-    [isOn(way.failing) && way.blamed.includes(kind), 3],
-    [namesFailing(difference, way), 2],
-    [isOn(way.siblings), -3],
-    [isBeside(difference, way), -5],
-    [name === 'start', -2],
-  ]
-  return reasons.reduce((sum, [applies, points]) => sum + (applies ? points : 0), weights[kind])
 }
 
 export function namesFailing(

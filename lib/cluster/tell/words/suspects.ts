@@ -3,9 +3,9 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, fix, look } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
-import { withoutChecksum } from '../../../core/setting.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { incubation, listChanges } from '../../diagnose/settings/past.ts'
+import { rateAlone } from '../../diagnose/settings/rate.ts'
 import type { Inquiry, Suspect } from '../../diagnose/settings/suspects.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeChange, describeDifference, describePending } from '../../model/settings/words.ts'
@@ -30,14 +30,10 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
 
 /** If nothing has changed on the way of a fault: what was compared, and what was not. */
 export function describeUnchanged(
-  { good, unchanged, suspects, hosts }: Inquiry,
-  { settings, ended }: Cluster,
+  { good, unchanged, suspects, unseen }: Inquiry,
+  { settings, ended, trees }: Cluster,
 ): string[] {
-  const hasNews: boolean = suspects.some(
-    each =>
-      each.found === 'not loaded' ||
-      (each.found === 'changed' && each.hosts.some(host => hosts.includes(host))),
-  )
+  const hasNews: boolean = suspects.some(({ found }) => found === 'not loaded' || found === 'earlier')
   if (good === undefined || unchanged.length === 0 || hasNews) return []
   const sections: Section[] = unchanged.flatMap(host => settings.of(host).sections)
   const nameBriefly = ({ kind, name }: Section): string =>
@@ -50,6 +46,8 @@ export function describeUnchanged(
           : name
   const missing = new Set(unchanged.flatMap(host => settings.listUncovered(host, good.time).map(nameBriefly)))
   const compared = new Set(sections.map(nameBriefly)).difference(missing)
+  if (unseen.length > 0) missing.add(joinWords(unseen, 3))
+  else if (trees.some(({ balancer }) => balancer.proxy)) missing.add('the back ends')
   const since: string = `since the last good look at ${formatTime(good.time, ended)}`
   const gaps: string = missing.size === 0 ? '' : `. Not compared: ${[...missing].join(', ')}`
   return [
@@ -78,17 +76,15 @@ export function adviseOnLead(
   { settings, findDirector }: Cluster,
 ): NextStep[] {
   if (!isLead || first === undefined || first.kind === 'listener' || first.name === 'start') return []
-  if (first.found === 'changed')
+  if (first.found === 'differs') return []
+  if (first.found !== 'not loaded')
     return [
       makeStep(
         'look first',
-        look(
-          `Check whether the change of ${withoutChecksum(first.name)} on ${joinWords(first.hosts, 3)} was intended`,
-        ),
+        look('Check whether the changed settings are right, and undo a wrong one'),
         false,
       ),
     ]
-  if (first.found !== 'not loaded') return []
   const { hosts, section } = first
   const load = (names: string): string => `If this change is intended, load it on ${names}`
   const { reload } = settings.of(hosts[0] ?? '').sections.find(({ name }) => name === section) ?? {}
@@ -116,7 +112,7 @@ export function describeRecent(cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   const changes = listChanges(settings.listHosts(), ended - incubation, cluster)
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
-    .sort((one, other) => other.until - one.until)
+    .sort((one, other) => other.until - one.until || rateAlone(other) - rateAlone(one))
   const lines: string[] = changes.slice(0, mostRecent).map(each => describeChange(each, ended))
   const command: string = writeCommandLine('diff', [...naming, '--since', `${incubation / 60_000}m`])
   return changes.length > mostRecent

@@ -1,6 +1,6 @@
 import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
-import { describeRecent } from '../../../cluster/tell/words/suspects.ts'
+import { describeRecent, describeSuspect } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
@@ -12,7 +12,7 @@ export interface TextStyle {
   readonly isVerbose: boolean
 }
 
-const most = { causes: 3, follows: 2, moments: 30 }
+const most = { causes: 3, follows: 2, moments: 30, firstLines: 5 }
 
 /** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
 export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
@@ -29,7 +29,11 @@ export function renderStatus(status: Status, style: TextStyle): string {
   const [first = [...basis, ...describeRecent(cluster)].map(each => `  ${clean(each)}`), ...others] =
     shown.map((cause, at) => [
       ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
-      ...renderCause(at === 0 ? { ...cause, lines: [...cause.lines, ...basis] } : cause, status, style),
+      ...renderCause(
+        { ...cause, lines: [...arrangeLines(cause, at === 0, status), ...(at === 0 ? basis : [])] },
+        status,
+        style,
+      ),
     ])
   const hidden = causes.length - shown.length
   const blocks = [
@@ -41,6 +45,22 @@ export function renderStatus(status: Status, style: TextStyle): string {
     renderTimeline(status, style).map(clean),
   ]
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+/** The suspects end within the first five lines. A further fault only shows its likeliest one. */
+function arrangeLines({ lines, inquiry }: ToldFault, isFirst: boolean, { cluster }: Status): string[] {
+  const own: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
+  const needless: string[] = isFirst ? [] : own.slice(1)
+  const kept: string[] = lines.filter(each => !needless.includes(each))
+  const start: number = kept.findIndex(each => own.includes(each))
+  if (start + own.length - needless.length < most.firstLines) return kept
+  return [
+    kept
+      .slice(0, start)
+      .join('. ')
+      .replace(/\.*\. \.\.\. /g, ' '),
+    ...kept.slice(start),
+  ]
 }
 
 function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle): string[] {

@@ -97,7 +97,11 @@ function showsMore(symptom: Statement, { harm, kind }: TrafficFinding): boolean 
 /** Another problem hurts the same clients, and is closer to the cause. */
 function mayExplain(cause: Statement, { tree, pool, outliers }: TrafficFinding, harm: Statement): boolean {
   const { place, host, state, about, servers, services } = cause
-  if (state === 'UNKNOWN' || place === 'service' || !doClientsNotice(cause)) return false
+  // No health check watches a real server that keepalived.conf lacks.
+  const mayHurt: boolean =
+    doClientsNotice(cause) ||
+    (cause.rule === 'real-server-stray' && outliers.some(({ server }) => server.isStray))
+  if (state === 'UNKNOWN' || place === 'service' || !mayHurt) return false
   if (services?.size && services.isDisjointFrom(harm.services ?? new Set())) return false
   if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
   const suspects = outliers.length > 0 ? outliers.map(({ server }) => server) : (pool?.servers ?? [])

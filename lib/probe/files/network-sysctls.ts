@@ -1,6 +1,6 @@
 /** Hundreds of small files. Through readFile(), they would cost as much as a whole check. */
 import { readdirSync, readFileSync } from 'node:fs'
-import { attempt } from '../files/store.ts'
+import { attempt } from './store.ts'
 
 /** Secrets, counters, second names, and lists of modules. The kernel logs a warning if somebody reads one of the last two. */
 const skipped: RegExp =

@@ -1,0 +1,64 @@
+/** How likely a setting is to explain a fault. This only orders facts, and proves nothing. */
+import type { SettingKind } from '../../../core/setting.ts'
+import type { OnHosts } from '../../model/settings/changes.ts'
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { isBeside, namesFailing, type Way } from './way.ts'
+
+/** A listener usually follows from another change, and most sysctls and limits only tune. */
+const weights: Readonly<Record<SettingKind, number>> = {
+  name: 5,
+  keepalived: 4,
+  proxy: 4,
+  filter: 4,
+  link: 4,
+  ipvs: 4,
+  route: 4,
+  address: 3,
+  sysctl: 3,
+  program: 2,
+  listener: 0,
+  certificate: 0,
+}
+
+type Reason = readonly [applies: boolean, points: number]
+
+function addUp(...reasons: readonly Reason[]): number {
+  return reasons.reduce((sum, [applies, points]) => sum + (applies ? points : 0), 0)
+}
+
+/** A higher number comes first. */
+export function rate(difference: OnHosts<SectionDifference>, way: Way): number {
+  const { kind, hosts } = difference
+  const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
+  return addUp(
+    [true, rateAlone(difference)],
+    [isOn(way.hosts), 4],
+    [isOn(way.failing), 2],
+    [isOn(way.failing) && way.blamed.includes(kind), 4],
+    [namesFailing(difference, way), 2],
+    [way.isAnswered && kind === 'proxy', 2],
+    [isOn(way.siblings), -3],
+    [isOn(way.former) && !isOn(way.failing), -3],
+    [isBeside(difference, way), -5],
+  )
+}
+
+/** Without a fault, only the change itself shows how drastic it is. */
+export function rateAlone({ kind, name, within, before, after }: SectionDifference): number {
+  const whole: string = [...within, name, before, after].join(' ')
+  const ratio: number = readLast(after) / readLast(before)
+  return addUp(
+    [true, weights[kind]],
+    // Less of something hurts more often than more of it.
+    [ratio < 0.6, 1],
+    [ratio > 1 && Number.isFinite(ratio) && !/port|listen|_id$/.test(name), -1],
+    [/^lo |\.lo\.| (?:127\.0\.0\.1|::1)\//.test(whole), -3],
+    [kind === 'filter' && before === undefined && /\b(?:accept|mark|log)\b/i.test(whole), -3],
+    [name === 'start' || name === 'weight' || name === 'txqueuelen', -3],
+  )
+}
+
+/** NaN unless the value only has numbers. */
+function readLast(value: string = ''): number {
+  return /^[\d ]+$/.test(value) ? Number(value.split(' ').at(-1)) : Number.NaN
+}
