@@ -7,6 +7,7 @@
  * `status` is the command of lvs-checks, and `director` waits until a director has what it must.
  *
  * With words on its own command line, it runs only these. The lab runs an agent as root in this way.
+ * With `--for-callers`, it answers the script `call-agent` instead of the lab.
  */
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
@@ -24,8 +25,20 @@ delete process.env.LD_PRELOAD
 const never = new AbortController().signal
 
 const given = process.argv.slice(2)
-if (given.length > 0) void run(given).then(({ stdout }) => process.stdout.write(stdout))
-else createInterface({ input: new Socket({ fd: 3, readable: true, writable: false }) }).on('line', answer)
+const isForCallers: boolean = given[0] === '--for-callers'
+if (given.length > 0 && !isForCallers) void run(given).then(({ stdout }) => process.stdout.write(stdout))
+else
+  createInterface({ input: new Socket({ fd: 3, readable: true, writable: false }) }).on(
+    'line',
+    isForCallers ? answerCaller : answer,
+  )
+
+async function answerCaller(base: string): Promise<void> {
+  const { exitCode, stdout } = await run(readFileSync(`${base}.words`, 'utf8').split('\0').slice(0, -1))
+  writeFileSync(`${base}.stdout`, stdout)
+  // With r+, the FIFO does not block if the caller has given up.
+  writeFileSync(`${base}.end`, `${exitCode}\n`, { flag: 'r+' })
+}
 
 async function answer(id: string): Promise<void> {
   const words = JSON.parse(readFileSync(`/share/${id}.sh`, 'utf8'))

@@ -1,6 +1,7 @@
 /** The application of the shop: `node application.cjs PORT...`. After SIGHUP, it follows the rules in /run/application.json. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { hostname } from 'node:os'
 
 /** The first rule that matches a request decides about its answer. */
 export interface Rule {
@@ -40,6 +41,7 @@ function answer(request: IncomingMessage, response: ServerResponse): void {
   const { status = 200, headers, bytes = 300, delayMs = 0 } = rule
   const send = (): void => {
     if (rule.crashes) return void request.socket.destroy()
+    response.setHeader('x-served-by', `${hostname()}:${request.socket.localPort}`)
     response.writeHead(status, { 'content-type': 'text/html', 'content-length': bytes, ...headers })
     response.end(Buffer.alloc(bytes, 'Welcome to the shop. '))
   }

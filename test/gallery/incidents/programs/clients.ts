@@ -1,6 +1,7 @@
 /**
  * All clients of a cluster. They send the streams of /run/usual.json, and after SIGHUP follow /run/clients.json.
  * Each finished request of a customer adds a line to /run/clients.log: its milliseconds, and the reason if it has failed.
+ * After SIGUSR2, they send a few requests of each usual stream at once, and write a `Burst` to /run/burst.
  */
 import { openSync, readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { request as requestPlain } from 'node:http'
@@ -37,6 +38,12 @@ export interface Traffic {
   readonly from?: Addresses
 }
 
+export interface Burst {
+  readonly failed: number
+  /** The number of ways that have led to an answer: each has a scheme, a server and its port. */
+  readonly ways: number
+}
+
 /** The reason of a failure, or undefined. */
 type Failure = string | undefined
 
@@ -47,6 +54,7 @@ const secureContext = createSecureContext({ ca: readFileSync('/srv/certificates/
 const usual: readonly Stream[] = JSON.parse(readFileSync('/run/usual.json', 'utf8'))
 const log: number = openSync('/run/clients.log', 'a')
 
+const ways = new Set<string>()
 let current: readonly Stream[] = []
 
 const pickNumber = (first: number, last: number): number =>
@@ -78,6 +86,7 @@ function askHttp(
   return new Promise(resolve => {
     const request = (isSecure ? requestSecure : requestPlain)(options, response => {
       const { statusCode, headers } = response
+      if ('x-served-by' in headers) ways.add(`${url.protocol}${headers['x-served-by']}`)
       response.on('error', () => resolve(signal.aborted ? 'timeout' : 'incomplete answer'))
       response.on('end', () => {
         if (statusCode === expects) resolve(undefined)
@@ -109,7 +118,7 @@ function askTcp(
   })
 }
 
-async function send(stream: Stream): Promise<void> {
+async function send(stream: Stream): Promise<Failure> {
   const { from = [11, 60], patienceMs = usualPatienceMs } = stream
   const url = new URL(stream.url.replace('*', `${pickNumber(1, 500)}`))
   const began: number = Date.now()
@@ -117,6 +126,14 @@ async function send(stream: Stream): Promise<void> {
   const address: string = `203.0.113.${pickNumber(...from)}`
   const failure: Failure = await ask(stream, url, address, AbortSignal.timeout(patienceMs))
   if (!stream.isUncounted) writeSync(log, `${Date.now() - began} ${failure ?? ''}\n`)
+  return failure
+}
+
+async function sendBurst(): Promise<void> {
+  ways.clear()
+  const requests = usual.flatMap(each => Array.from({ length: 3 }, () => send({ ...each, patienceMs: 2500 })))
+  const burst: Burst = { failed: (await Promise.all(requests)).filter(Boolean).length, ways: ways.size }
+  writeFileSync('/run/burst', JSON.stringify(burst))
 }
 
 /** The pauses vary, because with a fixed rhythm a stream could always meet the same server. */
@@ -136,5 +153,6 @@ function follow({ extra = [], factor = 1, from }: Traffic): void {
 }
 
 process.on('SIGHUP', () => follow(JSON.parse(readFileSync('/run/clients.json', 'utf8'))))
+process.on('SIGUSR2', sendBurst)
 follow({})
 writeFileSync('/run/clients.pid', `${process.pid}`)
