@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { isNewer } from '../../lib/parsers/keepalived/version.ts'
+import { playChanges } from '../gallery/changes/changes.ts'
 import { playGallery } from '../gallery/gallery.ts'
 import { playIncidents } from '../gallery/incidents/incidents.ts'
 import { stayOffline } from '../support/offline.ts'
@@ -57,6 +58,8 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
                    plays slow and failing real servers with steady clients; --status also asks the built program
   incidents [--write] [--clients-only] [--recorded] [--shape dr|nat|haproxy|nginx]... first|second|healthy|NAME...
                    plays faults and harmless situations from public reports, with steady clients; --write keeps the results
+  changes find|play|--recorded [--seed N] [--shape NAME]... [--harmful N] [--harmless N] [--missing] [SCENE...]
+                   finds random changes of settings that hurt clients, and counts how many of them status names
   soak [MINUTES]   runs the cluster under load, with a failing health check; default: 30 minutes
   shell [HOST]     opens a shell in the lab or on a host: d1 d2 r1 r2 r3 r4 n1 x m
   build            only downloads and unpacks the packages
@@ -103,6 +106,7 @@ async function main(words: readonly string[]): Promise<number> {
     if (word === 'gallery') return await playGallery(rest, say)
     if (word === 'traffic') return await playTraffic(rest, say)
     if (word === 'incidents') return await playIncidents(rest, say)
+    if (word === 'changes') return await playChanges(rest, say)
     if (word === 'soak') return await soak(rest)
     if (word === 'unlisted') return await measureUnlisted(rest, say)
     return await playAll(words)

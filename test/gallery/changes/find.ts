@@ -1,0 +1,227 @@
+/** Finds the scenes of a seed with clients alone. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { makeRandom, type Random } from '../../oracle/predictions/random.ts'
+import type { ShapeName } from '../incidents/incident.ts'
+import { isInGuest, measureClients } from '../incidents/stage.ts'
+import { listCandidates } from './candidates/survey.ts'
+import {
+  addScenes,
+  type Change,
+  describeChange,
+  findHarmful,
+  type Kind,
+  readScenes,
+  type Scene,
+  shapes,
+} from './plan.ts'
+import { Testbed } from './testbed.ts'
+
+/** The numbers of scenes are for one shape. */
+export interface Goal {
+  readonly seed: number
+  readonly harmful: number
+  readonly harmless: number
+  say(text: string): void
+}
+
+/** Kinds with many settings get more turns. Those that rarely hurt are tried in batches. */
+const turns: Partial<Record<Kind, number>> = { keepalived: 5, proxy: 8, sysctl: 4, ipvs: 3, filter: 2 }
+const batchSizes: Partial<Record<Kind, number>> = { sysctl: 64, filter: 2 }
+
+/** It continues the plan that exists. */
+export function findScenes(shape: ShapeName, goal: Goal): Promise<boolean> {
+  const known: Scene[] = Object.values(readScenes('plan', goal.seed, shape))
+  const random: Random = makeRandom(10_000 * goal.seed + 1000 * shapes.indexOf(shape) + known.length)
+  const innocent = known.flatMap(({ changes }) => changes).filter(each => !each.isHarmful)
+  const harmless: Change[] = [...new Map(innocent.map(each => [each.cause, each])).values()]
+  return Testbed.use(shape, goal.say, async bed => {
+    await bed.reset()
+    const ways: number = Math.max((await bed.sendBurst()).ways, (await bed.sendBurst()).ways)
+    await fillPlan({ ...goal, bed, random, ways, innocent: harmless, candidates: await listCandidates(bed) })
+  })
+}
+
+interface Search extends Goal {
+  readonly bed: Testbed
+  readonly random: Random
+  readonly candidates: readonly Change[]
+  /** The changes that have proved harmless. */
+  readonly innocent: Change[]
+  /** Those of a burst in the healthy cluster. */
+  readonly ways: number
+}
+
+async function fillPlan(search: Search): Promise<void> {
+  const { seed, bed, random, innocent, say } = search
+  const { shape } = bed
+  const listHarmful = (of: ShapeName): Change[] =>
+    Object.values(readScenes('plan', seed, of)).flatMap(each => findHarmful(each) ?? [])
+  const keep = (name: string, scene: Scene): void => {
+    addScenes('plan', seed, shape, { [name]: scene })
+    say(`found ${name}`)
+  }
+  for (let number = 1; number <= search.harmless; number++) {
+    const name: string = `${shape}-harmless-${number}`
+    if (!(name in readScenes('plan', seed, shape)))
+      keep(name, { changes: await findHarmless(search), needsFailover: false })
+  }
+  const identify = ({ kind, setting, on }: Change): string => `${kind} ${setting} ${isOnDirector(bed, on)}`
+  const listUsed = (): Set<string> =>
+    new Set(
+      shapes
+        .filter(each => isInGuest(each) === isInGuest(shape))
+        .flatMap(listHarmful)
+        .map(identify),
+    )
+  for (let found = listHarmful(shape); found.length < search.harmful; found = listHarmful(shape)) {
+    if (innocent.length < 4 + 0.75 * found.length) await findHarmless(search)
+    const used: Set<string> = listUsed()
+    const hasRoom = (kind: Kind): boolean =>
+      found.filter(each => each.kind === kind).length < search.harmful / 4
+    const batch: Change[] = draw(search, each => hasRoom(each.kind) && !used.has(identify(each)))
+    const suspect: Change | undefined = await bisect(search, batch)
+    if (suspect === undefined) continue
+    const changes: Change[] = [{ ...suspect, isHarmful: true }]
+    for (const each of random.shuffle(innocent))
+      if (changes.length < 4 && fits(each, changes)) changes.push(each)
+    const scene: Scene | undefined = await proveHarm(bed, random.shuffle(changes))
+    // The other shape may have found the same setting meanwhile.
+    if (scene !== undefined && !listUsed().has(identify(suspect))) keep(`${shape}-${found.length + 1}`, scene)
+    trace(search, scene === undefined ? 'no lasting harm' : 'harmful', [suspect])
+  }
+}
+
+const isOnDirector = (bed: Testbed, [host = '']: readonly string[]): boolean => bed.directors.includes(host)
+
+const isOnStandby = (bed: Testbed, { on }: Change): boolean => `${on}` === bed.directors[1]
+
+/** Two edits of one file would move each other's lines. */
+const fits = (change: Change, others: readonly Change[]): boolean =>
+  others.every(({ kind }) => kind !== change.kind)
+
+function trace({ bed, say }: Search, verdict: string, [first, ...more]: readonly Change[]): void {
+  if (process.env.LAB_TRACE && first)
+    say(`${bed.shape}, ${verdict}: ${describeChange(first)} (and ${more.length} more)`)
+}
+
+/** Chooses a role, a kind, its hosts, some settings, and a value for each. */
+function draw({ bed, random, candidates }: Search, isAllowed: (change: Change) => boolean): Change[] {
+  const role: readonly string[] = random.chance(isInGuest(bed.shape) ? 0.4 : 0.1)
+    ? bed.servers
+    : bed.directors
+  const on: readonly string[] = random.chance(0.4) ? role : [random.pick(role)]
+  const byKind = Map.groupBy(
+    candidates.filter(each => on.every(host => each.on.includes(host)) && isAllowed(each)),
+    ({ kind }) => kind,
+  )
+  const kind: Kind = random.pick([...byKind.keys()].flatMap(each => Array<Kind>(turns[each] ?? 1).fill(each)))
+  const settings: Change[][] = [...Map.groupBy(byKind.get(kind) ?? [], ({ setting }) => setting).values()]
+  return random
+    .shuffle(settings)
+    .slice(0, batchSizes[kind] ?? 1)
+    .map(values => ({ ...random.pick(values), on }))
+}
+
+/** Several changes on the same hosts as one script, in which each may fail. */
+function merge(first: Change, batch: readonly Change[]): Change {
+  const join = (scripts: string[]): string => `set +e\n${scripts.join('\n')}\n:`
+  return batch.length === 1
+    ? first
+    : {
+        ...first,
+        cause: join(batch.map(each => each.cause)),
+        repair: join(batch.map(each => each.repair).reverse()),
+      }
+}
+
+/** A quick guess. To save a failover, the active director stands in for the standby. */
+async function screen(search: Search, batch: readonly Change[]): Promise<'hurts' | 'unfit' | 'quiet'> {
+  const { bed, candidates } = search
+  const [first] = batch
+  if (first === undefined) return 'unfit'
+  const hasTwin: boolean =
+    isOnStandby(bed, first) && candidates.some(({ cause, on }) => cause === first.cause && on.length > 1)
+  if (!(await bed.apply([{ ...merge(first, batch), on: hasTwin ? bed.directors.slice(0, 1) : first.on }]))) {
+    await bed.undo()
+    return 'unfit'
+  }
+  // A reload takes a moment, and a health check must fail several times.
+  if (first.kind === 'keepalived' || first.kind === 'proxy')
+    await sleep(first.kind === 'keepalived' || bed.shape === 'haproxy' ? 4500 : 500)
+  const { failed, ways } = await bed.sendBurst()
+  await bed.undo()
+  const verdict = failed > 0 ? 'hurts' : ways < search.ways ? 'unfit' : 'quiet'
+  trace(search, verdict, batch)
+  if (verdict !== 'quiet' || ['keepalived', 'program', 'link', 'address'].includes(first.kind)) {
+    await bed.flushNeighbours()
+    if (!(await isIntact(search, 0))) await bed.reset()
+  }
+  return verdict
+}
+
+async function bisect(search: Search, batch: readonly Change[]): Promise<Change | undefined> {
+  if ((await screen(search, batch)) !== 'hurts') return undefined
+  if (batch.length === 1) return batch[0]
+  let rest: readonly Change[] = batch
+  while (rest.length > 1) {
+    const half: Change[] = rest.slice(0, rest.length >> 1)
+    rest = (await screen(search, half)) === 'hurts' ? half : rest.slice(half.length)
+  }
+  return bisect(search, rest)
+}
+
+/** Only this director has the VIP, no request fails, and all servers get some. */
+async function isIntact({ bed, ways }: Search, director: number): Promise<boolean> {
+  if (`${await bed.listHolders()}` !== bed.directors[director]) return false
+  for (let round = 0; round < 3; round++) {
+    const burst = await bed.sendBurst()
+    if (burst.failed > 0 || burst.ways >= ways) return burst.failed === 0
+  }
+  return false
+}
+
+/** Four changes that leave the cluster intact, also after a failover. */
+async function findHarmless(search: Search): Promise<Change[]> {
+  const { bed, innocent } = search
+  for (;;) {
+    const changes: Change[] = []
+    while (changes.length < 4) {
+      const one: Change[] = draw(
+        search,
+        each => fits(each, changes) && innocent.every(({ setting }) => setting !== each.setting),
+      ).slice(0, 1)
+      if ((await screen(search, one)) === 'quiet') changes.push(...one)
+    }
+    const isHarmless: boolean =
+      (await bed.apply(changes)) &&
+      (await bed.settle().then(() => isIntact(search, 0))) &&
+      (await bed.failOver().then(() => isIntact(search, 1)))
+    await bed.reset()
+    trace(search, isHarmless ? 'harmless' : 'not harmless', changes)
+    if (!isHarmless) continue
+    innocent.push(...changes)
+    return changes
+  }
+}
+
+/** The harm must outlast the reaction of the health checks and of VRRP. */
+async function proveHarm(bed: Testbed, changes: readonly Change[]): Promise<Scene | undefined> {
+  const isHurting = async (): Promise<boolean> => {
+    if ((await bed.sendBurst()).failed === 0) return false
+    await bed.setClients(true)
+    await sleep(3000)
+    const { failed, requests } = await measureClients(bed.stage, 4)
+    return failed >= Math.max(2, 0.08 * requests)
+  }
+  let scene: Scene | undefined
+  if (await bed.apply(changes)) {
+    await bed.settle()
+    if (await isHurting()) scene = { changes, needsFailover: false }
+    else if (changes.some(each => each.isHarmful && isOnStandby(bed, each))) {
+      await bed.failOver()
+      if (await isHurting()) scene = { changes, needsFailover: true }
+    }
+  }
+  await bed.reset()
+  return scene
+}

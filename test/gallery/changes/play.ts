@@ -1,0 +1,62 @@
+/** Plays the scenes of a plan with monitoring, one after the other in the same cluster. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { ShapeName } from '../incidents/incident.ts'
+import { isOk } from '../incidents/judge.ts'
+import { askStatus, measureClients, type Run } from '../incidents/stage.ts'
+import { isStarved, type Played, type Scene } from './plan.ts'
+import { Testbed } from './testbed.ts'
+
+export async function playScenes(
+  shape: ShapeName,
+  scenes: readonly (readonly [string, Scene])[],
+  say: (text: string) => void,
+  keep: (name: string, played: Played) => void,
+): Promise<boolean> {
+  let begun: number = 0
+  return Testbed.use(shape, say, async bed => {
+    await bed.setUpMonitoring()
+    for (const [name, scene] of scenes.slice(begun)) {
+      const began: number = Date.now()
+      const good: Run = await takeGoodLook(bed, say)
+      // A scene that breaks the harness must not block the others.
+      begun++
+      if (!(await bed.apply(scene.changes))) {
+        say(`PROBLEM: a host has refused a change of ${name}`)
+        continue
+      }
+      const seen = await watch(bed, scene, good)
+      keep(name, { ...scene, ...seen, good, seconds: Math.round((Date.now() - began) / 1000) })
+    }
+  })
+}
+
+async function takeLook({ stage }: Testbed): Promise<Run> {
+  const run: Run = await askStatus(stage)
+  return isStarved(run) ? askStatus(stage) : run
+}
+
+async function takeGoodLook(bed: Testbed, say: (text: string) => void): Promise<Run> {
+  for (let round = 1; ; round++) {
+    await bed.reset()
+    await bed.setClients(true)
+    const run: Run = await takeLook(bed)
+    if (isOk(run.output)) return run
+    say(`${bed.shape}, without a change: ${run.output.split('\n', 1)}`)
+    if (round === 3) throw new Error('status is not OK')
+  }
+}
+
+async function watch(
+  bed: Testbed,
+  { needsFailover }: Scene,
+  good: Run,
+): Promise<Pick<Played, 'beforeFailover' | 'changed' | 'clients'>> {
+  await bed.settle()
+  const beforeFailover: Run | undefined = needsFailover ? await takeLook(bed) : undefined
+  if (needsFailover) await bed.failOver().then(() => sleep(6000))
+  let changed: Run = good
+  const clients = await measureClients(bed.stage, 4, async () => {
+    changed = await takeLook(bed)
+  })
+  return { beforeFailover, changed, clients }
+}

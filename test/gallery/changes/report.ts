@@ -1,0 +1,150 @@
+/** Today's answers for the saved looks, and their scores. */
+import { join } from 'node:path'
+import { readCall } from '../../../lib/runtime/run.ts'
+import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { openLook } from '../../lab/status/look-files.ts'
+import { showStatus } from '../answers.ts'
+import type { ShapeName } from '../incidents/incident.ts'
+import { isOk } from '../incidents/judge.ts'
+import { isInGuest, type Run } from '../incidents/stage.ts'
+import { describeSample, failsOften } from '../incidents/traffic.ts'
+import {
+  type Change,
+  describeChange,
+  findHarmful,
+  isStarved,
+  type Played,
+  readScenes,
+  shapes,
+} from './plan.ts'
+import { findNamingLine, listLines, listSuspicions } from './score.ts'
+
+export interface Scored extends Played {
+  readonly name: string
+  readonly shape: ShapeName
+  readonly harmful: Change | undefined
+  readonly output: string
+  /** The clients agree with the plan. */
+  readonly isValid: boolean
+  readonly line: number | undefined
+  readonly suspicions: readonly string[]
+  readonly mails: readonly string[]
+}
+
+export const locateResults = (seed: number): string => join(import.meta.dirname, `seed-${seed}/results.md`)
+
+const replay = ({ look }: Run): string => showStatus(openLook(look))
+
+function listMails({ look }: Run): string[] {
+  return ['clients', 'redundancy'].flatMap(about => {
+    const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
+    if ('exitCode' in call) throw new Error(call.stdout)
+    const { state, rule = 'no rule' } = call.mode.judge(openLook(look), call.values)
+    return state === 'OK' ? [] : `${about} is ${state} (${rule})`
+  })
+}
+
+export function scoreScene(shape: ShapeName, name: string, played: Played): Scored {
+  const harmful: Change | undefined = findHarmful(played)
+  const output: string = replay(played.changed)
+  return {
+    ...played,
+    name,
+    shape,
+    harmful,
+    output,
+    isValid: harmful === undefined ? played.clients.failed === 0 : failsOften(played.clients),
+    line: harmful && findNamingLine(output, harmful),
+    suspicions: listSuspicions(output, played, shape),
+    mails: harmful === undefined ? listMails(played.changed) : [],
+  }
+}
+
+export function scoreSeed(seed: number): Scored[] {
+  return shapes.flatMap(shape =>
+    Object.entries(readScenes('looks', seed, shape)).map(([name, played]) => scoreScene(shape, name, played)),
+  )
+}
+
+function summarize({ isValid, harmful, line, suspicions, mails, output }: Scored): string {
+  if (!isValid) return 'invalid: the clients contradict the plan'
+  if (harmful === undefined) return mails.length === 0 ? 'no mail' : `mail: ${mails.join(', ')}`
+  return [
+    line === undefined ? 'not named' : `named in line ${line}`,
+    ...(isOk(output) ? ['the state is OK'] : []),
+    ...suspicions,
+  ].join('; ')
+}
+
+export function renderScene(scored: Scored): string {
+  const { name, changes, clients, seconds, good, beforeFailover, changed, output } = scored
+  const show = (title: string, text: string): string[] => [`--- ${title}`, ...listLines(text).slice(0, 12)]
+  return [
+    `=== ${name}: ${summarize(scored)}${[good, changed].some(isStarved) ? ' (a program has missed its time limit)' : ''}`,
+    ...changes.map(each => `${each.isHarmful ? 'HARMFUL ' : 'harmless'} ${describeChange(each)}`),
+    `${describeSample(clients)}. The scene took ${seconds} s, and status ${good.seconds} s and ${changed.seconds} s`,
+    ...(beforeFailover === undefined ? [] : show('before the failover', replay(beforeFailover))),
+    ...show('status', output),
+    '',
+  ].join('\n')
+}
+
+export function renderTotals(all: readonly Scored[]): string {
+  const row = (title: string, some: readonly Scored[]): string => {
+    const onIpvs: number = some.filter(({ shape }) => isInGuest(shape)).length
+    return `| ${title} | ${some.length} | ${onIpvs} | ${some.length - onIpvs} |`
+  }
+  const {
+    harmful = [],
+    harmless = [],
+    invalid = [],
+  } = Object.groupBy(all, each => (each.isValid ? (each.harmful ? 'harmful' : 'harmless') : 'invalid'))
+  return [
+    '| scenes | all | IPVS | proxies |\n|---|---|---|---|',
+    row('harmful', harmful),
+    row(
+      '… named in the first five lines',
+      harmful.filter(each => each.line !== undefined),
+    ),
+    row(
+      '… the same, as played',
+      harmful.filter(each => each.harmful && findNamingLine(each.changed.output, each.harmful)),
+    ),
+    row(
+      '… with a possible false cause',
+      harmful.filter(each => each.suspicions.length > 0),
+    ),
+    row(
+      '… with the state OK',
+      harmful.filter(each => isOk(each.output)),
+    ),
+    row(
+      '… on a back end without an agent',
+      harmful.filter(each => !isInGuest(each.shape) && each.harmful?.on[0]?.startsWith('web')),
+    ),
+    row('harmless', harmless),
+    row(
+      '… with a mail',
+      harmless.filter(each => each.mails.length > 0),
+    ),
+    row('invalid', invalid),
+  ].join('\n')
+}
+
+export function renderResults(seed: number, all: readonly Scored[]): string {
+  const rows: string[] = all.map(each => {
+    const change: string = each.harmful === undefined ? 'none' : `\`${describeChange(each.harmful)}\``
+    return `| ${each.name} | ${change}${each.needsFailover ? ', then a failover' : ''} | ${summarize(each)} |`
+  })
+  return `# Random changes: seed ${seed}
+
+Generated by \`npm run lab -- changes --recorded --seed ${seed}\`: do not edit.
+Real clients decide what is harmful. A language model wrote the generator of the patterns, so the results are model-labelled.
+
+${renderTotals(all)}
+
+| scene | harmful change | result with today's code |
+|---|---|---|
+${rows.join('\n')}
+`
+}

@@ -1,0 +1,60 @@
+/** Compares the output of `status` with the changes of a scene. */
+import type { ShapeName } from '../incidents/incident.ts'
+import { type Change, describeChange, findHarmful, type Scene } from './plan.ts'
+import { listDirectors } from './testbed.ts'
+
+/** The picture has the names of all hosts, so it never counts. */
+export const listLines = (output: string): string[] =>
+  (output.split(/^clients$/m)[0] ?? '').trimEnd().split('\n')
+
+/** Words in capitals, such as the chain FORWARD, keep their case. */
+function hasPhrase(line: string, phrase: string): boolean {
+  const flags: string = /^(FORWARD|INPUT|OUTPUT|NAT|DR|TUN)$/.test(phrase) ? '' : 'i'
+  return new RegExp(`(?<!\\w|\\d\\.)${RegExp.escape(phrase)}(?!\\w|\\.\\d)`, flags).test(line)
+}
+
+function hasHost(line: string, host: string): boolean {
+  const other: RegExp = host.startsWith('web')
+    ? new RegExp(`\\d\\.2${host.at(-1)}\\b`)
+    : /\b(both|all) directors\b/
+  return hasPhrase(line, host) || other.test(line)
+}
+
+function names(line: string, { on, namedBy }: Change): boolean {
+  return on.some(host => hasHost(line, host)) && namedBy.some(all => all.every(each => hasPhrase(line, each)))
+}
+
+/** The number of the line that names the change, if it is one of the first five. A command that only looks names nothing. */
+export function findNamingLine(output: string, change: Change): number | undefined {
+  return (
+    listLines(output)
+      .slice(0, 5)
+      .findIndex(line => !/^(look next|why,)/.test(line) && names(line, change)) + 1 || undefined
+  )
+}
+
+/** The reasons to suspect a false cause. Somebody must read them. */
+export function listSuspicions(output: string, scene: Scene, shape: ShapeName): string[] {
+  const harmful: Change | undefined = findHarmful(scene)
+  if (harmful === undefined) return []
+  const [first = '', ...rest] = listLines(output)
+  const fixes: string[] = rest.filter(line => /^(fix it|or|then)\b/.test(line))
+  const blamed: Change[] = scene.changes.filter(
+    each => each !== harmful && [first, ...fixes].some(line => names(line, each)),
+  )
+  const stopped: string | undefined = scene.needsFailover ? listDirectors(shape)[0] : undefined
+  const strangers: string[] = fixes.flatMap(line => {
+    const places: string =
+      /^[\w ]+ on [^:]+/.exec(line)?.[0] ??
+      line.match(/\b(on|conf of) \w+\d((,| and) \w+\d)*/gi)?.join() ??
+      ''
+    const hosts: string[] = places.match(/\b(lvs|lb|web)\d\b/g) ?? []
+    return hosts.filter(
+      host => !harmful.on.includes(host) && !(host === stopped && /start keepalived/i.test(line)),
+    )
+  })
+  return [
+    ...blamed.map(each => `blames ${describeChange(each)}`),
+    ...[...new Set(strangers)].map(host => `a fix changes ${host}`),
+  ]
+}
