@@ -208,7 +208,7 @@ async function findHarmless(search: Search): Promise<Change[]> {
 async function proveHarm(bed: Testbed, changes: readonly Change[]): Promise<Scene | undefined> {
   const isHurting = async (): Promise<boolean> => {
     if ((await bed.sendBurst()).failed === 0) return false
-    await bed.setClients(true)
+    await bed.setClients('steady')
     await sleep(3000)
     const { failed, requests } = await measureClients(bed.stage, 4)
     return failed >= Math.max(2, 0.08 * requests)

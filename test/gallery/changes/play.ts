@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ShapeName } from '../incidents/incident.ts'
 import { isOk } from '../incidents/judge.ts'
-import { askStatus, measureClients, type Run } from '../incidents/stage.ts'
+import { askStatus, isInGuest, measureClients, type Run } from '../incidents/stage.ts'
 import { isStarved, type Played, type Scene } from './plan.ts'
 import { Testbed } from './testbed.ts'
 
@@ -20,6 +20,9 @@ export async function playScenes(
       const good: Run = await takeGoodLook(bed, say)
       // A scene that breaks the harness must not block the others.
       begun++
+      // As in the search. Otherwise, the answers to clients would fill the caches of ARP again.
+      await bed.setClients('none')
+      await sleep(500)
       if (!(await bed.apply(scene.changes))) {
         say(`PROBLEM: a host has refused a change of ${name}`)
         continue
@@ -38,7 +41,7 @@ async function takeLook({ stage }: Testbed): Promise<Run> {
 async function takeGoodLook(bed: Testbed, say: (text: string) => void): Promise<Run> {
   for (let round = 1; ; round++) {
     await bed.reset()
-    await bed.setClients(true)
+    await bed.setClients(isInGuest(bed.shape) ? 'few' : 'steady')
     const run: Run = await takeLook(bed)
     if (isOk(run.output)) return run
     say(`${bed.shape}, without a change: ${run.output.split('\n', 1)}`)
@@ -51,6 +54,7 @@ async function watch(
   { needsFailover }: Scene,
   good: Run,
 ): Promise<Pick<Played, 'beforeFailover' | 'changed' | 'clients'>> {
+  await bed.setClients('steady')
   await bed.settle()
   const beforeFailover: Run | undefined = needsFailover ? await takeLook(bed) : undefined
   if (needsFailover) await bed.failOver().then(() => sleep(6000))

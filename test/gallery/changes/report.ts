@@ -1,5 +1,6 @@
 /** Today's answers for the saved looks, and their scores. */
 import { join } from 'node:path'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { openLook } from '../../lab/status/look-files.ts'
@@ -35,6 +36,14 @@ export const locateResults = (seed: number): string => join(import.meta.dirname,
 
 const replay = ({ look }: Run): string => showStatus(openLook(look))
 
+/** Advice for a later failover claims no cause. */
+function listFixes({ look }: Run): string[] {
+  return makeStatus(openLook(look))
+    .causes.flatMap(({ steps }) => steps)
+    .filter(({ action, label }) => action.kind === 'fix' && !label.startsWith('for the next'))
+    .map(({ label, text }) => `${label}: ${text}`)
+}
+
 function listMails({ look }: Run): string[] {
   return ['clients', 'redundancy'].flatMap(about => {
     const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
@@ -55,7 +64,12 @@ export function scoreScene(shape: ShapeName, name: string, played: Played): Scor
     output,
     isValid: harmful === undefined ? played.clients.failed === 0 : failsOften(played.clients),
     line: harmful && findNamingLine(output, harmful),
-    suspicions: listSuspicions(output, played, shape),
+    suspicions: listSuspicions(
+      output,
+      listFixes(played.changed).filter(each => output.includes(each)),
+      played,
+      shape,
+    ),
     mails: harmful === undefined ? listMails(played.changed) : [],
   }
 }

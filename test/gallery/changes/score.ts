@@ -7,10 +7,10 @@ import { listDirectors } from './testbed.ts'
 export const listLines = (output: string): string[] =>
   (output.split(/^clients$/m)[0] ?? '').trimEnd().split('\n')
 
-/** Words in capitals, such as the chain FORWARD, keep their case. */
+/** A part of a word or of an address does not count. Chains and methods keep their case. */
 function hasPhrase(line: string, phrase: string): boolean {
   const flags: string = /^(FORWARD|INPUT|OUTPUT|NAT|DR|TUN)$/.test(phrase) ? '' : 'i'
-  return new RegExp(`(?<!\\w|\\d\\.)${RegExp.escape(phrase)}(?!\\w|\\.\\d)`, flags).test(line)
+  return new RegExp(`(?<!\\w|\\b\\d+\\.)${RegExp.escape(phrase)}(?!\\w|\\.\\d)`, flags).test(line)
 }
 
 function hasHost(line: string, host: string): boolean {
@@ -29,16 +29,20 @@ export function findNamingLine(output: string, change: Change): number | undefin
   return (
     listLines(output)
       .slice(0, 5)
-      .findIndex(line => !/^(look next|why,)/.test(line) && names(line, change)) + 1 || undefined
+      .findIndex(line => !/^(look |why,)/.test(line) && names(line, change)) + 1 || undefined
   )
 }
 
 /** The reasons to suspect a false cause. Somebody must read them. */
-export function listSuspicions(output: string, scene: Scene, shape: ShapeName): string[] {
+export function listSuspicions(
+  output: string,
+  fixes: readonly string[],
+  scene: Scene,
+  shape: ShapeName,
+): string[] {
   const harmful: Change | undefined = findHarmful(scene)
   if (harmful === undefined) return []
-  const [first = '', ...rest] = listLines(output)
-  const fixes: string[] = rest.filter(line => /^(fix it|or|then)\b/.test(line))
+  const [first = ''] = listLines(output)
   const blamed: Change[] = scene.changes.filter(
     each => each !== harmful && [first, ...fixes].some(line => names(line, each)),
   )

@@ -40,6 +40,9 @@ for file in ${configFile} /etc/haproxy/haproxy.cfg; do
 done`
 const settleSeconds: number = 11
 
+/** Shares of the usual traffic. In a guest, the clients take the processor from the agents. */
+const rates = { none: 0.00001, few: 0.15, steady: 0.5 } as const
+
 const forgetConnections: string = `echo 1 >/proc/sys/net/ipv4/vs/expire_nodest_conn
 ipvsadm -C`
 
@@ -81,7 +84,7 @@ export class Testbed implements AsyncDisposable {
     for (let round = 0; round < 8; round++) {
       try {
         await using bed = new Testbed(shape, await openStage(shape))
-        await bed.setClients(false)
+        await bed.setClients('none')
         await bed.run(bed.hosts, prepare)
         await work(bed)
         return true
@@ -126,8 +129,8 @@ export class Testbed implements AsyncDisposable {
     await this.stage.setUpMonitoring()
   }
 
-  async setClients(areSteady: boolean): Promise<void> {
-    await this.run([router], changeTraffic({ factor: areSteady ? 0.5 : 0.00001 }).cause)
+  async setClients(rate: keyof typeof rates): Promise<void> {
+    await this.run([router], changeTraffic({ factor: rates[rate] }).cause)
   }
 
   async sendBurst(): Promise<Burst> {
@@ -174,7 +177,7 @@ export class Testbed implements AsyncDisposable {
 
   /** Undoes all changes, and starts the programs again without their logs, connections and stores. */
   async reset(): Promise<void> {
-    await this.setClients(false)
+    await this.setClients('none')
     await this.undo()
     const balancers: readonly string[] = isInGuest(this.shape) ? this.directors : []
     const control = (host: string, verb: 'stop' | 'start'): Promise<string> =>
