@@ -4,7 +4,6 @@ import { shareSources } from '../probe/share.ts'
 import { commonOptions } from '../runtime/cli/common.ts'
 import { defaultsOf } from '../runtime/cli/parse.ts'
 import type { Context, Loaders } from './agent/run-check.ts'
-import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
 import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
@@ -33,8 +32,7 @@ export async function gatherCluster(
   const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
   if (namesCluster(options)) return (await import('./take-look.ts')).takeLook(options, context)
-  const gathered = await (await import('./agent/own-host.ts')).gatherOwnHost(options, context)
-  return { ...gathered, ...findPlannedHosts(options, gathered), began, ended: deadline.today() }
+  return (await import('./look-at-own-host.ts')).lookAtOwnHost(options, context)
 }
 
 /** check_lvs_failover asks the hosts as check_lvs_cluster does. */

@@ -6,7 +6,7 @@ import { type ClusterKey, nameInCache } from './look/last-known.ts'
 import { dayMs } from './model/certificates.ts'
 import { type Cluster, makeCluster } from './model/cluster.ts'
 import { continueOnsets } from './model/settings/onsets.ts'
-import { time } from './wire/fields.ts'
+import { readStored, time } from './wire/fields.ts'
 import type { Look } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
 import {
@@ -23,22 +23,22 @@ const lastLookSchema = goodLookSchema.extend({ began: time, onsets: onsetsSchema
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(look: Look, key: ClusterKey, probes: Probes): Promise<Look> {
-  if (!look.views.some(({ settings }) => settings?.length)) return look
+  if (look.problem !== undefined || look.isOnlyConfiguration) return look
   const cluster: Cluster = makeCluster(look)
   const { directors, realServers, began, ended } = cluster
-  const addresses = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
-  const file: string = nameInCache(key, 'last-look', addresses)
+  const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
+  const file: string = nameInCache(key, 'last-look', members)
   const last = (await recall(file, lastLookSchema, probes))?.value
   const answering = new Set(cluster.settings.listHosts())
   const named = new Map(
-    [...realServers.filter(({ name }) => answering.has(name)), ...directors].map(each => [each.name, each]),
+    [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
+      each.name,
+      each,
+    ]),
   )
   const hosts: HostPast[] = []
-  for (const {
-    name: host,
-    addresses: [address],
-  } of named.values()) {
-    const own: string = nameInCache(key, `settings-${host}`, address)
+  for (const [host, { addresses }] of named) {
+    const own: string = nameInCache(key, `settings-${host}`, addresses[0])
     const stored = await recall(own, hostPastSchema, probes)
     // An unchanged file only gets a new time, at the end of its look.
     const known = stored && markSeen(stored.value, Math.min(stored.time, last?.began ?? began, began))
@@ -46,8 +46,10 @@ export async function rememberSettings(look: Look, key: ClusterKey, probes: Prob
       const { sections, ...past } = continuePast(host, known, cluster)
       await probes.remember(own, JSON.stringify({ ...past, sections }))
       hosts.push(past)
-    } else if (known !== undefined) hosts.push(known)
+    } else if (known !== undefined)
+      hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
   }
+  if (hosts.length === 0) return look
   const onsets = continueOnsets(
     cluster.problems.slice(0, mostOnsets),
     last && { time: last.time, active: last.active, onsets: last.onsets },
@@ -57,6 +59,17 @@ export async function rememberSettings(look: Look, key: ClusterKey, probes: Prob
   return { ...look, past: { hosts, onsets } }
 }
 
+/** @param sent what the agents of this host have kept of their last answers */
+export function addOwnPast(look: Look, sent: readonly string[]): Look {
+  const [last] = sent
+    .flatMap(text => readStored(hostPastSchema, text) ?? [])
+    .filter(({ host }) => host === look.layout.name)
+    .sort((one, other) => other.since - one.since)
+  if (last === undefined) return look
+  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), makeCluster(look))
+  return { ...look, past: { hosts: [past], onsets: [] } }
+}
+
 /** undefined for a damaged file, too. */
 async function recall<Value>(
   name: string,
@@ -64,13 +77,8 @@ async function recall<Value>(
   probes: Probes,
 ): Promise<{ value: Value; time: number } | undefined> {
   const stored = await probes.recall(name)
-  try {
-    return stored.ok
-      ? { value: schema.parse(JSON.parse(stored.value.text)), time: stored.value.time }
-      : undefined
-  } catch {
-    return undefined
-  }
+  const value: Value | undefined = stored.ok ? readStored(schema, stored.value.text) : undefined
+  return stored.ok && value !== undefined ? { value, time: stored.value.time } : undefined
 }
 
 function markSeen(past: HostPast, seen: number): HostPast {

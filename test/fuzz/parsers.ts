@@ -54,6 +54,8 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseIptablesSave: [4],
   parsePingOutput: [3],
   parseProcSockets: ['TCP'],
+  parseRouteSettings: [['192.0.2.0/24']],
+  parseRuleSettings: ['routing rule'],
   parseSysctlFile: ['/etc/sysctl.conf'],
   parseTcFilters: ['eth0', 'ingress'],
   parseText: [clock],

@@ -39,7 +39,7 @@ export const settings: Target[] = [
         parseRouteSettings(input, ['192.0.2.0/24']),
         parseRuleSettings(input, 'rule'),
         parseNeighbourSettings(input),
-        parseLimitSettings(input),
+        parseLimitSettings(input) ?? [],
         listLinkSettings(parseObjects(input) ?? [{ ifname: 'eth0' }], input),
         listAddressSettings(parseObjects(input) ?? []),
       ].map(packSettings),

@@ -44,6 +44,8 @@ export const directReaders: readonly string[] = [
   'probe/share-routes.ts',
   'cluster/agent/nrpe-calls.ts',
   'cluster/agent/own-host.ts',
+  'cluster/agent/settings/proxies.ts',
+  'cluster/agent/settings/readings.ts',
   'cluster/look/jump-host.ts',
   'cluster/look/shared.ts',
   'cluster/look/ssh.ts',

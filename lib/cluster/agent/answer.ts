@@ -13,14 +13,13 @@ import type { Section } from '../wire/settings/schema.ts'
 import { addAnswers, addSettings, type MoreAnswers, writeAnswer } from '../wire/write-answer.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
 import { gatherOwnHost, headStart } from './own-host.ts'
-import { type Checked, type Context, secondsLeft } from './run-check.ts'
-import { gatherSettings } from './settings/gather.ts'
-import { Readings } from './settings/readings.ts'
+import { type Context, secondsLeft } from './run-check.ts'
+import { keepSent, type SettingsWatch, watchSettings } from './settings/watch.ts'
 
 /** The results of this host. It adds its settings and the output of each check, and a director its description and its own services. So one call is enough. */
 export async function answerAll(options: ClusterOptions, own: Context): Promise<Look> {
-  const readings = new Readings()
-  const context: Context = { ...own, probes: readings.record(own.probes) }
+  const watch: SettingsWatch = watchSettings(own)
+  const context: Context = { ...own, probes: watch.probes }
   const { probes, deadline } = context
   const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
   // The words of a request to a service may be secret.
@@ -39,35 +38,21 @@ export async function answerAll(options: ClusterOptions, own: Context): Promise<
     const { describeSelf } = await import('./describe/describe-self.ts')
     return { describe: await describeSelf(call, probes, deadline) }
   }
-  // The results must not be lost for an addition. The monitoring host asks for a missing one, and then sees the error.
-  const tolerate = <Part>(adding: Promise<Part>): Promise<Part | undefined> =>
-    waitAtMost(secondsLeft(deadline) * 1000 + 100, adding).catch(() => undefined)
-  let settings: Promise<Section[] | undefined> | undefined
-  const onChecked: Context['onChecked'] = (host, checked) => {
-    if (checked.some(({ report, options }) => isOfHost(report.check, options)))
-      settings = tolerate(
-        gatherSettings(checked, readings, { ...own, host, probes: readings.replay(own.probes) }),
-      )
-  }
-  const running: Promise<Look> = gather(options, { onResult, onChecked })
+  const running: Promise<Look> = gather(options, { onResult, onChecked: watch.onChecked })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
   if (calls.length > 0) await waitUntilIdle(headStart, running, deadline)
-  const more = calls.map(call => tolerate(answer(call)))
+  // The results must not be lost for an addition. The monitoring host asks for a missing one, and then sees the error.
+  const more = calls.map(call =>
+    waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
+  )
   const [look, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
-  const sections: Section[] = (await settings) ?? []
+  const sections: Section[] = await watch.finish()
+  await keepSent(look.layout.name, look.began, sections, own)
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
   const sent: string = addAnswers(writeAnswer(look, reserved), all, isNrpe)
   return { ...look, description: addSettings(sent, sections, isNrpe) }
-}
-
-/** The other calls of a look only ask about services. */
-function isOfHost(check: string, options: Checked['options']): boolean {
-  return (
-    check === 'check_lvs_director' ||
-    (check === 'check_lvs_realserver' && `${options?.['local-service']}` === '')
-  )
 }
 
 /** NRPE takes no arguments. Its other commands only count if its files have the running call too. */

@@ -12,7 +12,7 @@ import { isDoubt, listAsked } from '../diagnose/clients.ts'
 import { findFaults } from '../diagnose/diagnose.ts'
 import type { Fault } from '../diagnose/fault.ts'
 import { isGuess, isUnexplained } from '../diagnose/group-faults.ts'
-import { type Inquiry, inquire } from '../diagnose/settings/suspects.ts'
+import { type Inquiry, inquire, listCutOff } from '../diagnose/settings/suspects.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem, type Statement } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
@@ -30,6 +30,7 @@ import { describeCause, describeEvidence, describeFullDisks, describeVacancy } f
 import { adviseStay, describeStay } from './words/stay.ts'
 import { listPlacesToLook, listSteps, type NextStep } from './words/steps.ts'
 import {
+  adviseOnConsole,
   adviseOnLead,
   adviseOnMore,
   describeLead,
@@ -214,6 +215,7 @@ export function explain(
       ...(inquiry?.weak ? listPlacesToLook([...consequences, ...alike], cluster) : listSteps(fault, cluster)),
       ...adviseStay(stay),
       ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
+      ...adviseOnConsole(listCutOff(fault, cluster)),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }

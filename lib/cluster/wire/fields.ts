@@ -86,11 +86,15 @@ export const managerSchema = z
   .optional()
   .catch(undefined)
 
-/** Reads a list that an earlier run has stored as JSON. A damaged text contains no item. */
-export function readStoredList<Item>(schema: z.ZodType<Item[]>, stored: string): Item[] {
+/** Reads what an earlier run has stored as JSON. undefined for a damaged text. */
+export function readStored<Value>(schema: z.ZodType<Value>, stored: string): Value | undefined {
   try {
     return schema.parse(JSON.parse(stored))
   } catch {
-    return []
+    return undefined
   }
+}
+
+export function readStoredList<Item>(schema: z.ZodType<Item[]>, stored: string): Item[] {
+  return readStored(schema, stored) ?? []
 }

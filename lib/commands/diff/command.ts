@@ -56,7 +56,11 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
   return clusters.flatMap(cluster => {
     const named: string[] = names.flatMap(each => findHost(each, cluster) ?? [])
     const directors: string[] = cluster.directors.map(({ name }) => name)
-    const usual: string[] = (since ?? earlier) ? listHosts(cluster) : directors
+    const usual: string[] = cluster.isOneHost
+      ? [cluster.name]
+      : (since ?? earlier)
+        ? listHosts(cluster)
+        : directors
     const hosts: string[] = [...new Set(named.length > 0 ? named : usual)]
     const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
@@ -102,7 +106,7 @@ async function separateNames(
 function toClusters(found: SavedLook | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new Refusal(found)
   const all: Cluster[] = [found.look, ...(found.others ?? [])].map(look => makeCluster(look))
-  if (all.some(({ isOneHost }) => isOneHost))
+  if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
     throw new Refusal('one host alone has nothing to compare', [
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),
     ])

@@ -30,7 +30,7 @@ export const diffOptions = {
     section: 'Cluster',
   }),
   from: many(file, {
-    help: 'Ask no host, but use this look of status --save. With two files, compare each host of the first with itself in the second.',
+    help: 'Ask no host, but use this saved look. With two files, compare each host of the first with itself in the second.',
     section: 'Cluster',
   }),
   at: { ...statusOptions.at, since: undefined },

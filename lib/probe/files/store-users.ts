@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readerStore } from '../../core/door.ts'
 import {
   attempt,
   findCommonFolder,
@@ -52,12 +53,19 @@ function listPlacesOfMetrics(): Place[][] {
     .map(name => [{ folder: `/var/cache/${name}/user-0`, owner: 0 }])
 }
 
-/** One for each other user of a monitoring system, and for each unit for the metrics. They are empty for all but root. */
+function listPlacesOfDoor(): Place[][] {
+  const owner: number | undefined = process.env.LVS_CHECKS_CACHE
+    ? undefined
+    : attempt(() => statSync(readerStore).uid)
+  return owner === undefined ? [] : [[{ folder: `${readerStore}/user-${owner}`, owner }]]
+}
+
+/** One for each other user of a monitoring system, for each unit for the metrics, and for the door. They are empty for all but root. */
 export function listStoresOfMonitoring(): StoreReader[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())
     .map(listForeignPlaces)
-    .concat(listPlacesOfMetrics())
+    .concat(listPlacesOfMetrics(), listPlacesOfDoor())
     .map(places => ({
       read: async (name, limit) => readStored(name, limit, places),
       list: async prefix => listStored(prefix, places),

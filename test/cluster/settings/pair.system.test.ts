@@ -5,15 +5,15 @@ import { withNginx } from '../../lab/pairs/proxies.ts'
 import { backEnds, stopWebServers } from '../../lab/pairs/servers.ts'
 import { need } from '../../support/need.ts'
 
-const [[first, port] = [], [second] = []] = [backEnds.app1, backEnds.app2].map(each => each.split(':'))
+const { app1: first, app2: second } = backEnds
 
 need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () => {
-  test('a gateway that does not forward, a failover, and a name that nginx has not loaded', {
+  test('a gateway that does not forward, a failover, a name that nginx has not loaded, and a host that is cut off', {
     timeout: 900_000,
   }, async () => {
     const onBoth = ({ hosts }: Pair, command: string) =>
       Promise.all(directors.map(each => hosts[each].shell(command)))
-    await using pair = await Pair.start(withNginx({ servers: [`server app.internal:${port};`] }), own =>
+    await using pair = await Pair.start(withNginx({ servers: ['server app.internal;'] }), own =>
       onBoth(
         own,
         `echo '${first} app.internal' >>/etc/hosts; sysctl -w net.ipv4.ip_forward=1; iptables -t nat -A POSTROUTING -o eth9 -j MASQUERADE`,
@@ -46,7 +46,14 @@ need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () 
     expect((await ask('diff --since 1h')).stdout.match(/^changed.*/gm)).toEqual([pending])
     const { stdout } = await ask('status')
     expect(stdout).toContain(pending)
+    expect(stdout).toContain('load it on d1 and d2')
     await onBoth(pair, /load it on d1 and d2: (.*)/.exec(stdout)?.[1] ?? 'false')
     await pair.untilServed()
+
+    await d2.shell('iptables -I INPUT -p tcp --dport 22 -j REJECT')
+    expect((await ask('status -v')).stdout).toContain('On the console of d2, see what has changed there')
+    expect((await d2.run(['lvs-checks', 'status', '-t', '50'])).stdout).toContain(
+      'on d2: iptables INPUT rule -p tcp --dport 22 -j REJECT',
+    )
   })
 })

@@ -47,6 +47,8 @@ export interface Played extends Scene {
   readonly good: Run
   readonly beforeFailover?: Run
   readonly changed: Run
+  /** Only if a changed host has sent no settings: `lvs-checks status` on that host. */
+  readonly onConsole?: string
   /** The requests during the last run. */
   readonly clients: Sample
   readonly seconds: number

@@ -1,9 +1,11 @@
 /** Plays the scenes of a plan with monitoring, one after the other in the same cluster. */
+
 import { setTimeout as sleep } from 'node:timers/promises'
+import { openLook } from '../../lab/status/look-files.ts'
 import type { ShapeName } from '../incidents/incident.ts'
 import { isOk } from '../incidents/judge.ts'
 import { askStatus, isInGuest, measureClients, type Run } from '../incidents/stage.ts'
-import { isStarved, type Played, type Scene } from './plan.ts'
+import { findHarmful, isStarved, type Played, type Scene } from './plan.ts'
 import { Testbed } from './testbed.ts'
 
 export async function playScenes(
@@ -28,9 +30,24 @@ export async function playScenes(
         continue
       }
       const seen = await watch(bed, scene, good)
-      keep(name, { ...scene, ...seen, good, seconds: Math.round((Date.now() - began) / 1000) })
+      const onConsole: string | undefined = await askConsole(bed, scene, good, seen.changed)
+      keep(name, { ...scene, ...seen, good, onConsole, seconds: Math.round((Date.now() - began) / 1000) })
     }
   })
+}
+
+async function askConsole(
+  { stage }: Testbed,
+  scene: Scene,
+  good: Run,
+  changed: Run,
+): Promise<string | undefined> {
+  const hasSent = ({ look }: Run, host: string): boolean =>
+    openLook(look).views.some(each => each.host === host && each.settings)
+  const host: string | undefined = findHarmful(scene)?.on.find(
+    each => hasSent(good, each) && !hasSent(changed, each),
+  )
+  return host && stage.shell(host, 'lvs-checks status -t 70 || :')
 }
 
 async function takeLook({ stage }: Testbed): Promise<Run> {

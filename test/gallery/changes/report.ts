@@ -99,6 +99,7 @@ export function renderScene(scored: Scored): string {
     `${describeSample(clients)}. The scene took ${seconds} s, and status ${good.seconds} s and ${changed.seconds} s`,
     ...(beforeFailover === undefined ? [] : show('before the failover', replay(beforeFailover))),
     ...show('status', output),
+    ...(scored.onConsole === undefined ? [] : show('on the console', scored.onConsole)),
     '',
   ].join('\n')
 }
@@ -113,6 +114,7 @@ export function renderTotals(all: readonly Scored[]): string {
     harmless = [],
     invalid = [],
   } = Object.groupBy(all, each => (each.isValid ? (each.harmful ? 'harmful' : 'harmless') : 'invalid'))
+  const cutOff: Scored[] = harmful.filter(each => each.line === undefined && each.onConsole !== undefined)
   return [
     '| scenes | all | IPVS | proxies |\n|---|---|---|---|',
     row('harmful', harmful),
@@ -135,6 +137,11 @@ export function renderTotals(all: readonly Scored[]): string {
     row(
       '… on a back end without an agent',
       harmful.filter(each => !isInGuest(each.shape) && each.harmful?.on[0]?.startsWith('web')),
+    ),
+    row('… not named, on a host that is cut off', cutOff),
+    row(
+      '… of these, named on its console',
+      cutOff.filter(each => each.harmful && findNamingLine(each.onConsole ?? '', each.harmful)),
     ),
     row('harmless', harmless),
     row(

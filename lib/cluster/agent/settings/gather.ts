@@ -13,7 +13,7 @@ import { parseLimitSettings } from '../../../parsers/settings/limits.ts'
 import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { processOf } from '../../../probe/host/keepalived-process.ts'
 import { readProcess } from '../../../probe/host/processes.ts'
-import { readTextFile } from '../../../probe/host/text-file.ts'
+import { parseTextFile } from '../../../probe/host/text-file.ts'
 import { readShared } from '../../../probe/share.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
@@ -130,23 +130,23 @@ async function gatherProgram(
 ): Promise<Section[]> {
   const boot: number | undefined = await readBoot(context)
   const first = await readProcess(pid, context.probes)
-  const limits = await readTextFile(`/proc/${worker}/limits`, 65_536, context.probes)
+  const limits = await parseTextFile(`/proc/${worker}/limits`, 65_536, parseLimitSettings, context.probes)
   if (boot === undefined || !first.ok || !limits.ok) return []
-  const block: Setting[] = [
-    ...describeRun(version, boot + first.value.started * 1000),
-    ...parseLimitSettings(limits.value),
-  ]
+  const block: Setting[] = [...describeRun(version, boot + first.value.started * 1000), ...limits.value]
   return [makeSection(`process of ${name}`, 'program', [{ name, value: '', block }])]
 }
 
 async function gatherKernel(context: OwnContext): Promise<Section[]> {
   const boot: number | undefined = await readBoot(context)
-  const release = await readTextFile('/proc/sys/kernel/osrelease', 1_000, context.probes)
+  const release = await parseTextFile(
+    '/proc/sys/kernel/osrelease',
+    1_000,
+    text => /^\d\S*/.exec(text)?.[0],
+    context.probes,
+  )
   if (boot === undefined || !release.ok) return []
   return [
-    makeSection('kernel', 'program', [
-      { name: 'Linux', value: '', block: describeRun(release.value.trim(), boot) },
-    ]),
+    makeSection('kernel', 'program', [{ name: 'Linux', value: '', block: describeRun(release.value, boot) }]),
   ]
 }
 
@@ -157,7 +157,11 @@ function describeRun(version: string | undefined, start: number): Setting[] {
 
 /** Milliseconds since the epoch. Unlike the uptime, this is the same in each look. */
 async function readBoot({ probes }: OwnContext): Promise<number | undefined> {
-  const text = await readShared('boot', () => readTextFile('/proc/stat', 1_000_000, probes), probes)
-  const [, seconds] = /^btime (\d{1,11})$/m.exec(text.ok ? text.value : '') ?? []
-  return seconds === undefined ? undefined : Number(seconds) * 1000
+  const parse = (text: string): string | undefined => /^btime (\d{1,11})$/m.exec(text)?.[1]
+  const seconds = await readShared(
+    'boot',
+    () => parseTextFile('/proc/stat', 1_000_000, parse, probes),
+    probes,
+  )
+  return seconds.ok ? Number(seconds.value) * 1000 : undefined
 }

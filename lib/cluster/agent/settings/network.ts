@@ -3,6 +3,7 @@ import { explainUnread } from '../../../checks/packet-filter/facts.ts'
 import { limits } from '../../../core/limits.ts'
 import type { Setting } from '../../../core/setting.ts'
 import { networkOf } from '../../../core/subnet.ts'
+import { formats } from '../../../parsers/host/formats.ts'
 import { type Fields, objectsIn, parseObjects, textIn, textsIn } from '../../../parsers/host/json.ts'
 import { listFilterSettings } from '../../../parsers/settings/filter.ts'
 import {
@@ -15,8 +16,8 @@ import {
   parseRuleSettings,
 } from '../../../parsers/settings/network.ts'
 import { askIp } from '../../../probe/host/iproute.ts'
-import { readOutput } from '../../../probe/host/program-output.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
+import { askProgram } from '../../../probe/host/sources.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
@@ -34,9 +35,9 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
   const links: Fields[] = all.value.filter(({ ifname }) => !fleetingLink.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
   const usesIpv6: boolean = networks.some(each => each.includes(':'))
-  const [sockets, tc, ...routes] = await Promise.all([
+  const [sockets, queues, ...routes] = await Promise.all([
     readSockets(probes, deadline),
-    probes.command('tc', ['qdisc', 'show'], deadline),
+    askProgram(['tc', 'qdisc', 'show'], formats.queues, probes, deadline),
     ask('routes', 'route show table all', text => parseRouteSettings(text, networks)),
     ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
     ask('permanent neighbours', 'neigh show nud permanent', parseNeighbourSettings),
@@ -44,7 +45,6 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
       ? [ask('routing rules of IPv6', '-6 rule show', text => parseRuleSettings(text, 'IPv6 routing rule'))]
       : []),
   ])
-  const queues = tc.ok ? readOutput('tc', tc.value) : tc
   const filter: Setting[] | Failure =
     firewall?.ok && firewall.value.gap === undefined
       ? listFilterSettings(firewall.value.ruleset, networks)

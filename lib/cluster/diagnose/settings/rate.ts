@@ -38,7 +38,6 @@ export function rate(difference: OnHosts<SectionDifference>, way: Way): number {
     [namesFailing(difference, way), 2],
     [way.isAnswered && kind === 'proxy', 2],
     [isOn(way.siblings), -3],
-    [isOn(way.former) && !isOn(way.failing), -3],
     [isBeside(difference, way), -5],
   )
 }

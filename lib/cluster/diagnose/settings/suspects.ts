@@ -1,7 +1,7 @@
 /** Asks for each fault what has changed since it worked, and how the failing host differs from one that works. */
 
 import type { Cluster } from '../../model/cluster.ts'
-import type { Statement } from '../../model/problem.ts'
+import { hostsOf, type Statement } from '../../model/problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
@@ -45,18 +45,20 @@ const handicaps: Readonly<Record<Suspect['found'], number>> = {
 
 /** undefined for planned work, and if no host has sent its settings. */
 export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
-  const { cause, alike, hurting, hurtsUsers } = fault
+  const { alike, hurting, hurtsUsers } = fault
   const known: string[] = cluster.settings.listHosts()
   if (known.length === 0 || fault.isPlanned) return undefined
+  const isSilent: boolean = listCutOff(fault, cluster).length > 0
   const seen: Statement[] = hurting.filter(({ place }) => place === 'service')
   const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
   const way: Way = findWay(fault, good, cluster)
   const hosts: string[] = known.filter(each => way.hosts.has(each))
   const isOnWay = (suspect: Suspect): boolean => suspect.hosts.some(each => way.hosts.has(each))
-  const changes = good === undefined ? [] : listChanges(known, good.time, cluster)
+  const changes = listChanges(known, good?.time ?? cluster.ended - incubation, cluster)
   const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
   const weak = findAlibi(fault, way, good, [...changes, ...earlier], cluster)
-  const isOpen: boolean = weak !== undefined || (way.blamed.length === 0 && showsOnlySymptom(fault))
+  const isOpen: boolean =
+    weak !== undefined || (!isSilent && way.blamed.length === 0 && showsOnlySymptom(fault))
   const isNear = (each: Suspect): boolean =>
     way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))
   // Whatever has caused a failover, the clients depend on the new director.
@@ -65,7 +67,9 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const older: Suspect[] = [...earlier, ...listDifferences(hosts, way, good, cluster)]
   const all: Suspect[] = [
     ...changes,
-    ...listPending(known, cluster).filter(each => each.kind === 'keepalived' || isOnWay(each)),
+    ...listPending(known, cluster).filter(
+      each => each.kind === 'keepalived' || (isOnWay(each) && isNear(each)),
+    ),
     ...older.filter(each => isNear(each) || (each.found === 'earlier' && isUntried(each))),
   ]
   const suspects: Suspect[] = choose(all, weak ? { ...way, blamed: ['keepalived'], failing: way.hosts } : way)
@@ -75,12 +79,24 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   return {
     good,
     suspects,
-    isLead: isOpen && first !== undefined && isOnWay(first) && !isBeside(first, way),
+    isLead:
+      (isOpen || (first?.found === 'not loaded' && first.kind === 'certificate')) &&
+      first !== undefined &&
+      isOnWay(first) &&
+      !isBeside(first, way),
     more: changes.length - suspects.filter(({ found }) => found === 'changed').length,
     unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
     unseen: [...way.hosts].filter(each => !known.includes(each)),
     weak,
   }
+}
+
+/** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */
+export function listCutOff({ alike }: Fault, { settings }: Cluster): string[] {
+  const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
+  return silent.filter(
+    host => settings.readJournal(host) !== undefined && !settings.listHosts().includes(host),
+  )
 }
 
 /** A program that does not run needs no further search. */
@@ -145,7 +161,12 @@ function listDifferences(
 
 /** One action often changes many settings of one kind. They must not displace all others. */
 function choose(all: readonly Suspect[], way: Way): Suspect[] {
-  let left = all.map(suspect => ({ suspect, points: rate(suspect, way) - handicaps[suspect.found] }))
+  const hasWorked = ({ found, hosts }: Suspect): boolean =>
+    found === 'earlier' && hosts.some(each => way.former.has(each))
+  let left = all.map(suspect => ({
+    suspect,
+    points: rate(suspect, way) - handicaps[hasWorked(suspect) ? 'differs' : suspect.found],
+  }))
   const chosen: Suspect[] = []
   while (chosen.length < mostSuspects && left.length > 0) {
     const { suspect: best } = left.reduce((one, other) => (other.points > one.points ? other : one))

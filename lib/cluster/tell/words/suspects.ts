@@ -70,23 +70,25 @@ export function describeWeak({ weak }: Inquiry, cause: string): string[] {
   return [`a weak suspect, because ${reason}: ${cause}`]
 }
 
-/** The step for the likeliest suspect, if no rule knows the cause. */
-export function adviseOnLead(
-  { suspects: [first], isLead }: Inquiry,
-  { settings, findDirector }: Cluster,
-): NextStep[] {
-  if (!isLead || first === undefined || first.kind === 'listener' || first.name === 'start') return []
-  if (first.found === 'differs') return []
-  if (first.found !== 'not loaded')
-    return [
-      makeStep(
-        'look first',
-        look('Check whether the changed settings are right, and undo a wrong one'),
-        false,
-      ),
-    ]
-  const { hosts, section } = first
-  const load = (names: string): string => `If this change is intended, load it on ${names}`
+/** The steps for the suspects, if no rule knows the cause. */
+export function adviseOnLead({ suspects, isLead }: Inquiry, cluster: Cluster): NextStep[] {
+  const [first] = suspects
+  if (!isLead || first === undefined) return []
+  const isEdit: boolean =
+    ['changed', 'earlier'].includes(first.found) && first.kind !== 'listener' && first.name !== 'start'
+  const undo: NextStep = makeStep(
+    'look first',
+    look('Check whether the changed settings are right, and undo a wrong one'),
+    false,
+  )
+  const pending: Suspect | undefined = suspects.find(
+    each => each.found === 'not loaded' && (each === first || each.kind === 'name'),
+  )
+  return [...(isEdit ? [undo] : []), ...(pending ? adviseReload(pending, cluster) : [])]
+}
+
+function adviseReload({ hosts, section }: Suspect, { settings, findDirector }: Cluster): NextStep[] {
+  const load = (names: string): string => `If the new value is right, load it on ${names}`
   const { reload } = settings.of(hosts[0] ?? '').sections.find(({ name }) => name === section) ?? {}
   const directors = hosts.map(host => ({ host, manager: findDirector(host)?.manager }))
   const actions = reload
@@ -95,9 +97,19 @@ export function adviseOnLead(
   return actions.map(action => makeStep('fix it', action, false))
 }
 
+export function adviseOnConsole(hosts: readonly string[]): NextStep[] {
+  const action = look(
+    `On the console of ${joinWords(hosts, 3)}, see what has changed there`,
+    'sudo lvs-checks status',
+  )
+  return hosts.length === 0 ? [] : [makeStep('also', action, false)]
+}
+
+const recently: string = `${incubation / 60_000}m`
+
 export function adviseOnMore({ more, good }: Inquiry, { naming }: Cluster): NextStep[] {
-  if (more === 0 || good === undefined) return []
-  const time: string = writeMoment(good.time + 1_000)
+  if (more === 0) return []
+  const time: string = good === undefined ? recently : writeMoment(good.time + 1_000)
   const action = look(
     `Show ${count(more, 'more change')}`,
     writeCommandLine('diff', [...naming, '--since', time]),
@@ -114,7 +126,7 @@ export function describeRecent(cluster: Cluster): string[] {
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
     .sort((one, other) => other.until - one.until || rateAlone(other) - rateAlone(one))
   const lines: string[] = changes.slice(0, mostRecent).map(each => describeChange(each, ended))
-  const command: string = writeCommandLine('diff', [...naming, '--since', `${incubation / 60_000}m`])
+  const command: string = writeCommandLine('diff', [...naming, '--since', recently])
   return changes.length > mostRecent
     ? [...lines, `${count(changes.length - mostRecent, 'more change')}: ${command}`]
     : lines

@@ -1,0 +1,55 @@
+import { waitAtMost } from '../../../probe/pause.ts'
+import type { HostPast, Section } from '../../wire/settings/schema.ts'
+import { type Checked, type Context, secondsLeft } from '../run-check.ts'
+import { gatherSettings } from './gather.ts'
+import { Readings } from './readings.ts'
+
+/** Gathers the settings of this host as soon as its checks have ended. These must run with `probes` and `onChecked`. */
+export interface SettingsWatch extends Required<Pick<Context, 'probes' | 'onChecked'>> {
+  /** Empty if they have failed, or are late: the results of the checks matter more. */
+  finish(): Promise<Section[]>
+}
+
+export function watchSettings(context: Context): SettingsWatch {
+  const { probes, deadline } = context
+  const readings = new Readings()
+  let sections: Promise<Section[] | undefined> | undefined
+  return {
+    probes: readings.record(probes),
+    onChecked(host, checked) {
+      if (!checked.some(isOfHost)) return
+      const gathering = gatherSettings(checked, readings, {
+        ...context,
+        host,
+        probes: readings.replay(probes),
+      })
+      sections = waitAtMost(secondsLeft(deadline) * 1000 + 100, gathering).catch(() => undefined)
+    },
+    finish: async () => (await sections) ?? [],
+  }
+}
+
+/** The other calls of a look only ask about services. */
+function isOfHost({ report: { check }, options }: Checked): boolean {
+  return (
+    check === 'check_lvs_director' ||
+    (check === 'check_lvs_realserver' && `${options?.['local-service']}` === '')
+  )
+}
+
+export const lastSentFile: string = 'own-settings-sent'
+
+/** A change may cut this host off. `lvs-checks status` on its console then compares it with this file. */
+export async function keepSent(
+  host: string,
+  since: number,
+  sections: readonly Section[],
+  { probes }: Context,
+): Promise<void> {
+  const past: HostPast = {
+    host,
+    since,
+    sections: sections.map(({ name, kind, used }) => ({ name, kind, used })),
+  }
+  if (sections.length > 0) await probes.store.write(lastSentFile, JSON.stringify(past))
+}

@@ -1,0 +1,30 @@
+/** The look of a director or a real server at itself. */
+import { limits } from '../core/limits.ts'
+import type { Probes } from '../probe/probes.ts'
+import { gatherOwnHost } from './agent/own-host.ts'
+import type { Context } from './agent/run-check.ts'
+import { lastSentFile, watchSettings } from './agent/settings/watch.ts'
+import { findPlannedHosts } from './look/planned-hosts.ts'
+import type { ClusterOptions } from './site/options/options.ts'
+import type { Look } from './wire/look.ts'
+
+/** If a monitoring host has asked before, the look has the changes since then. */
+export async function lookAtOwnHost(options: ClusterOptions, context: Context): Promise<Look> {
+  const { probes, deadline } = context
+  const began: number = deadline.today()
+  const sent: string[] = await readLastSent(probes)
+  const watch = sent.length === 0 ? undefined : watchSettings(context)
+  const gathered = await gatherOwnHost(options, { ...context, ...watch })
+  const settings = await watch?.finish()
+  const look: Look = { ...gathered, ...findPlannedHosts(options, gathered), began, ended: deadline.today() }
+  if (!settings?.length) return look
+  const { addOwnPast } = await import('./remember-settings.ts')
+  return addOwnPast({ ...look, views: look.views.map(each => ({ ...each, settings })) }, sent)
+}
+
+/** The agent usually runs as another user, whose store only root can read. */
+async function readLastSent(probes: Probes): Promise<string[]> {
+  const stores = [probes.store, ...(await probes.storesOfMonitoring())]
+  const read = await Promise.all(stores.map(each => each.read(lastSentFile, limits.unpackedSettings)))
+  return read.flatMap(each => (each.ok ? each.value : []))
+}
