@@ -99,10 +99,10 @@ export function listCutOff({ alike }: Fault, { settings }: Cluster): string[] {
   )
 }
 
-/** A program that does not run needs no further search. */
+/** For a stopped program or lost packets, the rule knows the next step. */
 function showsOnlySymptom(fault: Fault): boolean {
   const { rule, shows, place, values } = fault.cause
-  if (shows === 'keepalived' || values.program !== undefined) return false
+  if (shows === 'keepalived' || shows === 'way' || values.program !== undefined) return false
   return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || isGuess(fault)
 }
 

@@ -39,10 +39,17 @@ export function findAlibi(
   // A failover brings other settings into play.
   if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
     return undefined
-  const isSame = ({ host }: Statement): boolean =>
-    isCovered(host, good, cluster) &&
-    !cluster.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
-    !changes.some(({ hosts, kind }) => hosts.includes(host) && way.blamed.includes(kind))
+  const isSame = ({ host, actions }: Statement): boolean => {
+    // A host has hundreds of sysctls, and the fix names the blamed ones.
+    const isBlamed = ({ kind, name }: SectionDifference): boolean =>
+      way.blamed.includes(kind) &&
+      (kind !== 'sysctl' || actions.some(({ command }) => command?.includes(name.replace(/.*\./, ''))))
+    return (
+      isCovered(host, good, cluster) &&
+      !cluster.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
+      !changes.some(each => each.hosts.includes(host) && isBlamed(each))
+    )
+  }
   const hasNewDemand: boolean = changes.some(
     each =>
       each.kind === 'keepalived' &&

@@ -65,8 +65,12 @@ export function listSteps(fault: Fault, cluster: Cluster): NextStep[] {
 function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
-  // A later command among its own actions loads the file.
-  if (!isChange || actions.slice(1).some(({ kind, command }) => kind === 'fix' && command)) return []
+  // A later command among its own actions loads the file. For a difference of two directors, any command does.
+  if (
+    !isChange ||
+    actions.slice(cause.peer === undefined ? 1 : 0).some(({ kind, command }) => kind === 'fix' && command)
+  )
+    return []
   const hosts: string[] = alike.flatMap(({ host, peer }) => [host, peer ?? []].flat())
   const changed = directors.filter(({ name }) => hosts.includes(name))
   return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
