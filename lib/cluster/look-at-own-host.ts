@@ -3,7 +3,7 @@ import { limits } from '../core/limits.ts'
 import type { Probes } from '../probe/probes.ts'
 import { gatherOwnHost } from './agent/own-host.ts'
 import type { Context } from './agent/run-check.ts'
-import { lastSentFile, watchSettings } from './agent/settings/watch.ts'
+import { sentFiles, watchSettings } from './agent/settings/watch.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import type { Look } from './wire/look.ts'
@@ -25,6 +25,8 @@ export async function lookAtOwnHost(options: ClusterOptions, context: Context): 
 /** The agent usually runs as another user, whose store only root can read. */
 async function readLastSent(probes: Probes): Promise<string[]> {
   const stores = [probes.store, ...(await probes.storesOfMonitoring())]
-  const read = await Promise.all(stores.map(each => each.read(lastSentFile, limits.unpackedSettings)))
+  const read = await Promise.all(
+    stores.flatMap(each => sentFiles.map(file => each.read(file, limits.unpackedSettings))),
+  )
   return read.flatMap(each => (each.ok ? each.value : []))
 }

@@ -29,7 +29,6 @@ export async function rememberSettings(look: Look, key: ClusterKey, probes: Prob
   const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
   const file: string = nameInCache(key, 'last-look', members)
   const last = (await recall(file, lastLookSchema, probes))?.value
-  const answering = new Set(cluster.settings.listHosts())
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
       each.name,
@@ -42,7 +41,7 @@ export async function rememberSettings(look: Look, key: ClusterKey, probes: Prob
     const stored = await recall(own, hostPastSchema, probes)
     // An unchanged file only gets a new time, at the end of its look.
     const known = stored && markSeen(stored.value, Math.min(stored.time, last?.began ?? began, began))
-    if (answering.has(host)) {
+    if (cluster.settings.hasSent(host)) {
       const { sections, ...past } = continuePast(host, known, cluster)
       await probes.remember(own, JSON.stringify({ ...past, sections }))
       hosts.push(past)
@@ -59,12 +58,16 @@ export async function rememberSettings(look: Look, key: ClusterKey, probes: Prob
   return { ...look, past: { hosts, onsets } }
 }
 
+/** An agent does not know whether its answers of this time have arrived. */
+const lostAnswersMs: number = 3_600_000
+
 /** @param sent what the agents of this host have kept of their last answers */
 export function addOwnPast(look: Look, sent: readonly string[]): Look {
-  const [last] = sent
+  const all: HostPast[] = sent
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
     .filter(({ host }) => host === look.layout.name)
     .sort((one, other) => other.since - one.since)
+  const last = all.findLast(({ since }) => since > look.ended - lostAnswersMs) ?? all[0]
   if (last === undefined) return look
   const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), makeCluster(look))
   return { ...look, past: { hosts: [past], onsets: [] } }

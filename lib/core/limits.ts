@@ -32,6 +32,7 @@ export const limits = {
   settingsOfLook: 250_000,
   /** Each has more than a hundred sysctls. */
   linksWithSysctls: 16,
+  comparedRoutes: 5_000,
   /** The journal of the changes of one host. */
   journalDays: 30,
   changesOfDirector: 3_000,

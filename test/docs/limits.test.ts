@@ -46,7 +46,14 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['filters of tc', 'probe/host/traffic-control limit'],
   ['output of `ip -j` and tc', outputLimits.network],
   ['output of other programs', outputLimits.other],
-  ['settings', limits.settings, limits.unpackedSettings, limits.settingsOfLook, limits.linksWithSysctls],
+  [
+    'settings',
+    limits.settings,
+    limits.unpackedSettings,
+    limits.settingsOfLook,
+    limits.linksWithSysctls,
+    limits.comparedRoutes,
+  ],
   ['changes of settings', limits.changesOfDirector, limits.changesOfServer, limits.journalDays],
   ['routes', limits.routes],
   [

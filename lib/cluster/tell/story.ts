@@ -28,7 +28,7 @@ import { describeUntested } from './words/local-services.ts'
 import { describeOutlook } from './words/outlook.ts'
 import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
 import { adviseStay, describeStay } from './words/stay.ts'
-import { listPlacesToLook, listSteps, type NextStep } from './words/steps.ts'
+import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
 import {
   adviseOnConsole,
   adviseOnLead,
@@ -159,7 +159,10 @@ export function explain(
   const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
     text === who?.text ? [] : text,
   )
-  const ofRule: NonEmpty<string> = describeCause(fault, cluster)
+  const ofRule: NonEmpty<string> = describeCause(
+    inquiry?.weak ? { ...fault, uncertain: new Set() } : fault,
+    cluster,
+  )
   const reason: NonEmpty<string> = inquiry?.weak
     ? [result && isNews(result) ? result.text : describeLead(inquiry)]
     : ofRule
@@ -212,10 +215,10 @@ export function explain(
     ],
     steps: [
       ...(inquiry ? adviseOnLead(inquiry, cluster) : []),
-      ...(inquiry?.weak ? listPlacesToLook([...consequences, ...alike], cluster) : listSteps(fault, cluster)),
+      ...(inquiry?.weak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster)),
       ...adviseStay(stay),
       ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
-      ...adviseOnConsole(listCutOff(fault, cluster)),
+      ...adviseOnConsole(listCutOff(fault, cluster), cluster),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }

@@ -67,7 +67,7 @@ export function compareWithDisk(host: string, cluster: Cluster): Diff {
 }
 
 function findSilence(host: string, { settings, directors, realServers, ended }: Cluster): Comparison['gaps'] {
-  if (settings.listHosts().includes(host)) return []
+  if (settings.hasSent(host)) return []
   const answers = [...directors, ...realServers].find(({ name }) => name === host)?.agent.or(undefined)
   const seen: number | undefined = settings.of(host).sections[0]?.seen
   const reason: string = answers

@@ -78,6 +78,17 @@ test('a real server is compared with its siblings, unless it has worked with tha
   ])
 })
 
+test('a VIP comes and goes with its route, but a rule that names it is a setting', async () => {
+  const monitor = new Monitor()
+  await monitor.look('reload', { d1: [section('address', {}), section('route', {})] })
+  const routes = {
+    'route 192.0.2.0/24': 'dev eth1 src 192.0.2.10',
+    'routing rule': '100: from 192.0.2.10 blackhole',
+  }
+  const d1 = [section('address', { address: '192.0.2.10/24 on eth1' }), section('route', routes)]
+  expect(linesOf(await monitor.look(fault, { d1 }))).toEqual([expect.stringContaining('routing rule 100')])
+})
+
 test('a damaged store starts again', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')

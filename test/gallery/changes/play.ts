@@ -47,7 +47,8 @@ async function askConsole(
   const host: string | undefined = findHarmful(scene)?.on.find(
     each => hasSent(good, each) && !hasSent(changed, each),
   )
-  return host && stage.shell(host, 'lvs-checks status -t 70 || :')
+  const [, command = 'lvs-checks status'] = /has changed there: sudo (.*)/.exec(changed.output) ?? []
+  return host && stage.shell(host, `${command} -t 70 || :`)
 }
 
 async function takeLook({ stage }: Testbed): Promise<Run> {

@@ -114,6 +114,9 @@ export function renderTotals(all: readonly Scored[]): string {
     harmless = [],
     invalid = [],
   } = Object.groupBy(all, each => (each.isValid ? (each.harmful ? 'harmful' : 'harmless') : 'invalid'))
+  const seen: Scored[] = harmful.filter(each =>
+    openLook(each.changed.look).views.some(({ host }) => each.harmful?.on.includes(host)),
+  )
   const cutOff: Scored[] = harmful.filter(each => each.line === undefined && each.onConsole !== undefined)
   return [
     '| scenes | all | IPVS | proxies |\n|---|---|---|---|',
@@ -142,6 +145,11 @@ export function renderTotals(all: readonly Scored[]): string {
     row(
       '… of these, named on its console',
       cutOff.filter(each => each.harmful && findNamingLine(each.onConsole ?? '', each.harmful)),
+    ),
+    row('harmful, on a host whose agent still answers', seen),
+    row(
+      '… named in the first five lines, as played',
+      seen.filter(each => each.harmful && findNamingLine(each.changed.output, each.harmful)),
     ),
     row('harmless', harmless),
     row(

@@ -1,6 +1,6 @@
 /** The settings of the network of this host. */
 import { explainUnread } from '../../../checks/packet-filter/facts.ts'
-import { limits } from '../../../core/limits.ts'
+import { formatCount, limits } from '../../../core/limits.ts'
 import type { Setting } from '../../../core/setting.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import { formats } from '../../../parsers/host/formats.ts'
@@ -17,7 +17,7 @@ import {
 } from '../../../parsers/settings/network.ts'
 import { askIp } from '../../../probe/host/iproute.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
-import { askProgram } from '../../../probe/host/sources.ts'
+import { askProgram, readKernelFileStart } from '../../../probe/host/sources.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
@@ -38,7 +38,13 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
   const [sockets, queues, ...routes] = await Promise.all([
     readSockets(probes, deadline),
     askProgram(['tc', 'qdisc', 'show'], formats.queues, probes, deadline),
-    ask('routes', 'route show table all', text => parseRouteSettings(text, networks)),
+    (await hasManyRoutes(context))
+      ? makeSection(
+          'routes',
+          'route',
+          failure('malformed', `the limit is ${formatCount(limits.comparedRoutes)} routes`),
+        )
+      : ask('routes', 'route show table all', text => parseRouteSettings(text, networks)),
     ask('routing rules', '-4 rule show', text => parseRuleSettings(text, 'routing rule')),
     ask('permanent neighbours', 'neigh show nud permanent', parseNeighbourSettings),
     ...(usesIpv6
@@ -57,6 +63,16 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
     ...routes,
     makeSection('listeners', 'listener', sockets.ok ? listListenerSettings(sockets.value.sockets) : sockets),
   ]
+}
+
+/** The lines of /proc/net/route have the same length. */
+const bytesOfRoute: number = 128
+
+/** For the table of a router of the Internet, ip would need seconds in each look. */
+async function hasManyRoutes({ probes }: Context): Promise<boolean> {
+  const bytes: number = (limits.comparedRoutes + 2) * bytesOfRoute
+  const start = await readKernelFileStart('/proc/net/route', bytes, formats.routes4, probes)
+  return start.ok && start.value.length > bytes - bytesOfRoute
 }
 
 /** Each ban is compared with them. */

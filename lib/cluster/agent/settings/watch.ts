@@ -1,3 +1,4 @@
+import { limits } from '../../../core/limits.ts'
 import { waitAtMost } from '../../../probe/pause.ts'
 import type { HostPast, Section } from '../../wire/settings/schema.ts'
 import { type Checked, type Context, secondsLeft } from '../run-check.ts'
@@ -37,9 +38,10 @@ function isOfHost({ report: { check }, options }: Checked): boolean {
   )
 }
 
-export const lastSentFile: string = 'own-settings-sent'
+/** The last settings that the agent has sent, and those before their last change: an answer may get lost. */
+export const sentFiles = ['own-settings-sent', 'own-settings-sent-before'] as const
 
-/** A change may cut this host off. `lvs-checks status` on its console then compares it with this file. */
+/** A change may cut this host off. `lvs-checks status` on its console then compares it with these files. */
 export async function keepSent(
   host: string,
   since: number,
@@ -51,5 +53,10 @@ export async function keepSent(
     since,
     sections: sections.map(({ name, kind, used }) => ({ name, kind, used })),
   }
-  if (sections.length > 0) await probes.store.write(lastSentFile, JSON.stringify(past))
+  if (sections.length === 0) return
+  const [last, before] = sentFiles
+  const stored = await probes.store.read(last, limits.unpackedSettings)
+  if (stored.ok && !stored.value.includes(JSON.stringify(past.sections)))
+    await probes.store.write(before, stored.value)
+  await probes.store.write(last, JSON.stringify(past))
 }

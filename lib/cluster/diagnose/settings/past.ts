@@ -52,6 +52,7 @@ export function withoutEchoes<Own extends SectionDifference>(
   { problems, findDirector }: Cluster,
 ): OnHosts<Own>[] {
   const isByHand: boolean =
+    all.some(({ kind }) => kind === 'ipvs') &&
     findDirector(host)?.keepalived.or(false) === true &&
     problems.some(each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'))
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))

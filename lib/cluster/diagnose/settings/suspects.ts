@@ -10,7 +10,7 @@ import type { Fault } from '../fault.ts'
 import { isGuess } from '../group-faults.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { rate } from './rate.ts'
-import { findWay, isBeside, type Way } from './way.ts'
+import { findWay, isBeside, namesFailing, type Way } from './way.ts'
 import { type Alibi, findAlibi } from './weak.ts'
 
 export type Suspect =
@@ -48,7 +48,6 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const { alike, hurting, hurtsUsers } = fault
   const known: string[] = cluster.settings.listHosts()
   if (known.length === 0 || fault.isPlanned) return undefined
-  const isSilent: boolean = listCutOff(fault, cluster).length > 0
   const seen: Statement[] = hurting.filter(({ place }) => place === 'service')
   const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
   const way: Way = findWay(fault, good, cluster)
@@ -57,8 +56,7 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const changes = listChanges(known, good?.time ?? cluster.ended - incubation, cluster)
   const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
   const weak = findAlibi(fault, way, good, [...changes, ...earlier], cluster)
-  const isOpen: boolean =
-    weak !== undefined || (!isSilent && way.blamed.length === 0 && showsOnlySymptom(fault))
+  const isOpen: boolean = weak !== undefined || (way.blamed.length === 0 && showsOnlySymptom(fault))
   const isNear = (each: Suspect): boolean =>
     way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))
   // Whatever has caused a failover, the clients depend on the new director.
@@ -72,21 +70,30 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     ),
     ...older.filter(each => isNear(each) || (each.found === 'earlier' && isUntried(each))),
   ]
-  const suspects: Suspect[] = choose(all, weak ? { ...way, blamed: ['keepalived'], failing: way.hosts } : way)
+  const suspects: Suspect[] = choose(
+    all,
+    weak
+      ? {
+          ...way,
+          blamed: [weak.is === 'less likely than the proxy' ? 'proxy' : 'keepalived'],
+          failing: way.hosts,
+        }
+      : way,
+  )
   const [first] = suspects
+  const unseen: string[] = [...way.hosts].filter(each => !cluster.settings.hasSent(each))
+  // Beside a host that shows nothing, a change elsewhere needs a link to the fault.
+  const isLikely = (each: Suspect): boolean =>
+    isOnWay(each) && !isBeside(each, way) && (unseen.length === 0 || namesFailing(each, way))
   const isCalm: boolean =
     (isOpen || hurtsUsers) && !all.some(each => each.found === 'changed' && isOnWay(each))
   return {
     good,
     suspects,
-    isLead:
-      (isOpen || (first?.found === 'not loaded' && first.kind === 'certificate')) &&
-      first !== undefined &&
-      isOnWay(first) &&
-      !isBeside(first, way),
+    isLead: first !== undefined && isLikely(first) && (isOpen || first.kind === 'certificate'),
     more: changes.length - suspects.filter(({ found }) => found === 'changed').length,
     unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
-    unseen: [...way.hosts].filter(each => !known.includes(each)),
+    unseen,
     weak,
   }
 }
@@ -94,14 +101,13 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
 /** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */
 export function listCutOff({ alike }: Fault, { settings }: Cluster): string[] {
   const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
-  return silent.filter(
-    host => settings.readJournal(host) !== undefined && !settings.listHosts().includes(host),
-  )
+  return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
 }
 
-/** For a stopped program or lost packets, the rule knows the next step. */
+/** For a silent host, a stopped program or lost packets, the rule knows the next step. */
 function showsOnlySymptom(fault: Fault): boolean {
   const { rule, shows, place, values } = fault.cause
+  if (hasTrait(rule, 'silent host') && place !== 'VIP') return false
   if (shows === 'keepalived' || shows === 'way' || values.program !== undefined) return false
   return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || isGuess(fault)
 }

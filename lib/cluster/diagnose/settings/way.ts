@@ -19,7 +19,7 @@ export interface Way {
   readonly siblings: ReadonlySet<string>
   /** The directors that have served the clients before a failover. */
   readonly former: ReadonlySet<string>
-  /** Clients get errors, so their packets pass. */
+  /** Clients get wrong answers, so their packets pass. */
   readonly isAnswered: boolean
   /** The addresses, ports and names of all that fails. */
   readonly words: ReadonlySet<string>
@@ -29,6 +29,8 @@ export interface Way {
   readonly blamed: readonly SettingKind[]
   readonly usesIpv6: boolean
 }
+
+const answers = ['error answer', 'answered', 'wrong content'] as const
 
 export function findWay(
   { cause, alike, consequences }: Fault,
@@ -86,7 +88,7 @@ export function findWay(
     ]),
     siblings: servers.size > 0 ? behind.difference(servers) : new Set(),
     former: new Set(former),
-    isAnswered: all.some(({ rule, values }) => hasTrait(values.reason ?? rule, 'error answer')),
+    isAnswered: all.some(({ rule, values }) => answers.some(trait => hasTrait(values.reason ?? rule, trait))),
     words,
     working: new Set([...others.map(({ key }) => shortenKey(key)), ...otherPools.map(({ name }) => name)]),
     blamed: hasTrait(cause.values.reason ?? cause.rule, 'certificate')

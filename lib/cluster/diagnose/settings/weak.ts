@@ -1,7 +1,9 @@
 /** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
+
 import type { Cluster } from '../../model/cluster.ts'
 import type { Statement } from '../../model/problem.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
+import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import type { Fault } from '../fault.ts'
@@ -9,10 +11,11 @@ import { isGuess } from '../group-faults.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
 import { isBeside, namesFailing, type Way } from './way.ts'
 
-/** The blamed setting was the same in the last good look, or is the same on this host, which works. */
-export interface Alibi {
-  readonly asOn?: string
-}
+/** Why the cause that a rule has found is only a weak suspect. */
+export type Alibi =
+  | { readonly is: 'unchanged' | 'less likely than the proxy' }
+  /** That host works. */
+  | { readonly is: 'the same'; readonly on: string }
 
 /** With these lines, keepalived.conf tells the checks what the other settings must be. */
 const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
@@ -26,16 +29,17 @@ export function findAlibi(
   cluster: Cluster,
 ): Alibi | undefined {
   const { alike, consequences } = fault
-  if (
-    way.blamed.length === 0 ||
-    way.blamed.some(kind => ['ipvs', 'keepalived', 'certificate'].includes(kind))
-  )
+  // A proxy that does not run sends no section.
+  const running = new Set(cluster.settings.of(fault.cause.host).sections.map(({ name }) => name))
+  if (changes.some(each => running.has(each.section) && isLikelier(each, fault, way)))
+    return { is: 'less likely than the proxy' }
+  if (way.blamed.length === 0 || way.blamed.some(kind => ['ipvs', 'certificate'].includes(kind)))
     return undefined
   const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
   const working = alike.find(
     ({ place, host }) => place === 'real server' && failing.size > 0 && !failing.has(host),
   )
-  if (working !== undefined && isGuess(fault)) return { asOn: working.host }
+  if (working !== undefined && isGuess(fault)) return { is: 'the same', on: working.host }
   // A failover brings other settings into play.
   if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
     return undefined
@@ -60,5 +64,22 @@ export function findAlibi(
       !isBeside(each, way),
   )
   const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
-  return (hasNewDemand || (isGuess(fault) && isOlder)) && alike.every(isSame) ? {} : undefined
+  return (hasNewDemand || (isGuess(fault) && isOlder)) && alike.every(isSame)
+    ? { is: 'unchanged' }
+    : undefined
+}
+
+/** Two rules guess: which stopped unit belongs to a closed port, and that any mistake in keepalived.conf may hurt clients. */
+function isLikelier(change: OnHosts<SectionDifference>, fault: Fault, way: Way): boolean {
+  const { kind, name, before = '', hosts } = change
+  const { rule, check, values, host } = fault.cause
+  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
+  if (isMistakeInFile(check, rule)) return isGuess(fault) && way.isAnswered
+  const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
+  return (
+    hasTrait(values.reason ?? rule, 'no socket') &&
+    values.unit !== undefined &&
+    (name === 'bind' || name === 'listen') &&
+    way.words.has(port)
+  )
 }

@@ -1,10 +1,12 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
+
 import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
+import { limits } from '../../../core/limits.ts'
 import { markTime, type Setting, wordOfSetting } from '../../../core/setting.ts'
 import type { Certificate } from '../../wire/certificate.ts'
 import type { Look } from '../../wire/look.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
-import type { GoodLook, Section } from '../../wire/settings/schema.ts'
+import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
 import type { Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
 import { identifyProblem } from './onsets.ts'
@@ -30,30 +32,40 @@ export interface Journal {
 }
 
 export class ClusterSettings {
-  readonly #look: Look
+  readonly #sent: ReadonlyMap<string, readonly Section[]>
+  readonly #pasts: ReadonlyMap<string, HostPast>
+  readonly #onsets: ReadonlyMap<string, GoodLook | undefined>
   readonly #parts: Parts
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
   readonly #sections = new Map<string, readonly Section[]>()
   readonly #journals = new Map<string, Journal | undefined>()
+  /** In a saved look, thousands of hosts may share the same huge texts. */
+  #workLeft: number = 4 * limits.settingsOfLook
 
-  constructor(look: Look, parts: Parts, certificates: readonly Certificate[]) {
-    this.#look = look
+  constructor({ views, past }: Look, parts: Parts, certificates: readonly Certificate[]) {
+    this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
+    this.#pasts = new Map(past?.hosts.map(each => [each.host, each]))
+    this.#onsets = new Map(past?.onsets.map(({ problem, before }) => [problem, before]))
     this.#parts = parts
     this.#certificates = certificates
   }
 
   /** Those that have sent their settings in this look. */
   listHosts(): string[] {
-    return this.#look.views.flatMap(({ host, settings }) => (settings?.length ? host : []))
+    return [...this.#sent.keys()]
+  }
+
+  hasSent(host: string): boolean {
+    return this.#sent.has(host)
   }
 
   /** Of a silent director, the last known ones: these have `seen`. Of any other silent host, none. */
   of(host: string): HostSections {
     const sections = this.#sections.getOrInsertComputed(host, () => {
-      const sent = this.#look.views.find(each => each.host === host)?.settings
-      if (sent?.length) return [...sent, ...this.#describeCertificates(host)]
-      return this.#look.past?.hosts.find(each => each.host === host)?.sections ?? []
+      const sent = this.#sent.get(host)
+      if (sent !== undefined) return [...sent, ...this.#describeCertificates(host)]
+      return this.#pasts.get(host)?.sections ?? []
     })
     return { host, sections }
   }
@@ -79,7 +91,7 @@ export class ClusterSettings {
       // A look does not ask each host for its certificates, and a standby may have no address of IPv6.
       if ((kind === 'certificate' || kind === 'route') && !(one && other))
         return { differences: [], compared: [], gaps: [] }
-      const [old, present] = [one, other].map(each => this.read(each))
+      const [old, present] = [one, other].map(each => (this.#workLeft > 0 ? this.read(each) : undefined))
       if (old === undefined || present === undefined) {
         const gaps = [
           ...(old ? [] : [{ host: before.host, section, reason: explainGap(one) }]),
@@ -87,6 +99,7 @@ export class ClusterSettings {
         ]
         return { differences: [], compared: [], gaps }
       }
+      this.#workLeft -= measureWork(old) + measureWork(present)
       const differences = compareSettings(old, present, hosts).map(each => ({ ...each, section, kind }))
       return { differences, compared: [section], gaps: [] }
     })
@@ -112,7 +125,7 @@ export class ClusterSettings {
   /** undefined if the look does not have the past of this host. */
   readJournal(host: string): Journal | undefined {
     return this.#journals.getOrInsertComputed(host, () => {
-      const past = this.#look.past?.hosts.find(each => each.host === host)
+      const past = this.#pasts.get(host)
       const changes = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
       return past && changes && { since: past.since, changes }
     })
@@ -120,7 +133,7 @@ export class ClusterSettings {
 
   /** The sections of a host whose changes after this time are unknown, although it has a journal. */
   listUncovered(host: string, time: number): Section[] {
-    const { later = [] } = this.#look.past?.hosts.find(each => each.host === host) ?? {}
+    const { later = [] } = this.#pasts.get(host) ?? {}
     return this.of(host).sections.filter(
       ({ name, used }) => used === undefined || later.some(each => each.name === name && each.since > time),
     )
@@ -128,7 +141,7 @@ export class ClusterSettings {
 
   /** The last look without any of these problems. undefined if none is known. */
   findGoodLook(problems: readonly Statement[]): GoodLook | undefined {
-    const known = new Map(this.#look.past?.onsets.map(({ problem, before }) => [problem, before]))
+    const known = this.#onsets
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
     return looks.includes(undefined)
       ? undefined
@@ -154,11 +167,8 @@ export class ClusterSettings {
       ...instances.flatMap(each => each.vips),
       ...vips.flatMap(each => each.floating?.address ?? []),
     ])
-    const followsVip = ({ kind, name, before = '', after = '' }: SectionDifference): boolean =>
-      (kind === 'address' || kind === 'route' || kind === 'listener') &&
-      findDirector(host) !== undefined &&
-      ![before, after].some(each => each.endsWith(' on lo')) &&
-      (`${name} ${before} ${after}`.match(wordOfSetting) ?? []).some(word => moving.has(word))
+    const followsVip = (difference: SectionDifference): boolean =>
+      findDirector(host) !== undefined && listNeeded(difference).some(address => moving.has(address))
     const names = new Set(all.map(({ name }) => name))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
@@ -188,11 +198,30 @@ export class ClusterSettings {
   }
 }
 
+/** The own addresses without which a setting would not exist. */
+function listNeeded({ kind, name, before = '', after = '' }: SectionDifference): string[] {
+  const both: string = `${before} ${after}`
+  if (kind === 'listener' || (kind === 'address' && !/ on lo\b/.test(both)))
+    return both.match(wordOfSetting) ?? []
+  if (!name.startsWith('route ')) return []
+  // The kernel adds a route for each address of IPv6.
+  const own: string[] =
+    name.includes(':') && both.trim().startsWith('dev ') ? [name.slice('route '.length)] : []
+  return [...own, ...(both.match(/(?<= src )\S+/g) ?? [])]
+}
+
 const switches: readonly (readonly [main: string, others: RegExp])[] = [
   ['net.ipv4.ip_forward', /^net\.ipv4\.conf\.(?:.*\.forwarding|all\.accept_redirects)$/],
   ['net.ipv6.conf.all.forwarding', /^net\.ipv6\.conf\..*\.forwarding$/],
   ['net.ipv6.conf.all.disable_ipv6', /\.disable_ipv6$/],
 ]
+
+function measureWork(all: readonly Setting[]): number {
+  return all.reduce(
+    (sum, { name, value, block = [] }) => sum + 1 + (name.length + value.length) / 100 + measureWork(block),
+    0,
+  )
+}
 
 function explainGap(section: Section | undefined): string {
   if (section === undefined) return 'its agent has not sent that'

@@ -22,12 +22,10 @@ interface Handover {
 }
 
 function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): Handover[] {
-  const known: string[] = settings.listHosts()
-  if (known.length === 0) return []
   return [...groupArrivals(moves)].flatMap(([host, all]) =>
     groupAlike(all, vip => findVip(vip).holders[0]).flatMap(vips => {
       const [holder = host] = findVip(vips[0]).holders
-      return holder !== host && [holder, host].every(each => known.includes(each))
+      return holder !== host && [holder, host].every(each => settings.hasSent(each))
         ? { holder, host, vips }
         : []
     }),

@@ -61,6 +61,12 @@ export function listSteps(fault: Fault, cluster: Cluster): NextStep[] {
   ]
 }
 
+/** In place of the steps for a cause that is only a weak suspect. */
+export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
+  const seen: Statement[] = consequences.filter(({ place }) => place === 'service')
+  return seen.length === 0 ? [] : listPlacesToLook(seen, cluster)
+}
+
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
 function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
@@ -187,11 +193,7 @@ function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster
 type PlaceToLook = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-export function listPlacesToLook(
-  failing: readonly Statement[],
-  cluster: Cluster,
-  first = 'look next',
-): NextStep[] {
+function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first = 'look next'): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
   const unexamined = new Set(

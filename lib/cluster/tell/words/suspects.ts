@@ -34,7 +34,10 @@ export function describeUnchanged(
   { settings, ended, trees }: Cluster,
 ): string[] {
   const hasNews: boolean = suspects.some(({ found }) => found === 'not loaded' || found === 'earlier')
-  if (good === undefined || unchanged.length === 0 || hasNews) return []
+  if (good === undefined || unchanged.length === 0 || hasNews)
+    return suspects.length > 0 && unseen.length > 0
+      ? [`the settings of ${joinWords(unseen, 3)} are unknown`]
+      : []
   const sections: Section[] = unchanged.flatMap(host => settings.of(host).sections)
   const nameBriefly = ({ kind, name }: Section): string =>
     kind === 'program'
@@ -57,16 +60,19 @@ export function describeUnchanged(
 
 /** What the first line says in place of a weak suspect. */
 export function describeLead({ suspects: [first] }: Inquiry): string {
-  return first?.found === 'changed'
+  return first?.found === 'changed' || first?.found === 'earlier'
     ? `A setting has changed on ${joinWords(first.hosts, 3)}`
     : 'the cause is unknown'
 }
 
+const alibis = {
+  unchanged: 'this setting was the same in the last good look',
+  'less likely than the proxy': 'the proxy has changed',
+} as const
+
 export function describeWeak({ weak }: Inquiry, cause: string): string[] {
   if (weak === undefined) return []
-  const reason = weak.asOn
-    ? `${weak.asOn} works with the same setting`
-    : 'this setting was the same in the last good look'
+  const reason: string = weak.is === 'the same' ? `${weak.on} works with the same setting` : alibis[weak.is]
   return [`a weak suspect, because ${reason}: ${cause}`]
 }
 
@@ -97,12 +103,20 @@ function adviseReload({ hosts, section }: Suspect, { settings, findDirector }: C
   return actions.map(action => makeStep('fix it', action, false))
 }
 
-export function adviseOnConsole(hosts: readonly string[]): NextStep[] {
-  const action = look(
-    `On the console of ${joinWords(hosts, 3)}, see what has changed there`,
-    'sudo lvs-checks status',
-  )
-  return hosts.length === 0 ? [] : [makeStep('also', action, false)]
+export function adviseOnConsole(
+  hosts: readonly string[],
+  { services, index, findDirector }: Cluster,
+): NextStep[] {
+  const [host] = hosts
+  if (host === undefined) return []
+  // Nothing on a real server behind NAT shows that it is one.
+  const nat = services
+    .flatMap(({ servers }) => servers)
+    .find(each => each.method === 'NAT' && index.nameOf(each.address) === host)
+  const call: string[] =
+    nat && !findDirector(host) ? ['--call', `check_lvs_realserver --method NAT -p ${nat.port}`] : []
+  const text: string = `On the console of ${joinWords(hosts, 3)}, see what has changed there`
+  return [makeStep('also', look(text, `sudo ${writeCommandLine('status', call)}`), false)]
 }
 
 const recently: string = `${incubation / 60_000}m`
