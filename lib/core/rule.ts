@@ -57,6 +57,8 @@ export interface Rule extends Links {
   readonly traits?: readonly Trait[]
   /** It finds fault with such settings of its host. Their changes then come first in an alarm. */
   readonly blames?: readonly SettingKind[]
+  /** Of all sysctls, it only blames those whose name contains this. */
+  readonly sysctl?: string
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** These replace the links of the rule. */

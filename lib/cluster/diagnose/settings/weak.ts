@@ -3,7 +3,7 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Statement } from '../../model/problem.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
-import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import type { Fault } from '../fault.ts'
@@ -43,11 +43,9 @@ export function findAlibi(
   // A failover brings other settings into play.
   if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
     return undefined
-  const isSame = ({ host, actions }: Statement): boolean => {
-    // A host has hundreds of sysctls, and the fix names the blamed ones.
+  const isSame = ({ host, check, rule }: Statement): boolean => {
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
-      way.blamed.includes(kind) &&
-      (kind !== 'sysctl' || actions.some(({ command }) => command?.includes(name.replace(/.*\./, ''))))
+      way.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
     return (
       isCovered(host, good, cluster) &&
       !cluster.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
