@@ -65,6 +65,7 @@ export const answerRules = {
   'stale-neighbour': {
     state: 'WARNING',
     breaks: ['VIP'],
+    values: declareValues<{ entry: string; oldMac: string; macs: string; interface: string }>(),
     when: 'this host sent packets for the VIP to a wrong MAC: it missed the gratuitous ARP of a failover (IPv6: the unsolicited neighbour advertisement), or a wrong host answered before',
     reads: ['ip neighbour', 'arping', 'ndisc6'],
   },

@@ -63,7 +63,11 @@ export function listStatements(
         services: subjects.services ?? index.findServed(host, data.values),
       }
       const reported = { rule, variant, state, text: phrase, host, check, peer, place }
-      return [{ ...reported, ...data, ...subjects, ...own, ...findLinks(check, problem) }]
+      // Unlike a stale entry for a VIP, one that was set by hand on a director says nothing about the clients.
+      const isPrivate: boolean =
+        rule === 'stale-neighbour' && data.values.entry === 'permanent' && kinds.has(host)
+      const links = isPrivate ? { breaks: [] } : findLinks(check, problem)
+      return [{ ...reported, ...data, ...subjects, ...own, ...links }]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))

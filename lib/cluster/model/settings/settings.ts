@@ -165,6 +165,7 @@ export class ClusterSettings {
     const { findDirector, instances, vips } = this.#parts
     const moving = new Set([
       ...instances.flatMap(each => each.vips),
+      ...(findDirector(host)?.instances.or([]) ?? []).flatMap(({ held, notHeld }) => [...held, ...notHeld]),
       ...vips.flatMap(each => each.floating?.address ?? []),
     ])
     const followsVip = (difference: SectionDifference): boolean =>
