@@ -52,6 +52,24 @@ On 2026-12-31, they saw the other half once. Its 15 faults and 10 harmless situa
 
 Command: \`npm run lab -- incidents second\`. A new figure needs new incidents.
 
+### Random changes
+
+A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm. The checks of 0.12.0 were tuned on another seed.
+They saw each of these 82 changes once, half of them on IPVS. The results are model-labelled.
+
+| the changed host | changes | in the first five lines of \`status\` |
+|---|--:|--:|
+| still answers | 61 | 58 |
+| is cut off by the change | 18 | 0, but 16 on its console |
+| is a back end of a proxy, without an agent | 3 | 0 |
+
+- The first 60 changes gave 44. The checks had learnt from these before the other 22, which were added so that 60 hosts still answer.
+- In 4 scenes, the first line blamed something else. The checks have learnt from these. In 3 more, a second fault did.
+- In 13 scenes, the first line read "OK" or "served". The clients were lost before any log, or their answers did not count as failures.
+- 4 of 8 harmless scenes would notify through \`Redundancy\`, each for a rule: three for a mistake in keepalived.conf, and one for a standby that sends only 200 kbit/s.
+
+Command: \`npm run lab -- changes --recorded --seed 2\`, in the rows "as played". A new figure needs a new seed.
+
 ## New shapes
 
 A language model rebuilt ten public recipes for keepalived with IPVS, without a look at the checks. Real clients were served in each.

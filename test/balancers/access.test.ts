@@ -60,3 +60,13 @@ test.each([
 ])('nginx with %j', (text, expected) => {
   expect(describeAccess(readNginxConfig(parseNginxFile(text) ?? []))).toEqual(expected)
 })
+
+test('a name whose backend is missing from HAProxy still gets a request, without a pool', () => {
+  const text =
+    'frontend f\n mode http\n bind :80\n use_backend %[req.hdr(host),map(/a.map)]\nbackend a\n server a1 192.0.2.21:80'
+  const [entrance] = parseHaproxyConfig(text, new Map([['/a.map', 'a.example a\nb.example b\n']])).entrances
+  expect(entrance?.websites.map(({ names, access }) => [names, access?.pages])).toEqual([
+    [['a.example'], [{ path: '/', pool: 'a' }]],
+    [['b.example'], [{ path: '/' }]],
+  ])
+})

@@ -98,6 +98,7 @@ test('the rules of a frontend show its websites, for each bind line', () => {
       '*.hooks.example.com: hooks',
       'wiki.example.com: be_wiki',
       'gone.example.com: itself',
+      'typo.example.com: itself',
     ],
   ])
   expect(pools.flatMap(({ name, detours }) => (detours ? `${name} ${detours}` : []))).toEqual([

@@ -128,8 +128,10 @@ export function followRules(
         .filter(each => each.isCertain && each.path === undefined)
         .map(each => ({ ...each, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
     )
+  const orphans = new Set<string>()
   for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
-    const { found, isKnown } = readTarget(target, targets)
+    const { found, isKnown, lost = [] } = readTarget(target, targets)
+    for (const name of lost.flatMap(({ names }) => names)) orphans.add(name)
     const matches: Match[] = readRule(condition)
     if (!isKnown) addGap('its map is unreadable')
     if (choices.length + found.length * matches.length > limits.choices) {
@@ -157,7 +159,12 @@ export function followRules(
     ({ backend = '' }) => !targets.statistics.has(backend),
   )
   return {
-    ...groupWebsites(reached, [...certified, ...tested], targets),
+    ...groupWebsites(
+      reached,
+      [...[...(isAnswered ? [] : orphans)].map(name => [name]), ...certified, ...tested],
+      orphans,
+      targets,
+    ),
     namePatterns: patterns.length === 0 ? undefined : patterns,
     gaps,
   }
@@ -185,8 +192,11 @@ function narrow(choice: Choice, { names, path, isCertain }: Match): Choice {
   }
 }
 
-/** `isKnown`: no map with names is missing. */
-function readTarget(target: string, { all, lists }: Targets): { found: Choice[]; isKnown: boolean } {
+/** `isKnown`: no map with names is missing. `lost` has the entries whose backend does not exist. */
+function readTarget(
+  target: string,
+  { all, lists }: Targets,
+): { found: Choice[]; isKnown: boolean; lost?: Choice[] } {
   const [start = '', expression] = target.split('%[')
   if (expression === undefined) return { found: [{ ...everything, backend: target }], isKnown: true }
   const [, , sample = '', method, file = '', usual] = mapped.exec(target) ?? []
@@ -212,7 +222,10 @@ function readTarget(target: string, { all, lists }: Targets): { found: Choice[];
   })
   const rest: Choice[] = usual ? [{ ...everything, backend: start + usual }] : []
   // HAProxy tries the next rule if the backend does not exist.
-  return { found: [...entries, ...rest].filter(({ backend = '' }) => all.has(backend)), isKnown: true }
+  const { found = [], lost } = Object.groupBy([...entries, ...rest], ({ backend = '' }) =>
+    all.has(backend) ? 'found' : 'lost',
+  )
+  return { found, lost, isKnown: true }
 }
 
 /** The first rule that a request meets decides. */
@@ -231,10 +244,14 @@ function dropUnreached(choices: readonly Choice[]): Choice[] {
 /** The rules for a path that count for each website. */
 const mostSharedPaths: number = 20
 
-/** @param mentioned these names are websites too, although no rule may choose a pool for them */
+/**
+ * @param mentioned these names are websites too, although no rule may choose a pool for them
+ * @param orphans a map leads them to a missing backend. They get a request, which only counts if one has worked before.
+ */
 function groupWebsites(
   choices: readonly Choice[],
   mentioned: readonly (readonly string[])[],
+  orphans: ReadonlySet<string>,
   { pools, empty }: Targets,
 ): Omit<Way, 'gaps'> {
   const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
@@ -260,7 +277,7 @@ function groupWebsites(
     )
     const all: Choice[] = [...shared, ...same, ...(last ? [] : rest)]
     const routes: Route[] = [...new Map(all.map(toRoute).map(each => [JSON.stringify(each), each])).values()]
-    const root: Choice | undefined = last ?? rest[0]
+    const root: Choice | undefined = last ?? rest[0] ?? (orphans.has(names[0] ?? '') ? everything : undefined)
     // Nothing shows that the default pool knows a name without a rule. Another rule may refuse some clients.
     const isSure: boolean = same.length > 0 && same.every(each => each.path !== undefined || isPool(each))
     const toPage = (choice: Choice): Page => ({

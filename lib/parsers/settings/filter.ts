@@ -9,6 +9,7 @@ const managed: RegExp =
 
 /** A longer chain only shows that it has changed. */
 const mostRules: number = 300
+const fewBans: number = 10
 
 /** @param networks those of this host. A ban of a neighbour counts, because that may be a director. */
 export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
@@ -16,8 +17,10 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
   return ruleset.flatMap((chain): Setting[] => {
     if (managed.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
+    const isList: boolean =
+      chain.rules.filter(dropsSenders).flatMap(each => listValues(each.conditions, 'source')).length > fewBans
     const rules = chain.rules.flatMap((rule): Setting | [] => {
-      const kept: Rule | undefined = withoutBans(rule, near)
+      const kept: Rule | undefined = withoutBans(rule, near, isList)
       const isManaged: boolean = rule.actions.some(each => 'chain' in each && managed.test(each.chain))
       if (kept === undefined || isManaged || rule.text === '') return []
       return {
@@ -61,13 +64,16 @@ function nameChain({ table, name }: Chain): string {
   return `${/^ip6?tables/.test(program) ? programIn(program, rest) : table} ${name}`
 }
 
-/** undefined if it only drops the packets of some strangers. */
-function withoutBans(rule: Rule, near: readonly Span[]): Rule | undefined {
-  const namesSender: boolean = rule.conditions.some(({ on, not }) => on === 'source' && !not)
-  if (!namesSender || !rule.actions.some(each => each.do === 'drop')) return rule
+function dropsSenders({ conditions, actions }: Rule): boolean {
+  return actions.some(each => each.do === 'drop') && conditions.some(({ on, not }) => on === 'source' && !not)
+}
+
+/** undefined if it only drops the packets of some strangers. Outside a long list, a whole network is a setting. */
+function withoutBans(rule: Rule, near: readonly Span[], isList: boolean): Rule | undefined {
+  if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
     const span: Span = spanOf(value)
-    return near.some(each => overlaps(each, span))
+    return (!isList && span.first !== span.last) || near.some(each => overlaps(each, span))
   })
   if (values.length === 0) return undefined
   const conditions = rule.conditions.map(each =>

@@ -120,6 +120,12 @@ test.each<[keyof typeof sources, string | RegExp, string, ...string[]]>([
     /$/,
     '\n-A INPUT -s 203.0.113.3/32 -j DROP\n-A INPUT -j f2b-ssh\n-A f2b-ssh -s 192.0.2.9/32 -j DROP',
   ],
+  [
+    'filter',
+    /$/,
+    '\n-A INPUT -s 203.0.113.0/24 -j DROP',
+    'iptables INPUT rule -s 203.0.113.0/24 -j DROP was added',
+  ],
   ['filter', '[0:0]', '[7:700]'],
   ['routes', '.1 ', '.9 ', 'route default from via 192.0.2.1 dev eth0 to via 192.0.2.9 dev eth0'],
   ['routes', /$/, 'blackhole 192.0.2.21', 'route 192.0.2.21 blackhole was added'],

@@ -56,9 +56,13 @@ export function withoutEchoes<Own extends SectionDifference>(
     findDirector(host)?.keepalived.or(false) === true &&
     problems.some(each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'))
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
-  const isEcho = ({ kind, name, within: [service] }: Own): boolean => {
+  const isEcho = ({ kind, name, after, within: [service] }: Own): boolean => {
     if (kind !== 'ipvs') return false
-    if (isByHand) return name === ofHealth.weight && edited.has(service ?? '')
+    // The rules name a missing real server in any case.
+    if (isByHand)
+      return name === ofHealth.server
+        ? after === undefined
+        : name === ofHealth.weight && edited.has(service ?? '')
     if (service === undefined) return name === 'virtual server'
     return edited.has(service) || name === ofHealth.server || name === ofHealth.weight
   }

@@ -3,7 +3,7 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, fix, look } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
-import { count, joinWords } from '../../../core/text.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
 import { incubation, listChanges } from '../../diagnose/settings/past.ts'
 import { rateAlone } from '../../diagnose/settings/rate.ts'
 import type { Inquiry, Suspect } from '../../diagnose/settings/suspects.ts'
@@ -59,10 +59,12 @@ export function describeUnchanged(
 }
 
 /** What the first line says in place of a weak suspect. */
-export function describeLead({ suspects: [first] }: Inquiry): string {
-  return first?.found === 'changed' || first?.found === 'earlier'
-    ? `A setting has changed on ${joinWords(first.hosts, 3)}`
-    : 'the cause is unknown'
+export function describeLead({ suspects }: Inquiry): string {
+  const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
+  const hosts: string = joinWords([...new Set(changes.flatMap(each => each.hosts))], 3)
+  return changes.length === 0
+    ? 'the cause is unknown'
+    : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`
 }
 
 const alibis = {
