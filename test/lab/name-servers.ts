@@ -52,7 +52,11 @@ rm /run/nsd.pid
 while grep -qi ':${port.toString(16)} .* \\(07\\|0A\\) ' /proc/net/udp /proc/net/tcp; do sleep 0.1; done
 `
 
+/** Those that a scene has stopped or changed. A needless restart of the others can look like a server that comes and goes. */
+const touched: Set<NameServer> = new Set()
+
 export async function stopNameServer({ hosts }: Cluster, name: NameServer): Promise<void> {
+  touched.add(name)
   await hosts[name].shell(stop)
 }
 
@@ -97,13 +101,15 @@ async function waitForTables({ guest }: Cluster, removed = 0): Promise<void> {
 }
 
 export async function restoreNameServers(cluster: Cluster): Promise<void> {
-  await Promise.all(nameServers.map(name => restartNameServer(cluster, name)))
+  await Promise.all([...touched].map(name => restartNameServer(cluster, name)))
+  touched.clear()
   await waitForTables(cluster)
 }
 
 /** Other scenes cannot use this cluster afterwards. */
 export async function serveNames(cluster: Cluster): Promise<void> {
   await Promise.all(nameServers.map(name => restartNameServer(cluster, name)))
+  touched.clear()
   await Promise.all(
     directors.map(name => cluster.hosts[name].shell(write(configFile, configOf(name)) + reloadKeepalived)),
   )
