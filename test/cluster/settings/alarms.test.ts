@@ -21,7 +21,7 @@ test('a change keeps its time while the fault lasts', async () => {
     ])
 })
 
-test('a change that was undone is none, and a source that was not read is not called unchanged', async () => {
+test('status hides a reverted change, and does not call an unread source unchanged', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
   await monitor.look(fault, { r4: tuned })
@@ -40,7 +40,7 @@ test('a source that the good look lacked is not called unchanged', async () => {
   ).toContain('Not compared: filter')
 })
 
-test('a change alone is no fault, but a later fault shows it', async () => {
+test('a change raises no alarm, but a later alarm lists it', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
   const good = await monitor.look('reload', { r4: tuned })
