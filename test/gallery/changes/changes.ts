@@ -28,6 +28,7 @@ export async function playChanges(words: readonly string[], say: (text: string) 
       harmless: { type: 'string', default: '4' },
       shape: { type: 'string', multiple: true },
       missing: { type: 'boolean' },
+      management: { type: 'boolean', default: false },
       recorded: { type: 'boolean' },
     },
   })
@@ -59,11 +60,12 @@ export async function playChanges(words: readonly string[], say: (text: string) 
     )
     if (scenes.length === 0) return true
     let kept: number = 0
-    await playScenes(shape, scenes, say, (name, played) => {
+    const keep = (name: string, played: Played): void => {
       addScenes('looks', seed, shape, { [name]: played })
       kept++
       say(renderScene(scoreScene(shape, name, played)))
-    })
+    }
+    await playScenes(shape, scenes, say, keep, values.management)
     say(`${shape}: ${kept} of ${scenes.length} scenes played`)
     return kept === scenes.length
   }

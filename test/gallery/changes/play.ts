@@ -13,10 +13,12 @@ export async function playScenes(
   scenes: readonly (readonly [string, Scene])[],
   say: (text: string) => void,
   keep: (name: string, played: Played) => void,
+  hasManagement: boolean,
 ): Promise<boolean> {
   let begun: number = 0
   return Testbed.use(shape, say, async bed => {
     await bed.setUpMonitoring()
+    if (hasManagement) await bed.stage.addManagement()
     for (const [name, scene] of scenes.slice(begun)) {
       const began: number = Date.now()
       const good: Run = await takeGoodLook(bed, say)

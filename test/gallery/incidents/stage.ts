@@ -9,6 +9,7 @@ import { loadBooted, monitor } from '../booted/shape.ts'
 import { startCluster } from '../cluster.ts'
 import { setUpMonitoring as setUpByNrpe } from '../monitoring.ts'
 import { router, type ShapeName } from './incident.ts'
+import { manageByNrpe, manageBySsh } from './management.ts'
 import { startInGuest, writeJson } from './programs.ts'
 import { startUnit } from './shapes/back-ends.ts'
 import { prepareGuest } from './shapes/real-servers.ts'
@@ -25,6 +26,8 @@ export interface Run {
 export interface Stage extends AsyncDisposable {
   shell(host: string, script: string): Promise<string>
   setUpMonitoring(): Promise<unknown>
+  /** Call it after the setup. */
+  addManagement(): Promise<void>
 }
 
 export const isInGuest = (shape: ShapeName): boolean => shape === 'dr' || shape === 'nat'
@@ -38,7 +41,7 @@ export async function openStage(shape: ShapeName): Promise<Stage> {
   return { ...parts, [Symbol.asyncDispose]: () => owned.disposeAsync() }
 }
 
-type Parts = Pick<Stage, 'shell' | 'setUpMonitoring'>
+type Parts = Pick<Stage, 'shell' | 'setUpMonitoring' | 'addManagement'>
 
 async function startGuest(stack: AsyncDisposableStack, folder: string, writeStreams: string): Promise<Parts> {
   const guest = stack.use(await bootGuest())
@@ -47,6 +50,7 @@ async function startGuest(stack: AsyncDisposableStack, folder: string, writeStre
   return {
     shell: (host, script) => shell(guest, host, script),
     setUpMonitoring: () => setUpByNrpe(cluster),
+    addManagement: () => manageByNrpe(cluster),
   }
 }
 
@@ -56,12 +60,14 @@ async function startBooted(
   writeStreams: string,
 ): Promise<Parts> {
   const cluster: Cluster = stack.use(new Cluster(folder, await loadBooted(folder)))
+  const management = stack.use(new AsyncDisposableStack())
   await cluster.start()
   await cluster.host(router).shell(writeStreams)
   await startUnit(cluster, router, 'clients')
   return {
     shell: (host, script) => cluster.host(host).shell(script),
     setUpMonitoring: () => setUpBySsh(cluster),
+    addManagement: () => manageBySsh(cluster, management),
   }
 }
 
