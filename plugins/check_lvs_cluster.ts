@@ -4,10 +4,13 @@ import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
 import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
 import { clusterRules } from '../lib/cluster/rules/cluster.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options/options.ts'
+import { recallMemory, storeMemory } from '../lib/cluster/stored-memory.ts'
 import { judgeCertificates } from '../lib/cluster/tell/certificates.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
+import { judgeOverload } from '../lib/cluster/tell/pager/hold.ts'
 import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
 import type { Look } from '../lib/cluster/wire/look.ts'
+import { withMemory } from '../lib/cluster/wire/memory.ts'
 import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
 import { type Finding, state } from '../lib/core/finding.ts'
 import { worst } from '../lib/core/state.ts'
@@ -34,9 +37,15 @@ export const check: Check = {
       ],
       validate: validateCluster,
       idle: clusterIdle,
-      gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherCluster(parts, ...given),
+      gather: async (options, probes, deadline) => {
+        const { gatherCluster } = await import('../lib/cluster/gather.ts')
+        const memory: string | undefined = await recallMemory(options, probes)
+        const look: Look = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
+        return memory === undefined ? look : { ...look, memory }
+      },
       isLight: ({ alarm }) => alarm !== undefined,
-      judge: (look, options) => {
+      judge: (look, given) => {
+        const options = withMemory(given, look.memory)
         const { alarm, previous, state, certificates } = options
         if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
         // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
@@ -45,6 +54,8 @@ export const check: Check = {
         const cluster = makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
         return certificates === 'only' ? judgeCertificates(cluster) : judgeCluster(cluster, options)
       },
+      judgeOverload,
+      store: storeMemory,
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
     }),
     defineMode({

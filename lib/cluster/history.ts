@@ -4,6 +4,7 @@ import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { worst } from '../core/state.ts'
 import type { Probes } from '../probe/probes.ts'
+import { isAftermath } from './diagnose/aftermath.ts'
 import { findFaults } from './diagnose/diagnose.ts'
 import { nameInCache } from './look/last-known.ts'
 import { makeCluster } from './model/cluster.ts'
@@ -82,9 +83,11 @@ function summarize(look: Look): Pick<Heading, 'state' | 'verdict'> {
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
   const essence = [
     faults
-      .map(({ cause, alike, state, clients, isPlanned }) => {
+      .map(fault => {
+        const { cause, alike, state, clients, isPlanned } = fault
+        const past: string = isAftermath(fault, cluster) ? ' aftermath' : ''
         const subjects = alike.flatMap(({ about }) => Object.values(about).flat())
-        return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), [...new Set(subjects)].sort()]}`
+        return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), [...new Set(subjects)].sort()]}${past}`
       })
       .sort(),
     cluster.planned.toSorted(),

@@ -22,9 +22,12 @@ import {
 const lastLookSchema = goodLookSchema.extend({ began: time, onsets: onsetsSchema })
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
-export async function rememberSettings(look: Look, key: ClusterKey, probes: Probes): Promise<Look> {
-  if (look.problem !== undefined || look.isOnlyConfiguration) return look
-  const cluster: Cluster = makeCluster(look)
+export async function rememberSettings(
+  look: Look,
+  key: ClusterKey,
+  probes: Probes,
+  cluster: Cluster = makeCluster(look),
+): Promise<Look> {
   const { directors, realServers, began, ended } = cluster
   const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
   const file: string = nameInCache(key, 'last-look', members)

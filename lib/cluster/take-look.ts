@@ -3,6 +3,7 @@
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
+import { type Cluster, makeCluster } from './model/cluster.ts'
 import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
 import type { Look } from './wire/look.ts'
@@ -84,6 +85,16 @@ async function lookAndStore(place: SharedFile, options: ClusterOptions, context:
   )
 }
 
+async function addPast(look: Look, options: ClusterOptions, { probes }: Context): Promise<Look> {
+  if (options.standby || look.problem !== undefined || look.isOnlyConfiguration) return look
+  const { rememberSettings } = await import('./remember-settings.ts')
+  const { rememberSpells } = await import('./remember-spells.ts')
+  const cluster: Cluster = makeCluster(look)
+  const { planned = [] } = addDowntimes(look, options)
+  const spells = await rememberSpells({ ...cluster, planned }, options, probes)
+  return { ...(await rememberSettings(look, options, probes, cluster)), spells }
+}
+
 async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
@@ -93,8 +104,7 @@ async function lookAgain(place: SharedFile, options: ClusterOptions, context: Co
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
-  const { rememberSettings } = await import('./remember-settings.ts')
-  const look: Look = options.standby ? present : await rememberSettings(present, options, probes)
+  const look: Look = await addPast(present, options, context)
   const own: Look = addDowntimes(look, options)
   if (moment === undefined) return own
   const text: string = (await import('./wire/saved-look.ts')).writeSavedLook({ look })

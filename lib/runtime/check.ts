@@ -47,6 +47,10 @@ export interface Mode<T extends Table, Facts> {
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */
   judge(facts: Facts, options: Given<T>): Finding
+  /** Replaces the finding that this host was too busy for a result. */
+  judgeOverload?(finding: Finding, options: Given<T>): Finding
+  /** Keeps a part of the verdict for the next run, and returns the rest. */
+  store?(finding: Finding, options: Given<T>, probes: Probes, now: number): Promise<Finding>
   /** An answer for another host of this suite. It replaces the usual output. */
   answer?(facts: Facts, options: Given<T>): string | undefined
 }

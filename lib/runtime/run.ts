@@ -256,23 +256,25 @@ export interface Examined {
 const startMs = { slow: 3_000, hopeless: 10_000 }
 
 /** Names the reason if this host is to blame. */
-function reportNoResult(text: string, isOverloaded: boolean): Finding {
-  return isOverloaded
-    ? state('UNKNOWN', `${text}: ${overload.text}`, { actions: overload.hint })
-    : state('UNKNOWN', text)
+function reportNoResult({ check, mode, values }: Call, text: string, isOverloaded: boolean): Finding {
+  if (!isOverloaded) return state('UNKNOWN', `${check.name} ${text}`)
+  const finding: Finding = state('UNKNOWN', `${check.name} ${text}: ${overload.text}`, {
+    actions: overload.hint,
+  })
+  return mode.judgeOverload?.(finding, values) ?? finding
 }
 
 /** Gathers the facts of a call within its deadline, and judges them. */
 export async function examine(call: Call, signal: Signal, surroundings: Surroundings): Promise<Examined> {
-  const { check, mode, values } = call
+  const { mode, values } = call
   const started: number = surroundings.isOwnProcess ? process.uptime() * 1000 : 0
   if (started > Math.max(startMs.hopeless, (values.timeout * 1000) / 3))
     return {
-      finding: reportNoResult(`${check.name} has needed ${Math.round(started / 1000)} s to start`, true),
+      finding: reportNoResult(call, `has needed ${Math.round(started / 1000)} s to start`, true),
     }
   const deadline = startDeadline(values.timeout, signal, surroundings.isHurried)
   const reportLate = (): Finding =>
-    reportNoResult(`${check.name} did not finish within ${values.timeout} s`, isStarved(deadline))
+    reportNoResult(call, `did not finish within ${values.timeout} s`, isStarved(deadline))
   const { probes, exit } = surroundings
   const watch =
     exit &&
@@ -296,12 +298,12 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
       facts = first.found
       await watch?.resume()
       finding = withGaps(mode.judge(facts, values), gaps)
+      if (mode.store) finding = await mode.store(finding, values, probes, deadline.today())
     }
   } finally {
     deadline.stop()
   }
-  if (signal.aborted)
-    finding = reportNoResult(`${check.name} was stopped before it finished`, isStarved(deadline))
+  if (signal.aborted) finding = reportNoResult(call, `was stopped before it finished`, isStarved(deadline))
   // The caller may give up at the time limit, so the result must be out a second before.
   if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
   return { finding: applyStates(call, finding), facts }

@@ -6,7 +6,7 @@ import { type Host, hideLoad } from '../support/hosts/host.ts'
 import { hosts, type Lan, vips } from '../support/lan.ts'
 import { until } from '../support/until.ts'
 import { logOf, untilBound } from '../support/vrrp.ts'
-import { type Condition, type Director, directors, findMaster, type Port, ports } from './events.ts'
+import { backEnds, type Condition, type Director, directors, findMaster, ports } from './events.ts'
 import {
   keepalivedConfig,
   monitoringAddresses,
@@ -40,6 +40,8 @@ export async function startCluster(lan: Lan): Promise<Cluster> {
     ...ports.map(
       port => [`port ${port} fails`, (isOn: boolean) => switchServer(lan.r1, port, isOn)] as const,
     ),
+    ['app1 is stopped', isOn => switchServer(lan.r1, backEnds.app1, isOn)],
+    ['app2 is stopped', isOn => switchServer(lan.r1, backEnds.app2, isOn)],
     ['port 8080 is slow', isOn => lan.r1.shell(`echo ${isOn ? 0 : slowSeconds} >/run/www/8080/delay`)],
   ])
   for (const director of directors) {
@@ -60,8 +62,8 @@ export async function startCluster(lan: Lan): Promise<Cluster> {
     for (const each of directors) await untilSettled(each, hostOf(each), conditions)
   }
   try {
+    await Promise.all([...ports, ...Object.values(backEnds)].map(port => installServer(lan.r1, port)))
     await Promise.all([
-      ...ports.map(port => installServer(lan.r1, port)),
       ...directors.map(async director => {
         await installDirector(director, hostOf(director))
         await switchAgent(director, true)
@@ -109,7 +111,15 @@ defaults
   timeout connect 10s
   timeout client 30s
   timeout server 30s
-${ports.map(port => `listen port-${port}\n  bind :${port}\n  server web-${port} ${hosts.r1[4]}:${port}\n`).join('')}`
+${ports
+  .map(port => `listen port-${port}\n  bind :${port}\n  server web-${port} ${hosts.r1[4]}:${port}\n`)
+  .toReversed()
+  .join('')}  use_backend app if { path_beg /app }
+backend app
+  default-server check inter 200 fall 1 rise 1
+${Object.entries(backEnds)
+  .map(([name, port]) => `  server ${name} ${hosts.r1[4]}:${port}\n`)
+  .join('')}`
 
 async function switchHaproxy(host: Host, isOn: boolean): Promise<void> {
   if (isOn) await host.shell('haproxy -D -f /run/haproxy.cfg -p /run/haproxy.pid')
@@ -152,7 +162,7 @@ async function untilSettled(
   await untilBound(findMaster(conditions) === director, [vips[4]], host)
 }
 
-async function installServer(host: Host, port: Port): Promise<void> {
+async function installServer(host: Host, port: number): Promise<void> {
   await host.shell(`mkdir -p /run/www/${port}/cgi-bin; echo 0 >/run/www/${port}/delay`)
   const page = `#!/bin/sh
 read -r delay </run/www/${port}/delay
@@ -163,7 +173,7 @@ printf 'Content-Type: text/plain\\r\\n\\r\\nwell\\n'
   await switchServer(host, port, true)
 }
 
-async function switchServer(host: Host, port: Port, isOn: boolean): Promise<void> {
+async function switchServer(host: Host, port: number, isOn: boolean): Promise<void> {
   const pidFile = `/run/www/${port}.pid`
   if (!isOn) return await stop(host, pidFile)
   await host.shell(`busybox httpd -f -p ${port} -h /run/www/${port} >/dev/null 2>&1 &

@@ -63,6 +63,11 @@ function compareText(
   const isUnchanged = outputs.some(each => each.split(/ \| |\n/, 1)[0] === info)
   const rules: Rule[] = [
     [isUnchanged, 'differs from the first line of the check'],
+    [!/[\w-]{60}/.test(mail.body), 'has a line of base64'],
+    [
+      !/ OK - (Some c|C)lients (may|wait|get (?!answers))| CRITICAL - Clients are/.test(info),
+      'contradicts its state',
+    ],
     ...(expected.type === 'PROBLEM' ? listProblemRules(mail, expected, world) : []),
     ...(expected.type === 'RECOVERY' ? listRecoveryRules(mail, expected) : []),
   ]
@@ -80,6 +85,13 @@ function listProblemRules(
   world: World,
 ): Rule[] {
   const expected = incident[0]?.state
+  const [first] = incident
+  if (first !== undefined && 'own' in first)
+    return [
+      [state === expected, `is not ${expected}`],
+      [names(info, first), `does not say that ${first.own}`],
+      [!/lvs\d is|get no answer/.test(body), 'blames the cluster'],
+    ]
   const fixes = incident.flatMap(each => listFaults(each, world)).map(each => commands[each])
   const isOther = (each: Trouble) => 'port' in each && !incident.some(own => nameOf(own) === nameOf(each))
   const others = sender === 'news' ? remaining.filter(isOther) : []
@@ -114,6 +126,7 @@ function listRecoveryRules({ info }: Notification, { sender, incident, remaining
 }
 
 function nameOf(trouble: Trouble): string {
+  if ('own' in trouble) return trouble.own.replace('the monitoring host ', '')
   return 'port' in trouble ? `:${trouble.port}` : trouble.director
 }
 

@@ -14,12 +14,21 @@ export const directorFaults = [
 ] as const
 export type DirectorFault = (typeof directorFaults)[number]
 
+/** The servers of a second pool behind port 80. A deploy stops one at a time. */
+export const backEnds = { app1: 9001, app2: 9002 } as const
+export const deploys = ['app1 is stopped', 'app2 is stopped'] as const
+
+export const ownFaults = ['the monitoring host is cut off', 'the monitoring host is overloaded'] as const
+export type OwnFault = (typeof ownFaults)[number]
+
 /** Something that lasts for a part of the night: a fault, or a downtime in the monitoring system. */
 export type Condition =
   | `${DirectorFault} on ${Director}`
   | `${Director} has a downtime`
   | `port ${Port} fails`
   | 'port 8080 is slow'
+  | (typeof deploys)[number]
+  | OwnFault
 
 export const questions = ['Clients', 'Redundancy'] as const
 export type Question = (typeof questions)[number]

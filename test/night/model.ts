@@ -7,6 +7,8 @@ import {
   directorFaults,
   directors,
   type Event,
+  type OwnFault,
+  ownFaults,
   type Port,
   ports,
   type Question,
@@ -16,6 +18,7 @@ import { pace } from './site.ts'
 
 /** Something that clients feel, or something broken that they do not feel. */
 export type Trouble =
+  | { readonly own: OwnFault; readonly state: 'UNKNOWN' }
   | { readonly port: Port; readonly state: 'CRITICAL' | 'WARNING' }
   | { readonly director: Director; readonly fault: DirectorFault; readonly state: 'WARNING' | 'UNKNOWN' }
 
@@ -142,6 +145,8 @@ export function isServed(conditions: ReadonlySet<Condition>): boolean {
 }
 
 function listOutages(conditions: ReadonlySet<Condition>): Trouble[] {
+  const own: OwnFault | undefined = ownFaults.find(each => conditions.has(each))
+  if (own !== undefined) return [{ own, state: 'UNKNOWN' }]
   const failing = ports.filter(port => !isServed(conditions) || conditions.has(`port ${port} fails`))
   return [
     ...failing.map(port => ({ port, state: 'CRITICAL' }) as const),

@@ -2,9 +2,10 @@ import { writeFileSync } from 'node:fs'
 import { startDaemon } from '../daemons/daemon.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import type { Host } from '../support/hosts/host.ts'
+import { hosts } from '../support/lan.ts'
 import { until } from '../support/until.ts'
-import { type Director, type Question, questions } from './events.ts'
-import { type Check, installRecorder, type Recorder } from './recorder.ts'
+import { type Director, type OwnFault, type Question, questions } from './events.ts'
+import { type Check, installRecorder, type Recorder, starvedFile } from './recorder.ts'
 import { clusterHost, contacts, pace, siteFile, writeSite } from './site.ts'
 import type { System } from './systems.ts'
 
@@ -14,6 +15,7 @@ export interface Monitor extends Omit<Recorder, 'beginRound' | 'release'>, Async
   /** Lets Clients and Redundancy check once, and waits until the system has started their next checks. */
   checkOnce(): Promise<void>
   switchDowntime(director: Director, isOn: boolean): Promise<void>
+  switchOwnFault(fault: OwnFault, isOn: boolean): Promise<unknown>
   acknowledge(service: Question): Promise<void>
   reload(): Promise<void>
 }
@@ -71,6 +73,7 @@ export async function startMonitor(host: Host, system: System, shared: string): 
           ? `SCHEDULE_HOST_DOWNTIME;${director};${now()};${now() + day};1;0;${day};admin;maintenance`
           : `DEL_DOWNTIME_BY_HOST_NAME;${director}`,
       ),
+    switchOwnFault: (fault, isOn) => host.shell(ownScripts[fault][isOn ? 'cause' : 'repair']),
     // 2 makes it sticky, and the first 1 notifies.
     acknowledge: service => send(`ACKNOWLEDGE_SVC_PROBLEM;${clusterHost};${service};2;1;0;admin;I am on it`),
     reload: async () => {
@@ -80,6 +83,14 @@ export async function startMonitor(host: Host, system: System, shared: string): 
     },
     [Symbol.asyncDispose]: () => daemon[Symbol.asyncDispose](),
   }
+}
+
+const ownScripts: Readonly<Record<OwnFault, { cause: string; repair: string }>> = {
+  'the monitoring host is cut off': {
+    cause: `nft 'add table netdev cut; add chain netdev cut all { type filter hook ingress device eth0 priority 0; policy drop; }'`,
+    repair: 'nft delete table netdev cut',
+  },
+  'the monitoring host is overloaded': { cause: `: >${starvedFile}`, repair: `rm ${starvedFile}` },
 }
 
 const day = 86_400
@@ -94,6 +105,7 @@ async function install(host: Host, system: System): Promise<void> {
   await host.shell(`cp -a ${etc} /run/etc; mount --bind /run/etc ${etc}
     for each in ${data.join(' ')}; do mount -t tmpfs -o uid=$(id -u nagios),mode=755 none $each; done
     ${change}
+    ip route add default via ${hosts.r1[4]}
     # A host that is off the network then fails after 0.6 s, not after 3 s.
     sysctl -qw net.ipv4.neigh.eth0.retrans_time_ms=200`)
   const names = new Set(Object.values(contacts).flat())

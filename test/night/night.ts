@@ -5,7 +5,7 @@ import { makeFolder } from '../support/temporary.ts'
 import { until } from '../support/until.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { compareMails, countMails, readMail } from './compare.ts'
-import { describeEvent, directors, questions } from './events.ts'
+import { describeEvent, directors, ownFaults, questions } from './events.ts'
 import type { Step } from './model.ts'
 import { type Monitor, patience, startMonitor } from './monitor.ts'
 import { pace } from './site.ts'
@@ -64,6 +64,8 @@ async function cause({ event, world }: Step, cluster: Cluster, monitors: readonl
   const tell = (monitor: Monitor) => {
     if (event.kind === 'reload') return monitor.reload()
     if (event.kind === 'acknowledge') return monitor.acknowledge(event.service)
+    const own = ownFaults.find(each => event.conditions.includes(each))
+    if (own !== undefined) return monitor.switchOwnFault(own, event.kind === 'start')
     const director = directors.find(each => event.conditions.includes(`${each} has a downtime`))
     return director && monitor.switchDowntime(director, event.kind === 'start')
   }

@@ -35,6 +35,8 @@ export interface Recorder {
 }
 
 const folder = '/run/night'
+/** While it exists, each check stands still for 11 s of its start. */
+export const starvedFile: string = `${folder}/starved`
 const plugins = '/usr/lib/nagios/plugins'
 
 /**
@@ -135,8 +137,15 @@ echo "start $id $question" >>${folder}/journal
 read -r _ <&3
 # Other tests may starve it, and it would rightly report that.
 for _ in 1 2 3; do
-  ${program} "$@" --check-nrpe /run/check_nrpe >${folder}/$id 3>&-
+  ${program} "$@" --check-nrpe /run/check_nrpe >${folder}/$id 3>&- &
+  if [ -e ${starvedFile} ]; then
+    # Node.js has started its clock before its second thread.
+    until read -r _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ _ threads _ </proc/$!/stat; [ "$threads" != 1 ]; do :; done
+    kill -STOP $!; sleep 11; kill -CONT $!
+  fi
+  wait $!
   code=$?
+  [ ! -e ${starvedFile} ] || break
   grep -q '${overload.text}' ${folder}/$id || break
 done
 cat ${folder}/$id

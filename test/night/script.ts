@@ -23,7 +23,37 @@ export const shortScript: Script = [
   [end('keepalived is stopped on lvs1'), 'RECOVERY Redundancy'],
 ]
 
+const noNetwork: Condition[] = ['the network is down on lvs1', 'the network is down on lvs2']
+
+const stopByHand: Script = [
+  [start('keepalived is stopped on lvs1'), 'PROBLEM Redundancy'],
+  [end('keepalived is stopped on lvs1'), 'RECOVERY Redundancy'],
+]
+
+/** A usual week. Nobody wants a mail about a repair or a deploy, and only one about the monitoring host. */
+const week: Script = [
+  // The roles change more often than the rule flapping accepts.
+  ...stopByHand,
+  ...stopByHand,
+  ...stopByHand,
+  [start('port 80 fails'), 'PROBLEM Clients'],
+  [end('port 80 fails'), 'RECOVERY Clients'],
+  [start('app1 is stopped')],
+  [end('app1 is stopped')],
+  [start('app2 is stopped')],
+  [end('app2 is stopped')],
+  [start('the network is down on lvs1'), 'PROBLEM Redundancy'],
+  [start('the monitoring host is cut off'), 'PROBLEM Clients'],
+  [end('the monitoring host is cut off'), 'RECOVERY Clients'],
+  [end('the network is down on lvs1'), 'RECOVERY Redundancy'],
+  [start('the monitoring host is overloaded'), 'PROBLEM Clients'],
+  [end('the monitoring host is overloaded'), 'RECOVERY Clients'],
+  [start(...noNetwork), 'PROBLEM Clients'],
+  [end(...noNetwork), 'RECOVERY Clients'],
+]
+
 export const script: Script = [
+  ...week,
   [start('port 443 fails'), 'PROBLEM Clients'],
   [end('port 443 fails'), 'RECOVERY Clients'],
 

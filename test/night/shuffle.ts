@@ -1,5 +1,14 @@
 import fc from 'fast-check'
-import { type Condition, directorFaults, directors, type Event, ports, questions } from './events.ts'
+import {
+  type Condition,
+  deploys,
+  directorFaults,
+  directors,
+  type Event,
+  ownFaults,
+  ports,
+  questions,
+} from './events.ts'
 import { evening, isServed, predictStep, type World } from './model.ts'
 import { noHaproxy } from './script.ts'
 
@@ -18,6 +27,7 @@ const causes: readonly (readonly Condition[])[] = [
   ...ports.map(port => [`port ${port} fails`] as const),
   ['port 8080 is slow'],
   noHaproxy,
+  ...[...deploys, ...ownFaults].map(each => [each]),
   ...directors.map(director => [`${director} has a downtime`] as const),
   ...directors.flatMap(director => directorFaults.map(fault => [`${fault} on ${director}`] as const)),
 ]
@@ -43,6 +53,11 @@ function isClear(event: Event, before: World): boolean {
   if (event.kind === 'reload' || event.kind === 'acknowledge') return true
   const { world, mails } = predictStep(event, before)
   const { conditions, incidents } = world
+  // A monitoring host that sees nothing cannot tell what happens meanwhile.
+  const isBlind = (all: World['conditions']): boolean => ownFaults.some(each => all.has(each))
+  if (isBlind(before.conditions)) return !isBlind(conditions)
+  if (isBlind(conditions)) return before.incidents.Clients.length === 0
+  if (deploys.every(each => conditions.has(each))) return false
   // The main service then has two incidents, and it depends on their order which service reports an end.
   if (mails.some(({ sender }) => sender === 'state')) return false
   // While no director serves, a fault hurts clients. So a downtime need not end its alarm.

@@ -38,12 +38,12 @@ contacts: { users: [${contacts.Redundancy}] }
 # With one attempt, a silent service that could notify would do so. Each runs about once in the night.
 check: { interval: 300, retry: 300, attempts: 1 }
 notify:
+  # No deploy of the night lasts so long, however busy the machine is.
+  grace: 3600
   clients: { contacts: { users: [${contacts.Clients}] }, check: ${JSON.stringify(pace)} }
   # It runs each second too, because the other second is for the look of Clients.
   redundancy: { check: ${JSON.stringify({ ...pace, interval: 2 })} }
 options:
-  # The failovers of a whole night happen within minutes. The rule flapping would be right to report them.
-  check_lvs_director: { transitions-warning: 1000 }
   check_vip_conflict: { arping: ${quickArping.file} }
 `
 

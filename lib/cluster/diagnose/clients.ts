@@ -72,5 +72,7 @@ export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
 /** True if this statement leaves open whether the clients of a service are served. */
 export function isDoubt({ state, place, rule, servers, values }: Statement): boolean {
   const isAboutVip = place === 'service' && servers === undefined && values.skipped === undefined
-  return state === 'UNKNOWN' && (isAboutVip || rule === 'cluster-unreadable')
+  return (
+    state === 'UNKNOWN' && (isAboutVip || rule === 'cluster-unreadable' || rule === 'monitoring-host-cut-off')
+  )
 }

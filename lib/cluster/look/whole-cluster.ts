@@ -1,6 +1,7 @@
 import { fewestFailures, sumPresent } from '../../balancers/traffic/traffic.ts'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { isStarved } from '../../probe/overload.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { shareRoutes } from '../../probe/share-routes.ts'
 import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
@@ -24,6 +25,7 @@ import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { recallOutages } from './outages.ts'
+import { findOwnOutage } from './own-router.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
@@ -75,6 +77,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     if (options.configuration) await survey.finish()
     const { plan, gathered: ofChecks } = await runRounds(survey, asking)
     if (plan === undefined) return { look: finish(ofChecks) }
+    const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
+    if (problem !== undefined)
+      return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
     const gathered: Gathered = await addWebsites(ofChecks, plan, asking)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources, new Set())
@@ -103,6 +108,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),
+      grace: site.notify.grace,
+      isStarved: isStarved(deadline) || undefined,
       isLate: secondsLeft(deadline) < forPredictions || undefined,
       ...(notes.length > 0 && { notes }),
       ...findPlannedHosts(options, gathered),

@@ -24,14 +24,24 @@ import { indexVips } from './vips.ts'
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
   extends Parts,
-    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age' | 'websites'>,
-    Required<Pick<Look, 'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes'>> {
+    Pick<
+      Look,
+      'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'isStarved' | 'age' | 'websites'
+    >,
+    Required<
+      Pick<
+        Look,
+        'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'spells' | 'grace'
+      >
+    > {
   /** Why nothing was checked. */
   readonly failure: Look['problem']
   /** In the order of the configuration. An answer of a service has removed those that it refutes. */
   readonly problems: readonly Statement[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Statement[]
+  /** From waitForLasting(): the spells decide about lost servers, and about the traces of incidents. */
+  readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
@@ -50,6 +60,9 @@ export interface Cluster
   readonly ownFiles?: ReadonlySet<string>
 }
 
+/** Seconds: enough for the reboot of a server. */
+const usualGrace: number = 300
+
 /** @param states from --state */
 export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
   const look: Look = correctLook(taken, makeParts)
@@ -66,6 +79,9 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
     age,
+    isStarved: look.isStarved,
+    spells: look.spells ?? [],
+    grace: look.grace ?? usualGrace,
     websites: look.websites,
     unusedPools: look.unusedPools ?? [],
     failure: look.problem,
@@ -121,7 +137,9 @@ export function waitForLasting(cluster: Cluster): Cluster {
     hasTrait(rule, 'of traffic') && lasted < shortestForMail
   const brief: Statement[] = cluster.problems.filter(isBrief)
   const problems = cluster.problems.flatMap(each => (isBrief(each) ? (each.replaces ?? []) : each))
-  return brief.length === 0 ? cluster : { ...cluster, problems, brief }
+  return brief.length + cluster.spells.length === 0
+    ? cluster
+    : { ...cluster, problems, brief, isForMail: true }
 }
 
 /** Predictions need that. A look at one host has no configuration. */

@@ -103,10 +103,16 @@ export function listProblems(
   )
 }
 
-function reportUnreadable({ text, actions = [] }: NonNullable<Look['problem']>): Statement {
+function reportUnreadable({ text, actions = [], isCutOff }: NonNullable<Look['problem']>): Statement {
   const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
   const data = { about: {}, clients: 'unknown', values: {}, actions } as const
-  return { rule: 'cluster-unreadable', state: 'UNKNOWN', text, ...data, ...place }
+  return {
+    rule: isCutOff ? 'monitoring-host-cut-off' : 'cluster-unreadable',
+    state: 'UNKNOWN',
+    text,
+    ...data,
+    ...place,
+  }
 }
 
 function reportLostAdverts({ views }: Look): Report[] {

@@ -344,6 +344,16 @@ export const clusterRemedies = {
       { text: 'If it follows another replica on purpose, use --state replica-outdated=ok.' },
     ],
   },
+  'monitoring-host-cut-off': {
+    means:
+      'No director, VIP or service answers, and neither does the router of the monitoring host. Clients may be served. But a failed switch or a power loss may have hit the cluster too.',
+    confirm: [
+      { run: 'ip neighbour', text: 'On the monitoring host: FAILED marks the hosts that do not answer.' },
+      { text: 'Open one of your websites from another network.' },
+    ],
+    fix: [{ text: 'Check the cable, the switch port and the VLAN of the monitoring host.' }],
+    never: 'Do not restart a director before you know that clients fail.',
+  },
   'cluster-unreadable': {
     means:
       'The check does not know which hosts and services the cluster has. Nothing was checked. With status --at, the history has no look for that time: lvs-checks status --history lists its gaps.',

@@ -171,6 +171,10 @@ export const clusterRules = {
     when: 'a director holds a VIP, although it fails the declared leader script',
     breaks: ['VIP'],
   },
+  'monitoring-host-cut-off': {
+    state: 'UNKNOWN',
+    when: 'nothing in the cluster answers, and the router of the monitoring host does not either',
+  },
   'cluster-unreadable': {
     state: 'UNKNOWN',
     when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',

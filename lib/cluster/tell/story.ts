@@ -185,8 +185,10 @@ export function explain(
     ...(disagreement ? [describeDisagreement(disagreement)] : []),
     ...(inquiry ? describeUnchanged(inquiry, cluster) : []),
   ]
-  const start: string[] = (who === undefined ? [served] : [who.text, who.brief]).flatMap(each =>
-    each === undefined ? [] : lowerFirst(each),
+  // After the word CRITICAL, good news must not come first.
+  const relief: string | undefined = fault.state === 'CRITICAL' ? served : undefined
+  const start: string[] = (who === undefined ? [relief ? undefined : served] : [who.text, who.brief]).flatMap(
+    each => (each === undefined ? [] : lowerFirst(each)),
   )
   const room: number = Math.min(
     usualRoom,
@@ -195,7 +197,10 @@ export function explain(
   const write = (end: string): Folded => {
     const { line, rest } = writeFirstLine(start, reason, [end], room)
     const middle: string[] = suspects.length > 0 ? [...nearest, ...others] : [...others, ...nearest]
-    return { line, rest: [...rest, ...middle, ...details] }
+    const whole: string = `${line}. ${relief}`
+    if (relief && rest.length + effects.length === 0 && whole.length <= room)
+      return { line: whole, rest: [...middle, ...details] }
+    return { line, rest: [...rest, ...middle, ...(relief ? [relief] : []), ...details] }
   }
   const { line, rest } = write('')
   return {

@@ -8,6 +8,7 @@ import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
 import { pastSchema } from './settings/schema.ts'
+import { spellsSchema } from './spell.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
 import { websitesSchema } from './websites.ts'
 
@@ -80,7 +81,10 @@ export type Origin = TypeOf<typeof origin>
 
 export const lookSchema = z.object({
   /** Nothing was checked. */
-  problem: problemSchema.pick({ text: true, hint: true, actions: true }).optional(),
+  problem: problemSchema
+    .pick({ text: true, hint: true, actions: true })
+    .extend({ isCutOff: flag })
+    .optional(),
   layout: layoutSchema,
   /** When the checks began and ended. */
   began: time,
@@ -127,6 +131,9 @@ export const lookSchema = z.object({
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier looks have seen, and when each problem began. */
   past: pastSchema.optional(),
+  /** The recent troubles, and the seconds that the mail about a lost server waits. */
+  spells: spellsSchema.optional(),
+  grace: seconds.optional(),
   /** The replicas of the databases behind the services. */
   replicas: z.array(replicaSchema).optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */
@@ -135,6 +142,8 @@ export const lookSchema = z.object({
   naming: z.array(text).optional(),
   /** The run has left no time for predictions. */
   isLate: flag,
+  /** The monitoring host was overloaded. */
+  isStarved: flag,
 })
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
@@ -143,6 +152,8 @@ export interface Look extends TypeOf<typeof lookSchema> {
   readonly description?: string
   /** Only in the look of another service: its age in seconds. */
   readonly age?: number
+  /** With --memory: the line that the last result has stored. */
+  readonly memory?: string
   /** With --certificates only: those that earlier runs have seen. */
   readonly lastCertificates?: readonly Certificate[]
 }

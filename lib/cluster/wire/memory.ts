@@ -13,7 +13,7 @@ export interface Notice {
   readonly lines?: readonly string[]
 }
 
-/** What a run leaves for the next one. The monitoring system keeps it, so the check writes no file. */
+/** What a run leaves for the next one. The monitoring system keeps it, or a receipt for it. */
 export interface Memory {
   readonly stamp: string
   readonly seen: Levels
@@ -43,13 +43,35 @@ export interface Previous {
   readonly stamp: string
   /** undefined if the last output has none. */
   readonly memory: Memory | undefined
+  /** The line of the last output that stands for a memory in the store. */
+  readonly receipt?: string | undefined
 }
 
 /** It begins the line of the output that contains the memory. */
 export const memoryLabel = 'for the next check: '
 
 const beforeMemory = new RegExp(`^(?:[^,]*,){${2 + alarmCount}}(?=${memoryLabel})`)
-const mostBytes = 1_000_000
+export const mostMemoryBytes: number = 1_000_000
+
+export const receiptLabel: string = 'checked at '
+/** Nagios writes the end of a line as `\n`. The output contains no other backslash. */
+const receiptLine: RegExp = new RegExp(
+  String.raw`(?:^(?:[^,]*,){${2 + alarmCount}}|\\n|\n)(${receiptLabel}[\d :.-]{23} UTC)`,
+)
+
+export function writeReceipt(time: number): string {
+  return receiptLabel + new Date(time).toISOString().replace('T', ' ').replace('Z', ' UTC')
+}
+
+/** @param line the memory for the receipt in --previous */
+export function withMemory<Options extends { readonly previous?: Previous }>(
+  options: Options,
+  line: string | undefined,
+): Options {
+  return line === undefined
+    ? options
+    : { ...options, previous: { ...options.previous, memory: readMemory(line) } }
+}
 
 /** `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
 export const previousResults: Kind<Previous> = {
@@ -60,7 +82,9 @@ export const previousResults: Kind<Previous> = {
     const [type, stamp = '', ...words] = text.split(',', 2 + alarmCount)
     const states = words.flatMap(word => parseState(word) ?? [])
     if ((type !== 'HARD' && type !== 'SOFT') || states.length < alarmCount) return undefined
-    return { states, isHard: type === 'HARD', stamp: stamp.slice(0, 40), memory: readMemory(text) }
+    const receipt: string | undefined = receiptLine.exec(text)?.[1]
+    const memory: Memory | undefined = receipt === undefined ? readMemory(text) : undefined
+    return { states, isHard: type === 'HARD', stamp: stamp.slice(0, 40), memory, receipt }
   },
 }
 
@@ -89,7 +113,9 @@ export function readMemory(output: string): Memory | undefined {
   if (at < 0) return undefined
   const packed = Buffer.from(/^[\w-]*/.exec(output.slice(at + memoryLabel.length))?.[0] ?? '', 'base64url')
   try {
-    const json = process.getBuiltinModule('node:zlib').inflateSync(packed, { maxOutputLength: mostBytes })
+    const json = process
+      .getBuiltinModule('node:zlib')
+      .inflateSync(packed, { maxOutputLength: mostMemoryBytes })
     const [stamp, seen, seenState, state, told, ended, notices, isChanging] = toList(
       JSON.parse(json.toString()),
     )

@@ -86,6 +86,10 @@ export function joinFlapping(statements: readonly Statement[], parts: Parts): re
 
 const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))
 
+export function listRootUpsets(host: string, instance: string, parts: Parts): HostUpset[] {
+  return listRoots(findPartners(host, instance, parts))
+}
+
 /** The same instance on each director. */
 function findPartners(host: string, name: string, { directors, findDirector }: Parts): Map<string, Instance> {
   const own = findDirector(host)

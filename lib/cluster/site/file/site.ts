@@ -272,6 +272,21 @@ export const siteSchema = z.strictObject({
       redundancy: question
         .optional()
         .describe('For the service Redundancy: is anything broken that clients do not feel yet?'),
+      grace: z
+        .number()
+        .int()
+        .min(0)
+        .max(86_400)
+        .optional()
+        .describe(
+          'Seconds that the mail about a lost real server or back end waits, while its pool has others. Default: 300.',
+        ),
+      memory: z
+        .enum(['store', 'output'])
+        .optional()
+        .describe(
+          'Where an alarm keeps what it has reported. Use output if several hosts or users run the checks of Nagios. Default: store.',
+        ),
       template: reference
         .default('mail-service-notification')
         .describe(

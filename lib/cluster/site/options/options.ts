@@ -55,6 +55,11 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.5.0',
   }),
+  memory: single(text('NAME', 'shop'), {
+    help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
+    section: 'Alarms',
+    since: '0.12.0',
+  }),
   alarm: single(integer(2, alarmCount), {
     help: 'Check nothing, but report the news that --previous has for the service with this number.',
     section: 'Alarms',
@@ -201,6 +206,7 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   // The output comes back as a part of a command line, so it must not contain quotes.
   if (options.previous !== undefined && (options.verbose > 2 || options.output !== 'text'))
     return '--previous requires plain output: remove -vvv and --output'
+  if (options.memory !== undefined && options.previous === undefined) return '--memory requires --previous'
   if (options.alarm !== undefined && options.previous === undefined) return '--alarm requires --previous'
   if (
     options.agent &&

@@ -13,10 +13,11 @@ import { type Account, explain, type Story, type ToldFault } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
 import { adviseStay } from '../words/stay.ts'
+import { holdState } from './hold.ts'
 import { makeRobust, writeStep } from './mail.ts'
 import { findNews, listTold, type News } from './news.ts'
 import { type Alarm, askAboutClients, describeMove, listLevels, type PagerAnswer } from './questions.ts'
-import { askAboutRedundancy } from './redundancy.ts'
+import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
 
 const mostListed = 10
 
@@ -26,6 +27,8 @@ type Writer = PagerAnswer & { readonly status: string; readonly cluster: Cluster
 /** The verdict for `--about`. */
 export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   const { about, previous } = options
+  const blindness: string | undefined = about === 'redundancy' ? describeBlindness(story) : undefined
+  if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
   const told = joinLevels(previous === undefined ? [] : listTold(previous))
   const answer = about === 'clients' ? askAboutClients(story) : askAboutRedundancy(story, told)
   const status = writeCommandLine('status', nameCluster(options))
@@ -33,17 +36,24 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   const planned = story.planned
     .slice(0, mostListed)
     .map(each => state('OK', makeRobust(`planned: ${answer.describeCause(each)[0]}`)))
+  const held = (answer.held ?? []).slice(0, mostListed).map(each => state('OK', makeRobust(each)))
   if (answer.alarms.length === 0)
-    return state('OK', [answer.describeWho([])[0].text, answer.allClear].map(makeRobust).join('. '), {
+    return state('OK', [...describeCalm(answer), answer.allClear].map(makeRobust).join('. '), {
       explanation: about === 'clients' ? story.basis.map(makeRobust) : [],
-      children: planned,
+      children: [...planned, ...held],
     })
   const alarming = reportAlarms(rank(answer.alarms, told), writer)
-  const finding = { ...alarming, children: [...alarming.children, ...planned] }
+  const finding = { ...alarming, children: [...alarming.children, ...planned, ...held] }
   if (previous === undefined) return finding
   const news = findNews(answer, previous)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, memory }
+}
+
+/** Bad news about clients would contradict the state OK. */
+function describeCalm(answer: PagerAnswer): string[] {
+  const [who] = answer.describeWho([])
+  return who.state === 'OK' ? [who.text] : []
 }
 
 /** The results of the numbered services, until the next run of the main one. */

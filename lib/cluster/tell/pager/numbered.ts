@@ -1,4 +1,4 @@
-import { look } from '../../../core/action.ts'
+import { fix, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { ClusterOptions } from '../../site/options/options.ts'
 import type { Previous } from '../../wire/memory.ts'
@@ -8,13 +8,13 @@ import { makeRobust } from './mail.ts'
 export const noNews: string = 'No news: the main service has no alarm'
 const recoveries = {
   clients: 'Clients are served',
-  redundancy: 'Nothing is broken that clients do not feel yet',
+  redundancy: 'This alarm has ended, and the main service has none',
 }
 
 /** The verdict for `--alarm`: what the main service has left for the one with this number. It needs no model of the cluster. */
 export function judgeNumbered(
   number: number,
-  { states, memory }: Previous,
+  { states, memory, receipt }: Previous,
   { about }: ClusterOptions,
 ): Finding {
   const notice = memory?.notices[number - 2]
@@ -22,6 +22,18 @@ export function judgeNumbered(
     return state(notice.state, makeRobust(notice.text), { explanation: notice.lines?.map(makeRobust) })
   const isOk: boolean = states[number - 1] === 'OK'
   if (states[0] === 'OK') return state('OK', isOk ? noNews : recoveries[about ?? 'clients'])
+  if (memory === undefined && receipt !== undefined)
+    return state(
+      'UNKNOWN',
+      'The check cannot tell whether more has failed: it does not find the stored result of the main service',
+      {
+        actions: [
+          fix(
+            'If several hosts or users run the checks, write notify: { memory: output } in the site file, and generate the objects again',
+          ),
+        ],
+      },
+    )
   if (memory !== undefined || isOk) return state('OK', 'No news: the main service has the alarm')
   const text = 'The check cannot tell whether this problem has ended: the main service has no result'
   return state('UNKNOWN', text, { actions: [look('Read the output of the main service')] })

@@ -27,6 +27,8 @@ export interface Alarm {
 /** The answer to `--about`, before anybody knows what is new in it. */
 export interface PagerAnswer extends Present {
   readonly alarms: readonly Alarm[]
+  /** A sentence for each fault that needs no mail, or none yet. */
+  readonly held?: readonly string[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
   describeWho(alarms: readonly Alarm[]): NonEmpty<Who>
   describeCause(cause: Account | undefined): NonEmpty<string>

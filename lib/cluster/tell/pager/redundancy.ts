@@ -1,12 +1,17 @@
 /** The question about redundancy: the faults that clients do not feel yet, and the weaknesses of the next failover. */
 
 import { type Action, look } from '../../../core/action.ts'
+import { describeAge } from '../../../core/days.ts'
 import { aboutAll } from '../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
+import { overload } from '../../../probe/overload.ts'
+import { isAftermath } from '../../diagnose/aftermath.ts'
 import { isDoubt } from '../../diagnose/clients.ts'
 import type { Fault } from '../../diagnose/fault.ts'
 import { isGuess } from '../../diagnose/group-faults.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { isOfWebsite, type Statement } from '../../model/problem.ts'
+import { isInGrace, listLostServers } from '../../model/spells.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import { findWorst, type Levels } from '../../wire/levels.ts'
@@ -47,14 +52,20 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
   const felt = new Set(causes.filter(isFelt))
-  const faults = causes.flatMap(cause =>
-    listFaults(cause).flatMap(each =>
-      listFaultKeys(each).flatMap(key => {
-        const level = felt.has(cause) ? told.get(key) : each.state
-        return level === undefined ? [] : { key, level, cause }
-      }),
-    ),
+  const traces = new Set(causes.filter(each => cluster.isForMail && isAftermath(each, cluster)))
+  const waiting = new Set(
+    causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, told)),
   )
+  const faults = causes
+    .filter(each => !traces.has(each) && !waiting.has(each))
+    .flatMap(cause =>
+      listFaults(cause).flatMap(each =>
+        listFaultKeys(each).flatMap(key => {
+          const level = felt.has(cause) ? told.get(key) : each.state
+          return level === undefined ? [] : { key, level, cause }
+        }),
+      ),
+    )
   const alarms: readonly Alarm[] = [...faults, ...listWeaknesses(story, told)]
   const unchecked = mentionUnchecked(cluster, outlook?.unseen)
   const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
@@ -65,8 +76,21 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
   // It must not look like the cause of an outage.
   const isOther = (cause: Account | undefined) =>
     named.size > 0 && cause !== undefined && ![...named, ...story.planned].includes(cause)
+  const describeClear = (): string => {
+    const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
+    if (lost.size > 0)
+      return `The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
+    if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
+    if (planned.length > 0)
+      return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
+    return `Nothing is broken${describeReservation(cluster)}`
+  }
   return {
     alarms,
+    held: [
+      ...[...waiting].map(({ reason }) => `no alarm yet: ${reason[0]}`),
+      ...[...traces].map(({ reason }) => `part of an earlier incident: ${reason[0]}`),
+    ],
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
@@ -76,18 +100,45 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
       const start: string = isOther(cause) ? 'Another fault: ' : ''
       return [start + whole, ...shorter.map(each => start + each)]
     },
-    allClear:
-      planned.length > 0
-        ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${unchecked}`
-        : `Nothing ${isWell ? '' : 'else '}is broken${describeReservation(cluster)}${unchecked}`,
+    allClear: describeClear() + unchecked,
     describeEnd(keys, who) {
       const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
       const excused = hosts.filter(host => planned.includes(host))
+      const start: string = isWell ? `${who}. ` : ''
       if (excused.length > 0)
-        return `${who}. ${withVerb(excused, 'is', 'are', 3)} in maintenance, but more is broken`
-      return `${who}. A fault${hosts.length === 0 ? '' : ` of ${joinWords(hosts, 3)}`} has ended, but more is broken`
+        return `${start}${withVerb(excused, 'is', 'are', 3)} in maintenance, but more is broken`
+      return `${start}A fault${hosts.length === 0 ? '' : ` of ${joinWords(hosts, 3)}`} has ended, but more is broken`
     },
   }
+}
+
+/** Why a look shows nothing about the reserve, if the question about clients reports that. */
+export function describeBlindness(story: Story): string | undefined {
+  const { failure, directors, isStarved } = story.cluster
+  if (failure?.isCutOff) return 'the monitoring host is cut off'
+  const isSilent: boolean =
+    directors.length > 0 && directors.every(({ agent, isUp }) => !agent.or(false) && !isUp.or(false))
+  if (isSilent && listClientAlarms(story).length > 0) return 'no director answers'
+  const isInDoubt = (alarms: readonly Alarm[]): boolean =>
+    findWorst(listLevels(alarms).values()) === 'UNKNOWN'
+  return isStarved && isInDoubt(listClientAlarms(story)) && story.state === 'UNKNOWN'
+    ? overload.text
+    : undefined
+}
+
+/** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
+function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
+  const emptiesPool = ({ rule, shows }: Statement): boolean => shows === 'pool' || rule === 'no-back-end'
+  const isNewLoss = (servers: readonly string[]): boolean =>
+    servers.length > 0 && servers.every(name => !told.has(keyOfAbsence(name)) && isInGrace(name, cluster))
+  return (
+    ![...fault.alike, ...fault.consequences].some(emptiesPool) &&
+    listFaults(fault).map(listLostServers).every(isNewLoss)
+  )
+}
+
+function keyOfAbsence(host: string): string {
+  return `${host}\taway`
 }
 
 /** Each dead service of a director counts, although one tracked script may stand for all of them. */
@@ -106,14 +157,13 @@ function listFaultKeys(statement: Statement): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = statement
   if (isOfWebsite(statement))
     return (statement.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
-  // Whoever notices it first, the fault is that of the real server.
-  if (servers !== undefined && (shows === 'member' || shows === 'program'))
-    return [...servers].map(name => `${name}\taway`)
+  const lost: string[] = listLostServers(statement)
+  if (lost.length > 0) return lost.map(keyOfAbsence)
   // A dead program and the tracked script that notices it later are one fault.
   if (isDeadOnDirector(statement))
     return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
   // The steps of a shutdown and a start are one fault.
-  if (hasTrait(rule, 'absence') && place !== 'service') return [`${host}\taway`]
+  if (hasTrait(rule, 'absence') && place !== 'service') return [keyOfAbsence(host)]
   const kind = shows === 'tracker' ? shows : rule
   const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
   return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)

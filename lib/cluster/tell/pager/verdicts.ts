@@ -16,6 +16,7 @@ import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
 import { isMeasured, onlyConnects } from '../words/clients.ts'
+import { mentionUnchecked } from '../words/gaps.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
 import { askAboutClients, listUnproven, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
@@ -120,8 +121,12 @@ function judgeReserve(
   if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
   if (planned.length > 0) return say('In maintenance', answer.allClear)
   if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
-  if (clients.state !== 'OK') return say('Standby is running', `${standing}. ${answer.allClear}`)
-  if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
+  if (clients.state !== 'OK')
+    return say(
+      'Standby is running',
+      `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
+    )
+  if (answer.held?.length || listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
   if (outlook === undefined && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)

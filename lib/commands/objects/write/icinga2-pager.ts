@@ -1,6 +1,6 @@
 import type { Site } from '../../../cluster/site/file/site.ts'
 import type { Plan, PlanQuestion, PlanReminder, PlanService } from '../../../cluster/site/plan/plan.ts'
-import { memoryLabel } from '../../../cluster/wire/memory.ts'
+import { memoryLabel, receiptLabel } from '../../../cluster/wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 
 /** The value of `--previous`. Icinga computes it before each check. */
@@ -28,8 +28,21 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
     '    words.add(if (each.last_check_result) { states[each.state] } else { "OK" })',
     '  }',
     '  var lines = if (main.last_check_result) { main.last_check_result.output.split("\\n") } else { [] }',
-    `  return words.join(",") + "," + lines.filter(line => match(${literal(`${memoryLabel}*`)}, line)).join("")`,
+    `  return words.join(",") + "," + lines.filter(line => regex(${literal(`^(${memoryLabel}|${receiptLabel})`)}, line)).join("")`,
     '}}',
+  ]
+}
+
+/** Two nodes of a zone share no store, so the memory stays in the output there. Icinga's own mail command then gets the other lines. */
+export function renderMemory({ notify, cluster }: Site): string[] {
+  const ofZones: string[] = [
+    'vars.lvs_cluster_memory = {{',
+    `  if (!get_objects(Zone).any(each => len(each.endpoints) > 1 && NodeName in each.endpoints)) { return ${literal(cluster)} }`,
+    '}}',
+  ]
+  return [
+    ...(notify.memory === 'output' ? [] : ofZones),
+    `vars.notification_serviceoutput = {{ macro("$service.output$").split("\\n").filter(line => !match(${literal(`${memoryLabel}*`)}, line)).join("\\n") }}`,
   ]
 }
 

@@ -9,6 +9,7 @@ import { icingaString, macroFree } from './escape.ts'
 import {
   hasOwnNotifications,
   renderDowntimes,
+  renderMemory,
   renderNotifications,
   renderPrevious,
   renderRepeat,
@@ -57,7 +58,10 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
       renderService(service, site, checks, [
         'enable_notifications = true',
         ...withoutRule,
+        // On an overloaded host, each killed check would send a mail. Only Clients should report that.
+        ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
         ...renderPrevious(question),
+        ...renderMemory(site),
         ...(at === 0 ? downtimes : []),
       ]),
     ),

@@ -113,7 +113,7 @@ function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, c
     command_name: `lvs-${site.cluster}-${about}-news`,
     command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,
   }
-  const [notifying, previous] = [listNotifying(question, site), renderPrevious(question)]
+  const [notifying, previous] = [listNotifying(question, site), renderPrevious(question, site)]
   return [
     renderService(main, site, checks, notifying, [downtimes, previous]),
     define('command', command),
@@ -137,7 +137,7 @@ function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: 
 }
 
 /** The quotes are safe, because the output of `--about` contains none. */
-function renderPrevious({ services }: PlanQuestion): string {
+function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): string {
   const macro = (name: string, service?: PlanService) => `$${name}:${service?.host}:${service?.name}$`
   const [main] = services
   const macros = [
@@ -146,7 +146,8 @@ function renderPrevious({ services }: PlanQuestion): string {
     ...services.map(each => macro('SERVICESTATE', each)),
     macro('LONGSERVICEOUTPUT', main),
   ]
-  return `--previous '${macros.join(',')}'`
+  const memory: string = notify.memory === 'output' ? '' : `--memory ${nagiosArgument(cluster)} `
+  return `${memory}--previous '${macros.join(',')}'`
 }
 
 type Directives = Readonly<Record<string, string | number | undefined>>

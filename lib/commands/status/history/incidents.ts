@@ -1,9 +1,11 @@
 /** Follows each fault through the periods of a history. */
 
+import { isAftermath } from '../../../cluster/diagnose/aftermath.ts'
 import { listAllChanges } from '../../../cluster/diagnose/settings/past.ts'
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import { hostsOf } from '../../../cluster/model/problem.ts'
 import type { OnHosts } from '../../../cluster/model/settings/changes.ts'
+import { hasTrait } from '../../../cluster/rules/rule-index.ts'
 import { type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
 import { findGap, type Gap, isOnSchedule, type Period } from '../../../cluster/wire/history.ts'
 import type { Change } from '../../../cluster/wire/settings/pack.ts'
@@ -121,7 +123,7 @@ async function listSightings(history: History, period: Period): Promise<Sighting
         sentence: `${host} is in maintenance`,
       }),
     ),
-    ...[...causes, ...planned].map(toSighting),
+    ...[...causes, ...planned].filter(each => !isAftermath(each, cluster)).map(toSighting),
   ]
 }
 
@@ -129,5 +131,7 @@ function toSighting({ cause: { rule }, alike, about, state, isPlanned, sentence 
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),
   )
-  return { key: JSON.stringify([rule, isPlanned, subjects]), state, isPlanned, rule, sentence }
+  // The steps of a shutdown and a start are one incident.
+  const kind: string = hasTrait(rule, 'absence') ? 'absence' : rule
+  return { key: JSON.stringify([kind, isPlanned, subjects]), state, isPlanned, rule, sentence }
 }

@@ -1,0 +1,65 @@
+/** If nothing answers, the router of the monitoring host shows on which side the fault is. */
+import { look } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { isUnanswered } from '../../parsers/host/neighbour.ts'
+import { matchRoute, readDefaultRoutes } from '../../probe/host/iproute.ts'
+import { readNeighbours } from '../../probe/host/neighbours.ts'
+import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
+import { describeFailure } from '../agent/summarize.ts'
+import { hasTrait } from '../rules/rule-index.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Look } from '../wire/look.ts'
+
+/** The kernel needs up to 8 s to give up an old neighbour entry. */
+const mostPings: number = 10
+
+/** undefined without a proof. An outage of the whole cluster then stays CRITICAL. */
+export async function findOwnOutage(
+  { layout, views, reports }: Gathered,
+  context: Context,
+): Promise<Look['problem']> {
+  const { probes, deadline } = context
+  const [vip] = layout.vips
+  if (vip === undefined || views.length > 0 || reports.some(hasAnswer)) return undefined
+  const [way, defaults] = await Promise.all([
+    matchRoute(vip, probes, deadline),
+    readDefaultRoutes(familyOf(vip), probes, deadline),
+  ])
+  if (!way.ok || !defaults.ok) return undefined
+  const { device } = way.value
+  if (device === undefined) return undefined
+  const router: string | undefined =
+    way.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
+  const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
+  if (router === undefined || ofCluster.includes(router) || !(await isGone(router, device, context)))
+    return undefined
+  const text: string = `the monitoring host is cut off: even its router ${router} does not answer`
+  const action = look('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)
+  return { ...describeFailure(text, [action]), isCutOff: true }
+}
+
+function hasAnswer({ check, problems }: Report): boolean {
+  const asksHost: boolean = ['check_vip_ping', 'check_lvs_director', 'check_vip_service'].includes(check)
+  const isSilent: boolean = problems.some(
+    ({ rule, state, values }) =>
+      state === 'UNKNOWN' ||
+      hasTrait(rule, 'silent host') ||
+      ['no-answer', 'unreachable'].includes(values?.reason ?? rule),
+  )
+  return asksHost && !isSilent
+}
+
+/** Many routers drop ping, but each answers ARP. */
+async function isGone(router: string, device: string, { probes, deadline }: Context): Promise<boolean> {
+  const request = { target: router, source: device, packets: 1, interval: 1, seconds: 1, size: 56 }
+  for (let count = 0; count < mostPings && secondsLeft(deadline) > 2; count++) {
+    const reply = await probes.ping(request, deadline)
+    if (!reply.ok || reply.value.received > 0) return false
+    const all = await readNeighbours(probes, deadline)
+    const { state = '' } =
+      (all.ok && all.value.find(each => each.address === router && each.device === device)) || {}
+    if (!/DELAY|PROBE/.test(state)) return isUnanswered(state)
+  }
+  return false
+}

@@ -1,0 +1,27 @@
+/** A monitoring host that sees nothing reports that once, through the service Clients. */
+import { type Finding, state } from '../../../core/finding.ts'
+import { spell } from '../../../core/phrase.ts'
+import type { ClusterOptions } from '../../site/options/options.ts'
+import { type Previous, writeMemory } from '../../wire/memory.ts'
+
+function repeatMemory({ receipt, memory }: Previous): string | undefined {
+  return receipt ?? (memory && writeMemory(memory))
+}
+
+/** The main service keeps the state about which it has notified. */
+export function holdState(previous: Previous, reason: string): Finding {
+  const [last = 'OK'] = previous.isHard ? previous.states : []
+  const finding: Finding = state(
+    last,
+    `Not checked, so the last state stays: ${reason}. See the service Clients`,
+  )
+  return last === 'OK' ? finding : { ...finding, memory: repeatMemory(previous) }
+}
+
+/** @param finding it reports that the overload has left no result */
+export function judgeOverload(finding: Finding, { previous, about, alarm }: ClusterOptions): Finding {
+  if (previous === undefined) return finding
+  const reason: string = spell(finding.text)
+  if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No news: ${reason}`)
+  return about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
+}
