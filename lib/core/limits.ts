@@ -1,6 +1,6 @@
 const MB = 1_000_000
 
-/** Limits of inputs that several files need. docs/security.md states all limits, and a test compares the values. */
+/** Limits of inputs that several files need. docs/reference/limits.md states all limits, and a test compares the values. */
 export const limits = {
   /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
   routes: 5 * MB,

@@ -175,7 +175,7 @@ Without [\`lvs-checks serve\`](../serve.md), most of the cost on the monitoring 
 }
 
 function renderTimes({ measured, table }: Figure): string {
-  return `\`lvs-checks status\` asks hosts in network namespaces. [status.md](../status.md#how-long-it-waits) explains its waits.
+  return `\`lvs-checks status\` asks hosts in network namespaces. [limits.md](limits.md#how-long-a-run-waits) explains its waits.
 
 ${table.join('\n')}
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { formatCount, formatSize, limits, outputLimits } from '../../lib/core/limits.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
-const rows = read('docs/security.md').split('\n')
+const rows = read('docs/reference/limits.md').split('\n')
 
 /** The numbers of a constant in lib/, which need not be exported: `probe/host/ipvs tableLimit`. */
 function findNumbers(place: string): number[] {
@@ -120,7 +120,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['connections of IPVS', 'probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/most-listed mostListed', 0, 1, 2)],
   ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],
-])('docs/security.md states the limits of %s', (title, ...values) => {
+])('docs/reference/limits.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))
   for (const value of values.flatMap(each => (typeof each === 'string' ? findNumbers(each) : each)))
     expect(row).toMatch(new RegExp(` (?:${formatSize(value)}|${formatCount(value)})(?!,?\\d)`))

@@ -11,7 +11,7 @@ import { say, startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { runVipService } from '../support/vip-service.ts'
 
-/** The limits of docs/security.md. */
+/** The limits of docs/reference/limits.md. */
 
 const description: string = describeConfig(
   'virtual_server 10.0.0.0 80 {\nreal_server 192.0.2.21 80 {\n}\n}\n',

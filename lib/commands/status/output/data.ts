@@ -64,7 +64,7 @@ export function renderStatusMetrics(worst: Status, others: readonly Status[] = [
   return renderPrometheus(samples, families)
 }
 
-/** The JSON has its own names for the obstacles of the simulation: docs/pairs.md lists them. */
+/** The JSON has its own names for the obstacles of the simulation: docs/reference/json.md lists them. */
 export function describeReason(reason: StayReason): {
   readonly kind: string
   readonly [key: string]: unknown
