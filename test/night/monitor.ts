@@ -106,6 +106,8 @@ async function install(host: Host, system: System): Promise<void> {
     for each in ${data.join(' ')}; do mount -t tmpfs -o uid=$(id -u nagios),mode=755 none $each; done
     ${change}
     ip route add default via ${hosts.r1[4]}
+    # Icinga would wait for a name server.
+    ip rule add dport 53 unreachable
     # A host that is off the network then fails after 0.6 s, not after 3 s.
     sysctl -qw net.ipv4.neigh.eth0.retrans_time_ms=200`)
   const names = new Set(Object.values(contacts).flat())

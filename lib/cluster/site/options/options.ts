@@ -9,6 +9,9 @@ import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
 
+/** Icinga 2 passes an empty text if a function returns nothing. */
+const memoryName: Kind<string> = { placeholder: 'NAME', expected: 'a name', example: 'shop', parse: String }
+
 /** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
 const hostsInDowntime: Kind<readonly string[]> = {
   placeholder: "'DEPTHS HOSTS'",
@@ -55,7 +58,7 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.5.0',
   }),
-  memory: single(text('NAME', 'shop'), {
+  memory: single(memoryName, {
     help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
     section: 'Alarms',
     since: '0.12.0',

@@ -1,0 +1,130 @@
+import { describe, expect, test } from 'vitest'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
+import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { deafProbes } from '../../support/probes.ts'
+import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
+import { Monitor } from './monitor.ts'
+import { ask } from './support.ts'
+
+/** The service Redundancy, with one look a minute. */
+class Watch {
+  readonly monitor = new Monitor('redundancy')
+  now = healthy.ended
+  last = healthy
+  canStore = true
+  #file: { text: string; time: number } | undefined
+
+  /** Returns the kinds of the new mails. */
+  async see(look: Look, minutes: number): Promise<string[]> {
+    const { length } = this.monitor.mails
+    const probes: Probes = {
+      ...deafProbes,
+      recall: async () => (this.#file ? success(this.#file) : failure('missing', 'no file')),
+      remember: async (name, text) => {
+        if (!this.canStore) return failure('denied', 'the disk is full')
+        this.#file = { text, time: this.now }
+        return success(name)
+      },
+    }
+    for (let count = 0; count < minutes; count++) {
+      this.now += 60_000
+      const taken = { ...look, began: this.now - 2_000, ended: this.now }
+      this.last = {
+        ...taken,
+        spells: await rememberSpells(makeCluster(taken), { site: '/shop.yaml', 'ssh-option': [] }, probes),
+      }
+      this.monitor.run(this.last)
+    }
+    return this.monitor.mails.slice(length).map(each => each.split(':', 1).join())
+  }
+}
+
+describe('a lost real server', () => {
+  const lost = recorded('service-stopped')
+
+  test.each(['service-stopped', 'real-server-gone', 'real-server-inhibited'])(
+    '%s: the mail waits, but status does not',
+    async scene => {
+      const watch = new Watch()
+      expect(await watch.see(recorded(scene), 5)).toEqual([])
+      expect(show(watch.last)).toMatch(/^shop is (WARNING|CRITICAL)/)
+      expect(ask(watch.last, '--about', 'redundancy').state).toBe('WARNING')
+      expect(await watch.see(recorded(scene), 20)).toEqual(['PROBLEM 1 WARNING'])
+      expect(await watch.see(healthy, 3)).toEqual(['RECOVERY 1'])
+    },
+  )
+
+  test('a deploy in every ten minutes sends nothing, but a crash in every third one does', async () => {
+    const watch = new Watch()
+    const repeat = async (down: number, up: number) => {
+      for (let count = 0; count < 6; count++) await watch.see(lost, down).then(() => watch.see(healthy, up))
+      return watch.monitor.mails.length
+    }
+    expect(await repeat(2, 8)).toBe(0)
+    expect(await repeat(2, 1)).toBeGreaterThan(0)
+  })
+
+  test('no mail waits with a grace period of 0, or without a store', async () => {
+    expect(await new Watch().see({ ...lost, grace: 0 }, 2)).toEqual(['PROBLEM 1 WARNING'])
+    expect(await Object.assign(new Watch(), { canStore: false }).see(lost, 2)).toEqual(['PROBLEM 1 WARNING'])
+  })
+
+  test('an alarm from before an upgrade stays', async () => {
+    const watch = new Watch()
+    expect(watch.monitor.settle(lost)).toHaveLength(1)
+    expect(await watch.see(lost, 9)).toEqual([])
+  })
+})
+
+describe('a line in the log', () => {
+  const logged = (seconds: number) =>
+    withReports(
+      healthy,
+      reportOf({ host: 'd1', check: 'check_lvs_director' }, 'log-errors', 'interface eth0 went down', {
+        state: 'WARNING',
+        variant: 'link-down',
+        values: { times: 1, seconds },
+      }),
+    )
+
+  test('belongs to the boot that explains it, but a later one notifies', async () => {
+    const watch = new Watch()
+    expect(await watch.see(recorded('host-gone'), 4)).toEqual(['PROBLEM 1 WARNING'])
+    expect(await watch.see(logged(180), 1)).toEqual(['RECOVERY 1'])
+    for (const seconds of [240, 300, 360]) expect(await watch.see(logged(seconds), 1)).toEqual([])
+    expect(await watch.see(logged(10), 2)).toEqual(['PROBLEM 1 WARNING'])
+  })
+
+  test('belongs to a downtime that has ended', async () => {
+    const watch = new Watch()
+    await watch.see({ ...healthy, planned: ['d1'] }, 5)
+    for (const seconds of [180, 240, 300]) expect(await watch.see(logged(seconds), 1)).toEqual([])
+  })
+
+  test('notifies while the other director has been away for long', async () => {
+    const watch = new Watch()
+    const away = recorded('standby-killed')
+    await watch.see(away, 10)
+    expect(await watch.see(withReports(away, ...logged(10).reports.slice(-1)), 3)).toEqual([
+      'PROBLEM 2 WARNING',
+    ])
+  })
+})
+
+test('a monitoring host that is cut off neither begins nor ends an alarm about the reserve', () => {
+  const cutOff: Look = {
+    ...healthy,
+    reports: [],
+    views: [],
+    problem: { text: 'it is cut off', isCutOff: true },
+  }
+  const monitor = new Monitor('redundancy')
+  const away = recorded('standby-killed')
+  expect([cutOff, away, cutOff, away, healthy].map(each => monitor.settle(each).length)).toEqual([
+    0, 1, 0, 0, 1,
+  ])
+  expect(ask(cutOff, '--about', 'redundancy').state).toBe('UNKNOWN')
+})

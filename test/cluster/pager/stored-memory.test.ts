@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { previousResults } from '../../../lib/cluster/wire/memory.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { readCall } from '../../../lib/runtime/run.ts'
+import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { deafProbes } from '../../support/probes.ts'
+import { healthy } from '../support.ts'
+import { ask, withPorts } from './support.ts'
+
+/** The last line of an alarm. Without `files`, the store fails. */
+async function alarm(words: readonly string[], files?: Map<string, string>, now = 0) {
+  const call = readCall(check, [
+    '--site',
+    'shop.yaml',
+    '--about',
+    'clients',
+    '--previous',
+    'HARD,0,OK,OK,OK,',
+    ...words,
+  ])
+  if ('exitCode' in call) throw new Error(call.stdout)
+  const store: Probes['store'] = {
+    ...deafProbes.store,
+    write: async (name, text) => (files?.set(name, text) ? success(name) : failure('denied', 'full')),
+    list: async () => [...(files?.keys() ?? [])].map(name => ({ name, bytes: 1 })),
+    remove: async name => void files?.delete(name),
+  }
+  const finding = call.mode.judge(withPorts({ 80: 'refused' }), call.values)
+  return (await call.mode.store?.(finding, call.values, { ...deafProbes, store }, now))?.memory
+}
+
+const receipt = 'checked at 1970-01-01 00:00:00.000 UTC'
+
+test('with --memory, the store gets the line, and keeps 20 of them', async () => {
+  const files = new Map<string, string>()
+  expect(await alarm(['--memory', 'shop'], files)).toBe(receipt)
+  expect([...files.values()]).toEqual([await alarm([])])
+  for (let now = 1; now < 30; now++) await alarm(['--memory', 'shop'], files, now)
+  expect(files.size).toBe(20)
+})
+
+test.each([
+  ['a released call', [], new Map()],
+  ['a zone with two nodes', ['--memory', ''], new Map()],
+  ['a full disk', ['--memory', 'shop'], undefined],
+])('%s still gets the line', async (_, words, files) => {
+  expect(await alarm(words, files)).toMatch(/^for the next check: [\w-]{40}/)
+})
+
+test('only a line of its own is a receipt', () => {
+  const read = (output: string) => previousResults.parse(`HARD,1,CRITICAL,OK,OK,${output}`)?.receipt
+  expect([receipt, `hint: a\\n${receipt}\\n`, `a name, ${receipt}`].map(read)).toEqual([
+    receipt,
+    receipt,
+    undefined,
+  ])
+})
+
+test('a numbered service with another store does not stay silent', () => {
+  const previous = `HARD,1,CRITICAL,OK,OK,${receipt}`
+  expect(ask(healthy, '--about', 'clients', '--alarm', '2', '--previous', previous).state).toBe('UNKNOWN')
+})
