@@ -67,13 +67,13 @@ function listModule(name: string): File {
 
 export type File = readonly [path: string, ...lines: string[]]
 
-/** No output may contain `>` or `|`. find can write a file without them. */
 export function writeFiles(...files: readonly File[]): string {
-  const words = files.flatMap(([path, ...lines]) => [
-    ...['-fprintf', path],
-    lines.map(line => `${line.replace(/[%\\]/g, '$&$&')}\\n`).join(''),
-  ])
-  return `find / -maxdepth 0 ${words.map(quoteWord).join(' ')}`
+  const commands: string[] = files.map(([path, ...lines]) => {
+    // The echo of some shells reads options and backslashes.
+    const isPlain: boolean = lines.length === 1 && !/^-|\\/.test(lines.join())
+    return `${isPlain ? 'echo' : "printf '%s\\n'"} ${lines.map(quoteWord).join(' ')} > ${quoteWord(path)}`
+  })
+  return commands.join(' && ')
 }
 
 export function toFileName(name: string): string {

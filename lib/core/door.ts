@@ -24,6 +24,7 @@ export interface DoorRequest {
   /** The name of a check, and its options. */
   readonly words: readonly string[]
   readonly colour: boolean
+  readonly isTerminal?: boolean
   /** NRPE has started the caller. */
   readonly isNrpe: boolean
   /** The network namespace of the caller. A check is about that one. */

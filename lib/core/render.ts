@@ -1,9 +1,10 @@
-import { spellAction, spellHint } from './action.ts'
+import { type Action, spellHint } from './action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { mentionGaps } from './gap.ts'
 import { formatMetric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
+import { showAction } from './show-command.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean, count, shorten } from './text.ts'
 
@@ -14,6 +15,7 @@ export interface Style {
   /** Count of -v. */
   readonly verbosity: number
   readonly colour: boolean
+  readonly isTerminal?: boolean
   /** It never becomes a notification, so its first line may be long. */
   readonly isWhole?: boolean
 }
@@ -39,7 +41,7 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   const lines = [
     ...rest.map(each => shorten(each, lineLimit)),
     ...renderTree(finding, style),
-    ...renderGaps(finding),
+    ...renderGaps(finding, style),
     ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
   ]
   const left = items.length - metrics.length
@@ -207,7 +209,7 @@ function* renderNode(finding: Finding, depth: number, style: Style, isEvidence =
 function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
   for (const line of finding.explanation ?? []) yield indent(depth) + shorten(clean(line), lineLimit)
   if (finding.state !== 'OK' || finding.advice === true) {
-    for (const action of finding.actions ?? []) yield `${indent(depth)}hint: ${clean(spellAction(action))}`
+    for (const action of finding.actions ?? []) yield `${indent(depth)}${renderHint(action, style)}`
     if (finding.rule !== undefined && !isEvidence)
       yield `${indent(depth)}more: lvs-checks explain ${clean(finding.rule)}`
   }
@@ -218,11 +220,15 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
 }
 
-function renderGaps({ unchecked = [] }: Finding): string[] {
+function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
   return unchecked.flatMap(({ subject, reason, actions }) => [
     shorten(clean(`not checked: ${subject}: ${reason}`), lineLimit),
-    ...actions.map(action => `${indent(1)}hint: ${clean(spellAction(action))}`),
+    ...actions.map(action => `${indent(1)}${renderHint(action, style)}`),
   ])
+}
+
+function renderHint(action: Action, { isTerminal, isWhole }: Style): string {
+  return `hint: ${showAction(action, isTerminal === true || isWhole === true)}`
 }
 
 function indent(depth: number): string {

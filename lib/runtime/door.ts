@@ -15,7 +15,7 @@ export async function runBehindDoor(
   check: Check,
   argv: readonly string[],
   signal: Signal,
-  { probes, colour }: Surroundings,
+  { probes, colour, isTerminal }: Surroundings,
 ): Promise<Result | undefined> {
   const call = isAgentCheck(check.name) ? readCall(check, argv) : undefined
   if (call === undefined || 'exitCode' in call) return undefined
@@ -25,13 +25,14 @@ export async function runBehindDoor(
   const request = {
     words: [check.name, ...argv],
     colour,
+    isTerminal,
     isNrpe: probes.environment('NRPE_PROGRAMVERSION').ok,
     network: identifyNetwork(),
   }
   const answer = await askDoor(process.getuid?.() ?? 0, request, deadline).finally(() => deadline.stop())
   if (answer.ok) return answer.value
   if (answer.kind !== 'timeout') return undefined
-  const hint = [look('Run as root', "systemctl status 'lvs-checks-door@*'")]
+  const hint = [look('Run as root', 'systemctl status lvs-checks-door@*')]
   return reportUnfinished(
     call,
     signal.aborted ? 'was stopped before it finished' : `has no result: ${answer.text}`,

@@ -80,12 +80,15 @@ export async function runWithBestSight(
 
 /** The surroundings of a check that has this process for itself. */
 export function ownProcess(): Surroundings {
-  return { probes: world, colour: mayColour(), exit: finish, isOwnProcess: true }
+  return { probes: world, colour: mayColour(), isTerminal: isTerminal(), exit: finish, isOwnProcess: true }
 }
 
 /** Whether stdout is a terminal and plain text was not requested (https://no-color.org). */
 export function mayColour(): boolean {
-  if ((process.env.NO_COLOR ?? '') !== '' || process.env.TERM === 'dumb') return false
+  return (process.env.NO_COLOR ?? '') === '' && process.env.TERM !== 'dumb' && isTerminal()
+}
+
+function isTerminal(): boolean {
   try {
     // This recognises pipes, files, sockets and /dev/null without process.stdout, which loads all of Node's streams.
     const stdout = fstatSync(1)

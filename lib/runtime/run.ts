@@ -36,6 +36,8 @@ export interface Surroundings {
   readonly probes: Probes
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
+  /** Whether it is any terminal. Other output may become a mail. */
+  readonly isTerminal?: boolean
   /** Ends the process with a result. Only for a process with one check: then even computing ends at the deadline. */
   readonly exit?: (result: Result) => never
   /** The process has started for this check, so the monitoring system has been waiting since then. */
@@ -55,7 +57,7 @@ export async function run(
   signal: Signal,
   surroundings: Surroundings,
 ): Promise<Result> {
-  const call = await loadCall(check, argv, surroundings.probes)
+  const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
   return 'exitCode' in call
     ? { exitCode: call.exitCode, stdout: call.stdout }
     : runCall(call, signal, surroundings)
@@ -79,6 +81,7 @@ export async function loadCall(
   check: Check,
   argv: readonly string[],
   probes: Probes,
+  isTerminal?: boolean,
 ): Promise<Call | Refused> {
   const mayNameFile = (word: string) =>
     word.startsWith('--e') && '--extra-opts'.startsWith(word.split('=', 1).join())
@@ -92,7 +95,7 @@ export async function loadCall(
       if (asksFor(commonOptions, argv, 'help')) return showHelp(check, readWords(check, argv).mode, argv)
       return asksFor(commonOptions, argv, 'version')
         ? showVersion(check)
-        : unknown(check, words.text, words.hint)
+        : unknown(check, words.text, words.hint, isTerminal)
     }
     const call = readCall(check, [...words.value, ...argv])
     return 'exitCode' in call ? call : { ...call, argv, fileWords: words.value }
@@ -391,7 +394,12 @@ export function present(call: Call, examined: Examined, surroundings?: Surroundi
       : finding
     return { exitCode, stdout: renderJson(located, { check: check.name, version }, facts) }
   }
-  const style = { service: check.service, verbosity: values.verbose, colour: surroundings?.colour === true }
+  const style = {
+    service: check.service,
+    verbosity: values.verbose,
+    colour: surroundings?.colour === true,
+    isTerminal: surroundings?.isTerminal,
+  }
   return { exitCode, stdout: renderText(finding, style, facts) }
 }
 
@@ -405,11 +413,11 @@ export function reportUnknown(text: string): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 
-function unknown({ service }: Check, text: string, actions?: Hint): Refused {
+function unknown({ service }: Check, text: string, actions?: Hint, isTerminal?: boolean): Refused {
   const stdout =
     actions === undefined
       ? renderLine(service, 'UNKNOWN', text)
-      : renderText(state('UNKNOWN', text, { actions }), { service, verbosity: 0, colour: false })
+      : renderText(state('UNKNOWN', text, { actions }), { service, verbosity: 0, colour: false, isTerminal })
   return { exitCode: exitCodes.UNKNOWN, stdout, reason: text }
 }
 

@@ -305,7 +305,7 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
   /** Runs the ip commands of the first hint. The others are for the next boot. */
   function followHint({ hints }: Report): void {
     expect(hints.join()).toContain('next boot')
-    const commands = /\bip address .*$/.exec(hints[0] ?? '')?.[0].split(/ && |; /) ?? []
+    const commands = /\bip address .*$/.exec(hints[0] ?? '')?.[0].split(/ \(\d\) |; /) ?? []
     expect(commands).not.toEqual([])
     for (const command of commands) real.ip(...command.split(' ').slice(1))
   }

@@ -27,7 +27,8 @@ test.each([
   ['iptables -t mangle -A PREROUTING -d VIP -j MARK --set-mark 1', 'VIP'],
   ['modprobe ip_vs_SCHEDULER', 'SCHEDULER'],
   ['ip addr del 192.0.2.10/24 dev eth0; …', '…'],
-  ['echo ip_vs >/etc/modules-load.d/lvs.conf', '›'],
+  ["ip link set 'a > b' up", '›'],
+  ['echo ip_vs > /etc/modules-load.d/lvs.conf', undefined],
   ['iptables -D INPUT -j DROP', undefined],
 ])('the placeholder of %s is %s', (command, placeholder) => {
   expect(findPlaceholder(command)).toBe(placeholder)

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { NextStep } from '../../lib/cluster/tell/words/steps.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
-import { clean } from '../../lib/core/text.ts'
+import { cleanCommand } from '../../lib/core/show-command.ts'
 import { diagnose } from '../cluster/diagnose.ts'
 import type { Run } from '../support/binary.ts'
 import { directors, hostNames } from './network.ts'
@@ -71,9 +71,9 @@ const history: readonly string[] = ['log-errors', 'recent-failover', 'flapping']
 const keywords =
   /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|REDIRECT|[DS]?NAT|MASQUERADE|TUN|NOTRACK|CONT|HUP|STATE|HTTP|_TRANSPORT)\b/g
 
-/** `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
+/** In quotes, `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
 export function findPlaceholder(command: string): string | undefined {
-  return /[A-Z]{3,}|[…‹›¦]|\.\.\./.exec(clean(command).replace(keywords, ''))?.[0]
+  return /[A-Z]{3,}|[…‹›¦]|\.\.\./.exec(cleanCommand(command).replace(keywords, ''))?.[0]
 }
 
 /** `command` is as printed. */
@@ -93,7 +93,7 @@ function listTasks(steps: readonly NextStep[], names: Names): Task[] {
       hosts = findHosts(label, names) ?? findHosts(lead, names) ?? hosts
       // A back end has only its address.
       const needsHand = command === undefined || /, then\b|^On [\d.]+,/.test(lead)
-      return { kind, command: command && clean(command), line: `${label}: ${text}`, hosts, needsHand }
+      return { kind, command: command && cleanCommand(command), line: `${label}: ${text}`, hosts, needsHand }
     })
 }
 

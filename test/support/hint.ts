@@ -1,5 +1,5 @@
 import { type Hint, spellHint } from '../../lib/core/action.ts'
-import { clean } from '../../lib/core/text.ts'
+import { cleanCommand } from '../../lib/core/show-command.ts'
 
 /** Matches actions whose words and commands contain this. */
 export function hintWith(expected: string | RegExp): unknown {
@@ -37,7 +37,7 @@ export function listFlaws({ rule = '', actions = [] }: { rule?: string; actions?
   return actions.flatMap(({ command = '', isAlternative }) => {
     const flaws = {
       'has a placeholder': placeholder.test(command.replace(unknowable, '')),
-      'is changed or cut in the output': clean(command) !== command || command.includes('…'),
+      'is changed or cut in the output': cleanCommand(command) !== command || /[|…]/.test(command),
       'does not last': !isLasting && !isAlternative && changesKernel.test(command),
     }
     return Object.entries(flaws).flatMap(([flaw, isFound]) => (isFound ? `${rule}: ${command} ${flaw}` : []))

@@ -38,12 +38,12 @@ export const situations = {
   'firewalld once DR and TUN are exempt': {
     ...director('d1'),
     rules: ['firewall-refuses'],
-    shows: [answers, 'Turn on connection tracking for NAT: sed'],
+    shows: [answers, 'Turn on connection tracking for NAT: sysctl'],
   },
   'ufw with all methods': {
     ...director('d2'),
     rules: ['firewall', 'firewall-drops-fin'],
-    shows: [answers, fins, 'ufw route allow proto tcp from 198.51.100.31 port 80', '/etc/ufw/before.rules'],
+    shows: [answers, fins, 'ufw route allow proto tcp from 198.51.100.31 port 80', 'Accept these packets'],
   },
   'ufw once it allows the answers': {
     ...director('d2'),

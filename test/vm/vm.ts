@@ -2,12 +2,14 @@
  * `npm run test:vm [-- --record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped.
  * With `--boot`, it plays boot.ts instead.
  */
+
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { statementsOf, worstFirst } from '../../lib/core/finding.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { bundleRecorder } from '../readers/bundle.ts'
 import { type Recording, writeRecordings } from '../readers/recording.ts'
@@ -76,7 +78,10 @@ async function check(title: Title): Promise<string[]> {
     const [now = '', json = ''] = lines.split('\n')
     recordings.set(title, { ...JSON.parse(json), now: [now] })
   }
-  return [...output.matchAll(/hint: [^:\n]+: (.+)/g)].map(([, command = '']) => command)
+  // Without a terminal, the text lacks some commands.
+  const { finding } = JSON.parse((await host.run([...call.split(' '), '--output', 'json'])).stdout)
+  const problems = worstFirst(statementsOf(finding)).filter(({ state }) => state !== 'OK')
+  return problems.flatMap(({ actions = [] }) => actions.flatMap(({ command }) => command ?? []))
 }
 
 async function paste(host: Situation['on'], commands: readonly string[]): Promise<void> {
@@ -106,7 +111,7 @@ const countServers = (methods: readonly Method[]) =>
 
 /** Gives d1 these services, and takes back the earlier fixes. */
 async function startAfresh(...methods: readonly Method[]): Promise<void> {
-  await d1.shell(`rm -f /etc/{sysctl.d,modules-load.d}/ipvs-conntrack.conf
+  await d1.shell(`rm -f /etc/sysctl.d/99-zz-net.ipv4.vs.conntrack.conf /etc/modules-load.d/ip_vs.conf
     sysctl -qw net.ipv4.vs.conntrack=0
     if [ -e /etc/firewalld/direct.xml ]; then rm /etc/firewalld/direct.xml; firewall-cmd --reload; fi`)
   await configure(...methods)
@@ -159,8 +164,8 @@ const hints = await check('firewalld with all methods')
 const causes = await askStatus()
 for (const cause of [/drops answers of/, /drops each FIN/, /net\.ipv4\.vs\.conntrack=1/])
   verify(() => assert.match(causes, cause))
-// The first hint must fix both faults.
-await paste('d1', hints.slice(0, 1))
+// The first hint must fix both faults, and the second must make that last.
+await paste('d1', hints.slice(0, 2))
 await expectClients(allWork)
 await reload()
 await expectClients(allWork)

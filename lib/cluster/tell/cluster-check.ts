@@ -1,6 +1,7 @@
 import { type Action, look, spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
+import { fitsFirstLine } from '../../core/show-command.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
 import { type Cluster, waitForLasting } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
@@ -53,7 +54,9 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const { line, rest } = first.write(more)
-  const [step] = listActions(first, cluster).map(each => `${line}. ${spellAction(each)}`)
+  const [step] = listActions(first, cluster).map(each =>
+    fitsFirstLine(each) ? `${line}. ${spellAction(each)}` : line,
+  )
   const main = reportCause(first, story)
   const others = causes
     .slice(1, mostListed)

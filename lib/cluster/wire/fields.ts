@@ -1,10 +1,10 @@
 /** The values that several answers contain. This loads zod, so the usual run of an agent only imports types from here. */
 
 import * as z from 'zod'
-import type { Action } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import type { RuleId } from '../../core/rule.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import type { SentAction } from './redirections.ts'
 
 export type { TypeOf } from '../../parsers/schema.ts'
 
@@ -49,9 +49,14 @@ export const actions = z
       isElsewhere: flag,
       isComparison: flag,
       isLasting: flag,
-    } satisfies KeysOf<Action>),
+      /** See redirections.ts. */
+      terminalCommand: longText.optional(),
+    } satisfies KeysOf<SentAction>),
   )
   .max(10)
+  .overwrite(all =>
+    all.map(({ terminalCommand: command, ...each }) => (command ? { ...each, command } : each)),
+  )
   // Agents before 0.11.0 do not send this flag.
   .overwrite(all =>
     all.map(each => (each.command === olderComparison ? { ...each, isComparison: true } : each)),

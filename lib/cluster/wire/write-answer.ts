@@ -7,6 +7,7 @@ import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { View } from './answer.ts'
 import type { Look } from './look.ts'
+import { moveRedirections } from './redirections.ts'
 import type { Section } from './settings/schema.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
@@ -26,9 +27,13 @@ const limit = 60_000
  * @param reserved the bytes that will be added. It is compressed for them, but loses nothing.
  */
 export function writeAnswer(
-  { problem, began, ended, reports, views: [view] }: Look,
+  { problem, began, ended, reports: own, views: [view] }: Look,
   reserved: number = 0,
 ): string {
+  const reports: Look['reports'] = own.map(each => ({
+    ...each,
+    problems: each.problems.map(moveRedirections),
+  }))
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`

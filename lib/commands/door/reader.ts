@@ -25,7 +25,7 @@ export async function runReader(
   const decline = (reason: string): never => (surroundings.exit ?? (() => process.exit(3)))(refuse(reason))
   const probes: Probes = makeReaderProbes(surroundings.probes, decline)
   try {
-    const { words, colour, isNrpe, network, keyAllows } = readRequest()
+    const { words, colour, isTerminal, isNrpe, network, keyAllows } = readRequest()
     if (network !== undefined && network !== identifyNetwork())
       return refuse('its caller is in another network namespace')
     const byRoot: string[] = readAllowed(user)
@@ -33,7 +33,7 @@ export async function runReader(
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await admitCall(words, allowed, 'the door', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
-    return await run(check, argv, signal, { ...surroundings, probes, colour })
+    return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
   } catch (error) {
     if (error instanceof RangeError) return refuse(error.message)
     throw error
@@ -61,9 +61,16 @@ function readRequest(): DoorRequest {
 /** @throws RangeError if it is invalid */
 export function parseRequest(text: string): DoorRequest {
   try {
-    const { words, colour, isNrpe, network, keyAllows } = JSON.parse(text)
+    const { words, colour, isTerminal, isNrpe, network, keyAllows } = JSON.parse(text)
     if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
-      return { words, colour: colour === true, isNrpe: isNrpe === true, network, keyAllows }
+      return {
+        words,
+        colour: colour === true,
+        isTerminal: isTerminal === true,
+        isNrpe: isNrpe === true,
+        network,
+        keyAllows,
+      }
   } catch {
     // The message would quote the request.
   }

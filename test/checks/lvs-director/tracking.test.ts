@@ -93,7 +93,7 @@ test('firewalld tracks NAT only once all services with DR are exempt', () => {
   expect(hintForNat(services)).not.toContain(turnsOn)
   const second = hintForNat(services, ...addresses.slice(0, 4).map(exempt))
   expect(second?.match(/(?<=-d )\S+/g)).toEqual(['192.0.2.105'])
-  expect(second).toMatch(new RegExp(`--notrack && .+ && ${turnsOn}$`))
+  expect(second).toMatch(new RegExp(`--notrack && .+ && ${turnsOn}\\. Write it`))
 })
 
 test('all addresses and ports of a firewall mark become exempt', () => {

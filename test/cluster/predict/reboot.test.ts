@@ -16,7 +16,7 @@ import type { BootAnswer, BootFact } from '../../../lib/cluster/wire/boot.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { spellHint } from '../../../lib/core/action.ts'
-import { clean } from '../../../lib/core/text.ts'
+import { cleanCommand } from '../../../lib/core/show-command.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { check } from '../../../plugins/check_lvs_realserver.ts'
@@ -155,7 +155,7 @@ describe('a director', () => {
       effect: 'not found',
     }
     const command: string = judge('d1', [keepalived, setting]).concerns[0]?.actions[0]?.command ?? ''
-    execFileSync('sh', ['-c', clean(command).replace(/\/etc\/[\w.-]+/g, folder.path)])
+    execFileSync('sh', ['-c', cleanCommand(command).replace(/\/etc\/[\w.-]+/g, folder.path)])
     expect(readdirSync(folder.path).map(name => readFileSync(join(folder.path, name), 'utf8'))).toEqual([
       'net.ipv4.vs.sync_threshold = 1 10\n',
       'ip_vs\n',

@@ -1,4 +1,5 @@
 import { type Action, spellAction } from '../../../core/action.ts'
+import { numberCommands } from '../../../core/show-command.ts'
 import { beginSentence } from '../words/first-line.ts'
 
 /** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
@@ -20,8 +21,7 @@ export function writeStep({ command, ...action }: Action, status: string): strin
   const words = spellAction(action)
   // Without quotes in any part, these characters can only separate commands.
   const commands = command?.split(/; | && /) ?? []
-  const listed = commands.length === 1 ? commands : commands.map((each, at) => `(${at + 1}) ${each}`)
-  const step = makeRobust(words) + (command === undefined ? '' : `: ${listed.join(' ')}`)
+  const step = makeRobust(words) + (command === undefined ? '' : `: ${numberCommands(commands)}`)
   // Words may contain a line to write, but their apostrophes and semicolons do not matter.
   const isRobust = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
   if (isRobust && commands.length <= mostCommands && step.length <= longestStep) return step

@@ -3,6 +3,7 @@ import { listRateLines } from '../../../cluster/tell/words/rates.ts'
 import { describeRecent, describeSuspect } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
+import { cleanStep } from '../../../core/show-command.ts'
 import { clean, count } from '../../../core/text.ts'
 import { renderTerminal } from '../picture/terminal.ts'
 import { listEvidence, type Status, type StatusResult } from './status.ts'
@@ -75,7 +76,7 @@ function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle)
   return [
     ...cause.lines.map(each => clean(`  ${each}`)),
     // Only a monitoring system takes a pipe for the start of perfdata.
-    ...cause.steps.map(({ label, text }) => `${label}: ${text}`.split('|').map(clean).join('|')),
+    ...cause.steps.map(({ label, text, command }) => cleanStep(`${label}: ${text}`, command)),
     ...(cause.inquiry?.weak
       ? []
       : [clean(`why, and what not to do: lvs-checks explain ${cause.cause.rule}`)]),

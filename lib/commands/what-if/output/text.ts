@@ -14,6 +14,7 @@ import { type Action, spellAction, spellHint } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
+import { cleanCommand, cleanStep } from '../../../core/show-command.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { clean, count, plural } from '../../../core/text.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
@@ -108,9 +109,10 @@ function renderActions(actions: readonly Action[], place?: string): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
   const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
     const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
-    return `${start}: ${where(lowerFirst(text), at)}${command === undefined ? '' : `: ${command}`}`
+    const words: string = clean(`${start}: ${where(lowerFirst(text), at)}`)
+    return command === undefined ? words : `${words}: ${cleanCommand(command)}`
   })
-  return (lines.length === 0 && place !== undefined ? [`where: ${place}`] : lines).map(clean)
+  return lines.length === 0 && place !== undefined ? [clean(`where: ${place}`)] : lines
 }
 
 function renderChanges({ changes = [], question }: Prediction, style: Style): string[] {
@@ -123,7 +125,7 @@ function renderChanges({ changes = [], question }: Prediction, style: Style): st
 
 function renderSteps(steps: readonly Step[]): string[] {
   const rows = steps.flatMap(({ status, action, detail }, at) => [
-    [`${at + 1}.`, status, spellStep(action)],
+    [`${at + 1}.`, status, cleanStep(spellAction(action), action.command)],
     ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),
   ])
   return alignColumns(['', '', ''], rows).slice(1)
@@ -134,9 +136,4 @@ function renderGaps(predictions: readonly Prediction[], style: Style): string[] 
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]
-}
-
-/** Only a terminal shows this text, so a command keeps its pipe. */
-function spellStep(action: Action): string {
-  return spellAction(action).split(' | ').map(clean).join(' | ')
 }

@@ -5,7 +5,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { follow } from '../../../../parsers/firewall/follow.ts'
 import type { Packet } from '../../../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
-import { keepFilterRule } from '../../../lasting.ts'
+import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '../../../lasting.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
 import {
   describeRule,
@@ -118,17 +118,7 @@ function listExemptions(targets: readonly TcpMatch[]): string[] {
   return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
 }
 
-/** The output of a check cannot contain `>` or `|`. So sed replaces the only line of a file that every host has. */
-function commandToWrite(line: string, file: string): string {
-  return `sed -n 's/.*/${line}/w ${file}' /proc/version`
-}
-
-/** At a boot, the setting only exists if the module is loaded first. */
-const trackingCommands = [
-  commandToWrite('ip_vs', '/etc/modules-load.d/ipvs-conntrack.conf'),
-  commandToWrite('net.ipv4.vs.conntrack=1', '/etc/sysctl.d/ipvs-conntrack.conf'),
-  'sysctl -w net.ipv4.vs.conntrack=1',
-]
+const tracking: readonly Setting[] = [['net.ipv4.vs.conntrack', 1]]
 
 /** With net.ipv4.vs.conntrack, all but the first packet of DR and TUN are invalid. So these services must be exempt first. */
 function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Action {
@@ -149,7 +139,7 @@ function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Actio
       exemptions.join(' && '),
     )
   const text = `Turn on connection tracking for NAT${targets.length > 0 ? ', but not for DR and TUN' : ''}`
-  return fix(text, [...exemptions, ...trackingCommands].join(' && '))
+  return keepSysctls(fix(text, [...exemptions, commandToSet(tracking)].join(' && ')), tracking)
 }
 
 function isExempt(ruleset: Ruleset, { family, address, ports }: TcpMatch): boolean {

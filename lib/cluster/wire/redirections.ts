@@ -1,0 +1,22 @@
+/**
+ * Monitoring hosts before 0.12.0 print `>` as `›`, and `echo ip_vs › FILE` succeeds without writing the file.
+ * So such a command has a key that they ignore, and they show only the words. fields.ts reads it.
+ */
+
+import { type Action, spellHint } from '../../core/action.ts'
+
+export type SentAction = Action & { readonly terminalCommand?: string }
+
+export function moveRedirections<Problem extends { readonly actions?: readonly Action[] }>(
+  problem: Problem,
+): Problem {
+  if (!problem.actions?.some(hasRedirection)) return problem
+  const actions: SentAction[] = problem.actions.map(each =>
+    hasRedirection(each) ? { ...each, command: undefined, terminalCommand: each.command } : each,
+  )
+  return { ...problem, actions, hint: spellHint(actions) }
+}
+
+function hasRedirection({ command = '' }: Action): boolean {
+  return command.includes(' > ')
+}
