@@ -10,6 +10,10 @@ export const limits = {
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
+  /** The log of keepalived: the lines of one call of journalctl, which fit into its output; the calls; the bytes at the end of its files. */
+  journalLines: 2_000,
+  journalCalls: 10,
+  logFiles: 16 * 2 ** 20,
   /** Bytes and files of the configuration of HAProxy or nginx. */
   proxyConfig: 4 * MB,
   proxyFiles: 2_000,

@@ -2,6 +2,7 @@ import { type Action, spellHint } from './action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { mentionGaps } from './gap.ts'
+import { formatSize } from './limits.ts'
 import { formatMetric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
 import { showAction } from './show-command.ts'
@@ -45,7 +46,8 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
     ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
   ]
   const left = items.length - metrics.length
-  if (left > 0) lines.unshift(`${left} metrics are missing here: the output would be too long`)
+  if (left > 0)
+    lines.unshift(`${left} metrics are missing here: the limit for perfdata is ${formatSize(perfdataLimit)}`)
   const first: string = metrics.length === 0 ? head : `${head} | ${metrics.join(' ')}`
   if (finding.memory !== undefined) {
     const isSafe: boolean = Buffer.byteLength([first, ...lines, finding.memory].join('\n')) < nagiosBlock
@@ -249,7 +251,8 @@ function join(first: string, lines: readonly string[]): string {
   let size = Buffer.byteLength(output)
   for (const [at, line] of lines.entries()) {
     size += Buffer.byteLength(line) + 1
-    if (size > outputLimit) return `${output}… ${lines.length - at} more\n`
+    if (size > outputLimit)
+      return `${output}… ${lines.length - at} more: the limit for the output is ${formatSize(outputLimit)}\n`
     output += `${line}\n`
   }
   return output

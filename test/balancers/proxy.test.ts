@@ -308,7 +308,7 @@ backend a\n server a x:1\nbackend b\n server b y:1`
 
 test('a chain of frontends that leads to itself ends with a gap', () => {
   const text = 'listen loop\n bind :80\n bind abns@loop\n server again abns@loop'
-  expect(parseHaproxyConfig(text).entrances[0]?.gaps[0]?.reason).toMatch(/chain of frontends/)
+  expect(parseHaproxyConfig(text).entrances[0]?.gaps[0]?.reason).toMatch(/chain of frontends .* 3 levels/)
 })
 
 test('the errors of an upstream are in the log of its server block', () => {

@@ -119,7 +119,7 @@ describe('limits', () => {
     }))
     const output = parseOutput(renderText(group('all answer', [...many, refused]), plain))
     expect(output.more[1]).toContain('192.0.2.12:80 refuses')
-    expect(output.more.at(-1)).toMatch(/^… \d+ more$/)
+    expect(output.more.at(-1)).toMatch(/^… \d+ more: .* 60,000 bytes$/)
   })
   test('perfdata that is too long loses whole items, and the output reports how many', () => {
     const metrics = Array.from({ length: 5000 }, (_, at) => metric(`connections_of_real_server_${at}`))

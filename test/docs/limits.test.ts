@@ -107,7 +107,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['headers of web pages', 'probe/http/answer usualLimits'],
   ['pages of health checks', 'probe/host/health/http maxAnswer'],
   ['first exchanges', 'probe/net/exchange/line mostBytes', 'probe/net/exchange/line mostConditionBytes'],
-  ['the journal', 'probe/host/journal lineLimit'],
+  ['the journal', limits.journalLines, limits.journalLines * limits.journalCalls],
+  ['log files', limits.logFiles],
   [
     'access logs of nginx',
     limits.proxyLog,

@@ -1,5 +1,6 @@
 /** A pool may lead to another frontend of the same HAProxy, through a socket such as `abns@NAME`. */
 
+import { formatCount } from '../../core/limits.ts'
 import type { ConfiguredPool } from '../proxy/proxy.ts'
 import type { Route } from '../tree.ts'
 import type { Bind } from './conditions.ts'
@@ -46,7 +47,7 @@ export function followChains(
       else
         gaps.push({
           subject: `the websites of ${link.section.name}`,
-          reason: 'its chain of frontends is too large',
+          reason: `its chain of frontends exceeds the limit of ${most.depth} levels, ${most.links} links or ${formatCount(most.websites)} websites`,
         })
     }
     return {

@@ -11,6 +11,8 @@ import { parseComplaints } from './needs.ts'
 import { observeNginx, readErrors } from './observe.ts'
 import { listNginxSettings } from './settings.ts'
 
+const deepestInclude: number = 10
+
 export const reader: ProxyReader = {
   readCommand(line) {
     if (!line[0]?.startsWith('nginx: master process')) return undefined
@@ -50,7 +52,15 @@ function findUsualFile(program: string): string {
 /** With the directives of the included files in their places. */
 function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
   const readFile = async (path: string, depth: number): Promise<Directive[]> => {
-    const directives = depth > 10 ? undefined : parseNginxFile(await files.read(path), path)
+    if (depth > deepestInclude) {
+      files.problem ??= failure(
+        'malformed',
+        `${path} exceeds the limit of ${deepestInclude} nested includes`,
+        [fix('Test it', 'nginx -t')],
+      )
+      return []
+    }
+    const directives = parseNginxFile(await files.read(path), path)
     if (directives === undefined)
       files.problem ??= failure('malformed', `the check does not understand ${path}`, [
         fix('Test it', 'nginx -t'),

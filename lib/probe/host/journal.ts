@@ -1,3 +1,4 @@
+import { limits } from '../../core/limits.ts'
 import { withTimeout } from '../../core/sudoers-word.ts'
 import type { LogLine, LogReading } from '../../parsers/log/event.ts'
 import { selectOwnLines } from '../../parsers/log/own-lines.ts'
@@ -29,10 +30,6 @@ export interface JournalEnd {
 }
 
 type Asking = Pick<Probes, 'command' | 'findProgram'>
-
-/** The lines of one call. With their fields, they fit into the output limit of a command. */
-const lineLimit = 2000
-const callLimit = 10
 
 const identifiers = [
   'Keepalived',
@@ -147,7 +144,12 @@ export function firstEntryArguments({ journal, namespace }: LogRequest): readonl
  */
 function argumentsFor(filters: readonly string[], journal: string | undefined): string[] {
   const where = journal === undefined ? [] : [`--directory=${journal}`]
-  const format = ['--output=json', '--reverse', `--lines=${lineLimit}`, `--output-fields=${journalFields}`]
+  const format = [
+    '--output=json',
+    '--reverse',
+    `--lines=${limits.journalLines}`,
+    `--output-fields=${journalFields}`,
+  ]
   return ['--no-pager', ...filters, ...where, ...format]
 }
 
@@ -167,7 +169,7 @@ async function readBack(
   deadline: Deadline,
 ): Promise<Outcome<Lines>> {
   let read = await ask(argv, probes, deadline)
-  for (let calls = 1; calls < callLimit && read.ok && needed !== undefined; calls++) {
+  for (let calls = 1; calls < limits.journalCalls && read.ok && needed !== undefined; calls++) {
     const { lines, cut } = read.value
     if (cut === undefined || cut.time <= needed || remaining(deadline) < deadline.elapsed()) break
     const older = await ask([...argv, `--after-cursor=${cut.cursor}`], probes, deadline)
@@ -249,7 +251,7 @@ function readAnswer(result: CommandResult): Outcome<Lines> {
   if (exitCode !== 0) return explainExit('journalctl', result)
   if (!isJournalOutput(cut ? stdout.slice(0, stdout.lastIndexOf('\n') + 1) : stdout))
     return failure('malformed', 'the check does not understand the output of journalctl')
-  const isPart = cut || stdout.split('\n').length > lineLimit
+  const isPart = cut || stdout.split('\n').length > limits.journalLines
   const last = findOldest(stdout)
   return success({ lines: parseJournal(stdout), cut: isPart ? last : undefined, last })
 }

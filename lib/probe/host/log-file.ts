@@ -1,4 +1,5 @@
 import { fix } from '../../core/action.ts'
+import { limits } from '../../core/limits.ts'
 import { count, quote } from '../../core/text.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
 import type { Gap, LogLine } from '../../parsers/log/event.ts'
@@ -48,7 +49,6 @@ interface Asking {
 /** Usually enough for the last minutes. */
 const usualBytes = 262_144
 const byteLimit = 4_194_304
-const floodLimit = 4 * byteLimit
 const longestPause = 86_400_000
 
 const useKnownFormat = [fix('Use --log with a file in the default format of syslog or journalctl')]
@@ -70,7 +70,7 @@ interface Part extends ParsedText, Omit<LogPiece, 'bytes'> {
  */
 export async function readLogFile(path: string, asking: Asking): Promise<Outcome<LogFileEnd>> {
   const { since } = asking.request
-  const current = await readEnough(path, usualBytes, floodLimit, asking)
+  const current = await readEnough(path, usualBytes, limits.logFiles, asking)
   if (!current.ok) return explain(current)
   const { modified, target: log = path } = current.value
   const { parts, unread, isCut } = await addRotated(log, current.value, {
@@ -117,7 +117,7 @@ async function addRotated(log: string, current: Part, asking: Asking): Promise<S
   const rotated = isOpen(parts, since) ? await listRotated(log, asking.probes) : []
   for (const { path, modified } of rotated) {
     if (parts.length > 1 && !isOpen(parts, needed)) break
-    const left = floodLimit - parts.reduce((sum, { size }) => sum + size, 0)
+    const left = limits.logFiles - parts.reduce((sum, { size }) => sum + size, 0)
     if (left <= 0) return { parts, isCut: true }
     // Only the lines within --since are worth a long wait.
     const part = await readEnough(path, byteLimit, modified > needed ? left : byteLimit, asking)
@@ -146,7 +146,7 @@ async function readEnough(path: string, least: number, most: number, asking: Ask
   let part = await read(least)
   if (isShort(part, byteLimit, each => !reaches(each, since) || !knows(each.lines)))
     part = await read(byteLimit)
-  if (isShort(part, floodLimit, each => !reaches(each, needed))) part = await read(floodLimit)
+  if (isShort(part, limits.logFiles, each => !reaches(each, needed))) part = await read(limits.logFiles)
   if (!part.ok) return part
   const { begins, offset, isReversed, isEmpty, isText } = part.value
   if (isReversed && offset > 0)
@@ -164,7 +164,7 @@ async function readPart(
   most: number,
   { clock, probes, deadline }: Asking,
 ): Promise<Outcome<Part>> {
-  const packed = most > byteLimit ? floodLimit : byteLimit
+  const packed = most > byteLimit ? limits.logFiles : byteLimit
   const piece = await readPiece(path, { bytes, unpacked: most, packed }, probes, deadline)
   if (!piece.ok) return piece
   const { bytes: content, ...about } = piece.value

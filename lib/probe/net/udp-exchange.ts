@@ -1,6 +1,7 @@
 import type { RemoteInfo } from 'node:dgram'
 import { elsewhere, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatCount } from '../../core/limits.ts'
 import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -142,8 +143,11 @@ class Conversation {
     countGarbage(answer.length)
     const turn = this.#request.identify?.(answer)
     if (typeof turn === 'string') {
-      this.#flaw = turn
-      if (++this.#ignored >= mostIgnored) this.#end()
+      const isFlood: boolean = ++this.#ignored >= mostIgnored
+      this.#flaw = isFlood
+        ? `${turn}, and the check stops after ${formatCount(mostIgnored)} such datagrams`
+        : turn
+      if (isFlood) this.#end()
       return
     }
     this.#answering.add(this.#endpoint)

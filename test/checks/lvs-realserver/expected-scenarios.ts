@@ -46,6 +46,6 @@ export const expectedScenarios: Scenarios = {
     }),
     state: 'UNKNOWN',
     rules: ['too-many'],
-    names: ['/etc/keepalived/keepalived.conf', '2'],
+    names: ['/etc/keepalived/keepalived.conf', '20,000'],
   },
 }

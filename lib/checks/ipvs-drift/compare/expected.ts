@@ -29,8 +29,8 @@ export interface ExpectedService {
 export type Configured = Pick<ExpectedFacts, 'virtualServers' | 'global' | 'syncDaemon'>
 
 /** More than a kernel has. A short line can configure a huge range of addresses, each with all real servers. */
-const serviceLimit = 200_000
-const serverLimit = 1_000_000
+export const serviceLimit = 200_000
+export const serverLimit = 1_000_000
 
 /**
  * Lists what the kernel should have: one virtual server for each address of a group or range.

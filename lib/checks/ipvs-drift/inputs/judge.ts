@@ -1,8 +1,10 @@
 import { look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
+import { formatCount } from '../../../core/limits.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
+import { serverLimit, serviceLimit } from '../compare/expected.ts'
 import type { ExpectedFacts } from '../facts.ts'
 import type { DriftOptions } from '../options.ts'
 import { report } from '../rules.ts'
@@ -43,6 +45,6 @@ export function reportUnreadable(
 }
 
 export function reportExcess(config: string, compared: number): Finding {
-  const text = `${config} has too many virtual servers: only the first ${compared} were compared`
+  const text = `${config} exceeds the limit of ${formatCount(serviceLimit)} virtual or ${formatCount(serverLimit)} real servers: the check has compared ${compared} virtual servers`
   return report('config-error', text, { values: { compared } })
 }

@@ -1,13 +1,15 @@
 import { fix } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
+import { formatCount } from '../../../core/limits.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
-import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { NotifyScript } from '../../standby-script.ts'
 import { type Expected, interfacesOf, type LocalFacts } from '../facts.ts'
 import { listGlobal } from '../interfaces/director-links.ts'
 import { report as reportInterface } from '../interfaces/rules.ts'
 import { report } from './rules.ts'
+import { serviceLimit, targetLimit } from './targets.ts'
 
 /** The check does not know what to expect. The addresses of this host decide which real server of the file it is. */
 export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalFacts): Finding {
@@ -20,7 +22,8 @@ export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalF
 export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: Expected): Finding[] {
   const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
   const unnamed = `firewall ${plural(marks.length, 'mark', 'marks')} ${withVerb(marks.map(String))} not checked: ${from} does not contain the VIPs`
-  const tooMany = say`${from} has more than ${count(targets.length, 'service')} for ${thisHost}: the others are not checked`
+  const limit: number = targets.length < targetLimit ? serviceLimit : targetLimit
+  const tooMany = say`${from} has more than ${formatCount(limit)} services for ${thisHost}: the others are not checked`
   const found: Finding[] = []
   if (marks.length > 0)
     found.push(report('mark-without-vip', unnamed, { values: { marks: marks.join(' ') }, actions }))

@@ -13,7 +13,7 @@ import type { ServicePort } from '../option-types.ts'
 /** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000
 /** The same for all services, including those of other hosts or of the other family. */
-const serviceLimit = 20_000
+export const serviceLimit = 20_000
 
 /** The services that options name. */
 export interface Named {

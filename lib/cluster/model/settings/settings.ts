@@ -1,7 +1,7 @@
 /** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
 
 import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
-import { limits } from '../../../core/limits.ts'
+import { formatCount, limits } from '../../../core/limits.ts'
 import { markTime, type Setting, wordOfSetting } from '../../../core/setting.ts'
 import type { Certificate } from '../../wire/certificate.ts'
 import type { Look } from '../../wire/look.ts'
@@ -226,5 +226,8 @@ function measureWork(all: readonly Setting[]): number {
 
 function explainGap(section: Section | undefined): string {
   if (section === undefined) return 'its agent has not sent that'
-  return section.gap ?? 'the text is damaged, or the look exceeds the limit of its settings'
+  return (
+    section.gap ??
+    `the text is damaged, or the look exceeds the limit of ${formatCount(limits.settingsOfLook)} settings`
+  )
 }

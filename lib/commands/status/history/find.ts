@@ -17,6 +17,7 @@ import type { Look } from '../../../cluster/wire/look.ts'
 import { readSavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import { formatSize } from '../../../core/limits.ts'
 import { advise } from '../../../core/nearest.ts'
 import { joinWords, quote } from '../../../core/text.ts'
 import type { StoreReader } from '../../../probe/files/store.ts'
@@ -150,7 +151,10 @@ export async function readLook({ store }: History, { looks }: Period, time: numb
     const text = await store.read(name, historyLimits.look)
     const read = text.ok
       ? readSavedLook(text.value)
-      : { ...text, text: 'it is empty, unreadable or too large' }
+      : {
+          ...text,
+          text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
+        }
     if (read.ok && Math.floor(read.value.look.ended) === own) return read.value.look
     problems.push(read.ok ? 'it contains the look of another time' : read.text)
   }
@@ -158,7 +162,8 @@ export async function readLook({ store }: History, { looks }: Period, time: numb
 }
 
 export function describeGap(gap: Gap): string {
-  if (gap === 'removed') return 'the history was full, so the looks of this time were removed'
+  if (gap === 'removed')
+    return `the history was full (${historyLimits.looks} looks or ${formatSize(historyLimits.bytes)}), so the looks of this time were removed`
   return gap === 'clock'
     ? 'the clock of this host was set back'
     : 'the monitoring did not run, or could not store its looks'

@@ -1,6 +1,7 @@
 import { daemon, fix, look, orElse } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
+import { formatCount, formatSize, limits } from '../../../../core/limits.ts'
 import type { Gap } from '../../../../parsers/log/event.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { usual } from '../../options.ts'
@@ -22,6 +23,13 @@ function beginOfWindow({ options, facts }: DirectorView): number {
   return facts.now - (options.since ?? usual.since) * 1000
 }
 
+function describeLimit({ isFile }: LogFacts): string {
+  const { journalLines, journalCalls, logFiles } = limits
+  return isFile
+    ? `It reads at most ${formatSize(logFiles)}`
+    : `It reads at most ${formatCount(journalLines * journalCalls)} lines, or ${formatCount(journalLines)} with sudo`
+}
+
 /** keepalived needs a moment for its first line. */
 const startTime = 5_000
 
@@ -37,7 +45,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   const onlySince = (time: number) => `the check has read only the last ${describeAge((now - time) / 1000)}`
   const found: Finding[] = []
   if (keepalived > needed) {
-    const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}`
+    const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}. ${describeLimit(log)}`
     const action = log.isFile
       ? fix('Let syslog write the lines of keepalived to /var/log/keepalived.log')
       : look('Find out what fills it', daemon.log('-n 100'))
@@ -51,7 +59,8 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   if (gap !== undefined && findRecentGap(view, log) === undefined)
     found.push(state('OK', `not checked: the log until ${ago(gap.until)}: ${gap.text}`))
   // Anybody in the network can fill it through a rule of the packet filter. That is not worth an alarm.
-  if (kernel > needed) found.push(state('OK', `too many lines of the kernel: ${onlySince(kernel)}`))
+  if (kernel > needed)
+    found.push(state('OK', `too many lines of the kernel: ${onlySince(kernel)}. ${describeLimit(log)}`))
   const forgery = `the check cannot tell who wrote a line of ${log.from}: any local user can add one through syslog`
   if (log.isFile) found.push(state('OK', forgery))
   return found
