@@ -8,7 +8,7 @@ import { isAlive } from '../support/process.ts'
 import { until } from '../support/until.ts'
 
 export interface DaemonOptions {
-  /** The folder for `printed.txt`, its stdout and stderr. */
+  /** The folder for `printed.txt`, its stdout and stderr. On this machine, it also gets the store. */
   readonly folder: string
   /** The host of a test in which it runs. Default: this machine. */
   readonly host?: Host
@@ -34,7 +34,9 @@ export interface Daemon extends AsyncDisposable {
 export async function startDaemon(words: readonly string[], options: DaemonOptions): Promise<Daemon> {
   const mark = `LVS_TEST_DAEMON=${randomUUID()}`
   const file = join(options.folder, 'printed.txt')
-  const child = launch([...(options.host?.enter ?? []), 'env', '-i', mark, path, ...words], file)
+  // Its checks must not write into the store of this machine.
+  const store: string[] = options.host ? [] : [`LVS_CHECKS_CACHE=${join(options.folder, 'store')}`]
+  const child = launch([...(options.host?.enter ?? []), 'env', '-i', mark, path, ...store, ...words], file)
   const printed = () => readFileSync(file, 'utf8')
   const isRunning = () => child.exitCode === null && child.signalCode === null
   const unwatch = endWithUs(child)
