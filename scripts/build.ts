@@ -19,6 +19,7 @@ import {
   root,
 } from './build/bundle.ts'
 import type { Range } from './build/compile-ranges.ts'
+import { emptyDictionaries } from './build/empty-dictionaries.ts'
 import { findScript } from './build/find-script.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
@@ -154,6 +155,7 @@ async function prepareNode(node: string, arch: Architecture, work: string): Prom
   if (strip !== undefined) await run(strip, ['-o', copy, node])
   const bytes = readFileSync(strip === undefined ? node : copy)
   ignoreVariable(bytes, 'NODE_COMPILE_CACHE')
+  emptyDictionaries(bytes)
   writeFileSync(copy, bytes, { mode: 0o755 })
   return copy
 }
