@@ -17,7 +17,7 @@ export const serveOptions = {
     help: 'Checks over the network that run at once. The others wait.',
   }),
   'max-threads': withDefault(integer(1, 256), '8', {
-    help: 'Checks that read keepalived.conf or examine this host at once, each in a thread. The others wait.',
+    help: 'Checks that read keepalived.conf or examine this host at once, each in a thread of about 40 MB. The others wait.',
   }),
   folder: withDefault(folder, runFolder, { help: 'Folder for the files of the running process.' }),
   help: flag({ short: 'h', help: 'Print this help.' }),
