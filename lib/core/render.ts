@@ -1,9 +1,11 @@
-import { spellAction, spellHint } from './action.ts'
+import { type Action, spellHint } from './action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { mentionGaps } from './gap.ts'
+import { formatSize } from './limits.ts'
 import { formatMetric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
+import { showAction } from './show-command.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean, count, shorten } from './text.ts'
 
@@ -14,6 +16,7 @@ export interface Style {
   /** Count of -v. */
   readonly verbosity: number
   readonly colour: boolean
+  readonly isTerminal?: boolean
   /** It never becomes a notification, so its first line may be long. */
   readonly isWhole?: boolean
 }
@@ -39,11 +42,12 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   const lines = [
     ...rest.map(each => shorten(each, lineLimit)),
     ...renderTree(finding, style),
-    ...renderGaps(finding),
+    ...renderGaps(finding, style),
     ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
   ]
   const left = items.length - metrics.length
-  if (left > 0) lines.unshift(`${left} metrics are missing here: the output would be too long`)
+  if (left > 0)
+    lines.unshift(`${left} metrics are missing here: the limit for perfdata is ${formatSize(perfdataLimit)}`)
   const first: string = metrics.length === 0 ? head : `${head} | ${metrics.join(' ')}`
   if (finding.memory !== undefined) {
     const isSafe: boolean = Buffer.byteLength([first, ...lines, finding.memory].join('\n')) < nagiosBlock
@@ -207,7 +211,7 @@ function* renderNode(finding: Finding, depth: number, style: Style, isEvidence =
 function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
   for (const line of finding.explanation ?? []) yield indent(depth) + shorten(clean(line), lineLimit)
   if (finding.state !== 'OK' || finding.advice === true) {
-    for (const action of finding.actions ?? []) yield `${indent(depth)}hint: ${clean(spellAction(action))}`
+    for (const action of finding.actions ?? []) yield `${indent(depth)}${renderHint(action, style)}`
     if (finding.rule !== undefined && !isEvidence)
       yield `${indent(depth)}more: lvs-checks explain ${clean(finding.rule)}`
   }
@@ -218,11 +222,15 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
 }
 
-function renderGaps({ unchecked = [] }: Finding): string[] {
+function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
   return unchecked.flatMap(({ subject, reason, actions }) => [
     shorten(clean(`not checked: ${subject}: ${reason}`), lineLimit),
-    ...actions.map(action => `${indent(1)}hint: ${clean(spellAction(action))}`),
+    ...actions.map(action => `${indent(1)}${renderHint(action, style)}`),
   ])
+}
+
+function renderHint(action: Action, { isTerminal, isWhole }: Style): string {
+  return `hint: ${showAction(action, isTerminal === true || isWhole === true)}`
 }
 
 function indent(depth: number): string {
@@ -243,7 +251,8 @@ function join(first: string, lines: readonly string[]): string {
   let size = Buffer.byteLength(output)
   for (const [at, line] of lines.entries()) {
     size += Buffer.byteLength(line) + 1
-    if (size > outputLimit) return `${output}… ${lines.length - at} more\n`
+    if (size > outputLimit)
+      return `${output}… ${lines.length - at} more: the limit for the output is ${formatSize(outputLimit)}\n`
     output += `${line}\n`
   }
   return output
