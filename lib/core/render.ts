@@ -229,8 +229,8 @@ function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
   ])
 }
 
-function renderHint(action: Action, { isTerminal, isWhole }: Style): string {
-  return `hint: ${showAction(action, isTerminal === true || isWhole === true)}`
+function renderHint(action: Action, { isTerminal, isWhole, verbosity }: Style): string {
+  return `hint: ${showAction(action, isTerminal === true || isWhole === true || verbosity > 0)}`
 }
 
 function indent(depth: number): string {

@@ -140,6 +140,10 @@ export function reportUnfinished(call: Call, reason: string, hint?: Hint): Resul
   return present(call, { finding: state('UNKNOWN', `${call.check.name} ${reason}`, { actions: hint }) })
 }
 
+export function reportOverload(call: Call, reason: string): Result {
+  return present(call, { finding: reportNoResult(call, reason, true) })
+}
+
 export function reportBug(check: Check, error: unknown): Result {
   const { exitCode, stdout } = unknown(check, describeBug(check, error))
   return { exitCode, stdout }

@@ -1,4 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { builtChecks } from '../daemons/nagios.ts'
 import { type Nrpe, startNrpe } from '../daemons/nrpe.ts'
 import { agentPort } from '../daemons/scene.ts'
@@ -37,11 +39,6 @@ export async function startCluster(lan: Lan): Promise<Cluster> {
   }
   /** Each function switches a part on or off. A part is off while its condition lasts. */
   const switches = new Map<Condition, (isOn: boolean) => Promise<unknown>>([
-    ...ports.map(
-      port => [`port ${port} fails`, (isOn: boolean) => switchServer(lan.r1, port, isOn)] as const,
-    ),
-    ['app1 is stopped', isOn => switchServer(lan.r1, backEnds.app1, isOn)],
-    ['app2 is stopped', isOn => switchServer(lan.r1, backEnds.app2, isOn)],
     ['port 8080 is slow', isOn => lan.r1.shell(`echo ${isOn ? 0 : slowSeconds} >/run/www/8080/delay`)],
   ])
   for (const director of directors) {
@@ -57,6 +54,9 @@ export async function startCluster(lan: Lan): Promise<Cluster> {
   let current: ReadonlySet<Condition> = new Set()
   const change: Cluster['change'] = async conditions => {
     const changed = [...current.symmetricDifference(conditions)]
+    const running: Set<number> = listRunning(conditions)
+    const servers: number[] = [...listRunning(current).symmetricDifference(running)]
+    await Promise.all(servers.map(port => switchServer(lan.r1, port, running.has(port))))
     current = conditions
     await Promise.all(changed.map(each => switches.get(each)?.(!conditions.has(each))))
     for (const each of directors) await untilSettled(each, hostOf(each), conditions)
@@ -105,21 +105,33 @@ function startAgent(director: Director, host: Host): Promise<Nrpe> {
 const haproxyConfig = `global
   nbthread 1
   maxconn 100
+  stats socket /run/haproxy.sock mode 666 level user
 defaults
   mode http
   retries 0
+  default-server check inter 1s fall 1 rise 1
   timeout connect 10s
   timeout client 30s
   timeout server 30s
 ${ports
   .map(port => `listen port-${port}\n  bind :${port}\n  server web-${port} ${hosts.r1[4]}:${port}\n`)
   .toReversed()
-  .join('')}  use_backend app if { path_beg /app }
-backend app
-  default-server check inter 200 fall 1 rise 1
-${Object.entries(backEnds)
+  .join('')}${Object.entries(backEnds)
   .map(([name, port]) => `  server ${name} ${hosts.r1[4]}:${port}\n`)
   .join('')}`
+
+/** A server of port 80 runs unless its own condition or that of the port lasts. */
+function listRunning(conditions: ReadonlySet<string>): Set<number> {
+  const apps = Object.entries(backEnds).flatMap(([name, port]) =>
+    conditions.has(`${name} is stopped`) || conditions.has('port 80 fails') ? [] : port,
+  )
+  return new Set([...apps, ...ports.filter(port => !conditions.has(`port ${port} fails`))])
+}
+
+async function countUp(host: Host): Promise<number> {
+  const table: string = await text(connect(host.path('/run/haproxy.sock')).end('show stat -1 4 -1\n'))
+  return table.match(/,UP,.*L4OK/g)?.length ?? 0
+}
 
 async function switchHaproxy(host: Host, isOn: boolean): Promise<void> {
   if (isOn) await host.shell('haproxy -D -f /run/haproxy.cfg -p /run/haproxy.pid')
@@ -159,6 +171,15 @@ async function untilSettled(
     const readResult = () => [...logOf(host).matchAll(/\(haproxy\) (failed|succeeded)/g)].at(-1)?.[1]
     await until(`the script on ${director} to have ${expected}`, () => readResult() === expected || undefined)
   }
+  if (
+    !conditions.has(`HAProxy is stopped on ${director}`) &&
+    !conditions.has(`the network is down on ${director}`)
+  )
+    await until(
+      `the health checks on ${director}`,
+      async () => (await countUp(host)) === listRunning(conditions).size || undefined,
+      30,
+    )
   await untilBound(findMaster(conditions) === director, [vips[4]], host)
 }
 

@@ -14,7 +14,7 @@ export const directorFaults = [
 ] as const
 export type DirectorFault = (typeof directorFaults)[number]
 
-/** The servers of a second pool behind port 80. A deploy stops one at a time. */
+/** More servers for port 80, which a deploy stops. */
 export const backEnds = { app1: 9001, app2: 9002 } as const
 export const deploys = ['app1 is stopped', 'app2 is stopped'] as const
 

@@ -87,7 +87,7 @@ export async function startMonitor(host: Host, system: System, shared: string): 
 
 const ownScripts: Readonly<Record<OwnFault, { cause: string; repair: string }>> = {
   'the monitoring host is cut off': {
-    cause: `nft 'add table netdev cut; add chain netdev cut all { type filter hook ingress device eth0 priority 0; policy drop; }'`,
+    cause: `nft 'add table netdev cut; add chain netdev cut cable { type filter hook ingress device eth0 priority 0; policy drop; }'`,
     repair: 'nft delete table netdev cut',
   },
   'the monitoring host is overloaded': { cause: `: >${starvedFile}`, repair: `rm ${starvedFile}` },

@@ -57,7 +57,6 @@ function isClear(event: Event, before: World): boolean {
   const isBlind = (all: World['conditions']): boolean => ownFaults.some(each => all.has(each))
   if (isBlind(before.conditions)) return !isBlind(conditions)
   if (isBlind(conditions)) return before.incidents.Clients.length === 0
-  if (deploys.every(each => conditions.has(each))) return false
   // The main service then has two incidents, and it depends on their order which service reports an end.
   if (mails.some(({ sender }) => sender === 'state')) return false
   // While no director serves, a fault hurts clients. So a downtime need not end its alarm.

@@ -30,7 +30,7 @@ export function testNight(events: readonly Event[], isVerbose = false): void {
         const judge = ({ diary: lines, faults }: Report) => {
           diary.push(...lines)
           if (isVerbose) console.log(lines.join('\n'))
-          expect(faults, lines[0]).toEqual([])
+          expect.soft(faults, lines[0]).toEqual([])
         }
         await using night = await startNight()
         for (const step of steps) judge(await night.play(step))

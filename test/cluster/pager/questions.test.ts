@@ -32,7 +32,9 @@ describe('each scene of the lab', () => {
         expect(line, name).not.toMatch(/[`~$&|'"<>;\\]/)
         expect(rest.join().replaceAll('\\_', ''), name).not.toMatch(/[`~$&|'"<>;\\]/)
         expect(`LVS CLUSTER ${state} - ${line}`.slice(0, 160), name).toMatch(
-          / - (?:Some c|C)lients .*?\. \S+/,
+          state === 'OK'
+            ? / - (?:Clients are served|Nothing is broken beyond)/
+            : / - (?:Some c|C)lients .*?\. \S+/,
         )
         for (const other of rest)
           expect(line, name).not.toContain(other.replace(/^ *(?:hint: |\\_ \[\w+\] )/, ''))
@@ -183,7 +185,7 @@ describe('planned work', () => {
     )
     const { causes, planned } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
     expect([causes, planned].map(all => all.map(({ sentence }) => sentence))).toEqual([
-      [expect.stringMatching(/ by d1\. On d2, the backup is old$/)],
+      ['on d2, the backup is old. Clients are still served by d1'],
       ['on d1, the backup is old'],
     ])
   })

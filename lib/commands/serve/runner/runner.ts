@@ -1,7 +1,9 @@
 import type { Loaders } from '../../../cluster/agent/run-check.ts'
 import { fix } from '../../../core/action.ts'
 import { matchWithin } from '../../../probe/http/pattern.ts'
+import { readLostTime, watchLostTime } from '../../../probe/lost-time.ts'
 import { failure, type Outcome } from '../../../probe/outcome.ts'
+import { starvedMs } from '../../../probe/overload.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Signal, Switch } from '../../../probe/signal.ts'
 import { codeOf } from '../../../probe/system-error.ts'
@@ -13,6 +15,7 @@ import {
   loadCall,
   type Result,
   reportBug,
+  reportOverload,
   reportUnfinished,
   runCall,
   unknownCheck,
@@ -123,6 +126,8 @@ export class Runner {
     signal: Signal,
     ms: number,
   ): Promise<Result> {
+    const stopWatching: () => void = watchLostTime()
+    const lostBefore: number = readLostTime()
     try {
       return await this.threads.use(ms + 3 * graceMs, thread =>
         thread.call('check', signal, name, words, variables),
@@ -131,7 +136,10 @@ export class Runner {
       const reason = explainEnd(error, call)
       this.counts.broken++
       this.#log.event(`${name} ${reason ?? `has crashed (${error})`}: its thread was ended`)
-      return reason === undefined ? reportBug(call.check, error) : reportUnfinished(call, reason)
+      if (reason === undefined) return reportBug(call.check, error)
+      return (readLostTime() - lostBefore < starvedMs ? reportUnfinished : reportOverload)(call, reason)
+    } finally {
+      stopWatching()
     }
   }
 
