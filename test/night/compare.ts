@@ -102,7 +102,7 @@ function listProblemRules(
     [who.startsWith(`LVS CLUSTER ${expected} - Clients `), 'does not start with the clients'],
     ...incident.map(
       (each): Rule => [
-        names('port' in each ? who : why.join('. '), each),
+        names('port' in each ? who : why.join('. '), each) || who.endsWith(` ${incident.length} services`),
         `does not name ${nameOf(each)} in its first line`,
       ],
     ),

@@ -197,6 +197,8 @@ async function giveUpIfSilent<Answer>(
   const isUnreached = isPortSilent(agent, asking)
   if (!(await agent.isSilent)) return running
   if (await isUnreached) return undefined
+  // Its port has answered, and a broken network makes its checks slow.
+  if (asking.site.transport === 'nrpe') return running
   return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 

@@ -2,14 +2,19 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { shell, write } from '../../lab/cluster.ts'
+import { write } from '../../lab/cluster.ts'
 import type { Cluster as BootedCluster } from '../booted/cluster.ts'
 import { monitor } from '../booted/shape.ts'
 import type { Cluster } from '../cluster.ts'
 import { findAddress, listHosts } from '../shape.ts'
 
+/** The checks give up on an agent whose port is silent. */
+const answerAt = (port: number): string =>
+  `iptables -A OUTPUT -p tcp --dport ${port} -j REJECT --reject-with tcp-reset`
+
 /** Each login gets an sshd of the director, through a Unix socket. */
 export async function manageBySsh(cluster: BootedCluster, stack: AsyncDisposableStack): Promise<void> {
+  await cluster.host(monitor).shell(answerAt(22))
   for (const name of cluster.directors) {
     const { enter, address } = cluster.host(name)
     const path: string = `/run/management-${name}`
@@ -25,25 +30,21 @@ export async function manageBySsh(cluster: BootedCluster, stack: AsyncDisposable
 
 const checkNrpe: string = '/usr/lib/nagios/plugins/check_nrpe'
 
-/** A second NRPE of each host listens on the loopback of the monitoring host. It needs `call-agent`, which leaves the work to the host. */
-export async function manageByNrpe({ shape, guest, host }: Cluster): Promise<void> {
-  const cases: string[] = []
-  for (const [at, name] of listHosts(shape, 'director', 'real server').entries()) {
-    const address: string = `127.0.0.${at + 2}`
-    cases.push(`${name}|${findAddress(shape, name)}) to=${address} ;;`)
-    await host(name).shell(
-      `sed 's/nrpe.pid/second.pid/; s/^allowed_hosts.*/server_address=${address}/' /run/nrpe.cfg >/run/second.cfg`,
-    )
-    await shell(
-      guest,
-      'lab',
-      `nsenter -t $(cat /lab/${name}.pid) -m -p --net=/proc/$(cat /lab/${monitor}.pid)/ns/net nrpe -c /run/second.cfg -d`,
-    )
-  }
+/** It runs the generated commands of NRPE, and cuts their output as NRPE does. */
+const listen = (pipe: string): string => `mkfifo ${pipe}
+while read -r answer name; do
+  sed -n "s/[$][$]/$/g; s/^command.$name.=//p" /run/lvs.cfg | sh | head -c 65535 >$answer &
+done <>${pipe} >/dev/null 2>&1 &`
+
+/** In a guest, a script with pipes replaces check_nrpe. */
+export async function manageByPipes({ shape, host }: Cluster): Promise<void> {
+  const names: string[] = listHosts(shape, 'director', 'real server')
+  for (const name of names) await host(name).shell(listen(`/lab/${name}.management`))
   const script: string = `#!/bin/sh
-case $2 in ${cases.join(' ')} *) to=$2 ;; esac
-shift 2
-exec /run/check_nrpe -H $to "$@"
+case $2 in ${names.map(name => `${findAddress(shape, name)}) to=${name} ;;`).join(' ')} *) to=$2 ;; esac
+[ -p /lab/answer-$$ ] || mkfifo /lab/answer-$$
+echo /lab/answer-$$ $8 >/lab/$to.management
+exec cat /lab/answer-$$
 `
-  await host(monitor).shell(`cp ${checkNrpe} /run\n${write(checkNrpe, script)}`)
+  await host(monitor).shell(`${write(checkNrpe, script)}chmod 755 ${checkNrpe}\n${answerAt(5666)}`)
 }

@@ -9,7 +9,7 @@ import { loadBooted, monitor } from '../booted/shape.ts'
 import { startCluster } from '../cluster.ts'
 import { setUpMonitoring as setUpByNrpe } from '../monitoring.ts'
 import { router, type ShapeName } from './incident.ts'
-import { manageByNrpe, manageBySsh } from './management.ts'
+import { manageByPipes, manageBySsh } from './management.ts'
 import { startInGuest, writeJson } from './programs.ts'
 import { startUnit } from './shapes/back-ends.ts'
 import { prepareGuest } from './shapes/real-servers.ts'
@@ -50,7 +50,7 @@ async function startGuest(stack: AsyncDisposableStack, folder: string, writeStre
   return {
     shell: (host, script) => shell(guest, host, script),
     setUpMonitoring: () => setUpByNrpe(cluster),
-    addManagement: () => manageByNrpe(cluster),
+    addManagement: () => manageByPipes(cluster),
   }
 }
 
