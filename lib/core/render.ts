@@ -230,7 +230,8 @@ function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
 }
 
 function renderHint(action: Action, { isTerminal, isWhole, verbosity }: Style): string {
-  return `hint: ${showAction(action, isTerminal === true || isWhole === true || verbosity > 0)}`
+  const isAskedFor: boolean = verbosity > 0 && !action.command?.includes('>')
+  return `hint: ${showAction(action, isTerminal === true || isWhole === true || isAskedFor)}`
 }
 
 function indent(depth: number): string {

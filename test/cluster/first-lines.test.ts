@@ -48,17 +48,22 @@ test('each first line has at most 160 characters', () => {
   expect(lines.filter((each = '') => each.length > 160)).toEqual([])
 })
 
-test('each first line begins with the clients, and names the host of the cause', () => {
+test('each first line begins with the clients or with what is CRITICAL, and names the host of the cause', () => {
   for (const { name, look, status, mails } of alarms) {
     const { causes, cluster } = diagnose(look)
     const { host, peer, place } = causes[0]?.cause ?? {}
-    expect(status[0], name).toMatch(/^shop is [A-Z]+: (?:(?:some )?clients |.* accepts? connections\. )/)
+    const isUnfelt = causes[0]?.state === 'CRITICAL' && causes[0].harms.length === 0
+    if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (clients are|\w+ still)/)
+    else expect(status[0], name).toMatch(/^shop is [A-Z]+: (?:(?:some )?clients |.* accepts? connections\. )/)
     if (place !== 'director' && place !== 'real server') continue
     const hosts = [host, peer, 'both directors', ...(cluster.isOneHost ? [''] : [])].filter(
       each => each !== undefined,
     )
     for (const line of [status[0] ?? '', mails[0]?.[0] ?? '']) {
-      const cause = line.slice(line.indexOf('. '))
+      const cause =
+        isUnfelt && line === status[0]
+          ? line.replace(/Clients are still.*/, '')
+          : line.slice(line.indexOf('. '))
       expect(
         hosts.some(each => cause.includes(each)),
         `${name}: ${line}`,

@@ -208,7 +208,7 @@ describe('check_lvs_cluster', () => {
 
   test('has the clients and the cause in the first line, and the fix if it has room', async () => {
     expect((await judge(check, { argv, facts: recorded('keepalived-stopped') })).text).toMatch(
-      /^clients are still served by d2\. keepalived on d1 .*\. Fix it on d1: systemctl start keepalived$/,
+      /^keepalived on d1 .*\. Clients are still served by d2\. Fix it on d1: systemctl start keepalived$/,
     )
     expect(await judge(check, { argv, facts: recorded('keepalived-killed') })).toMatchObject({
       state: 'CRITICAL',

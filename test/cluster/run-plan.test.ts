@@ -67,13 +67,17 @@ describe('the agent of a director', () => {
     ['is given up if its host and its port are silent', 4_000, true, undefined, 25_000, [4_300, false]],
     ['may be slow if its host only drops ping', 4_000, true, connection, 9_000, [9_000, true]],
     ['gets 10 s there', 4_000, true, connection, 25_000, [10_000, false]],
+    ['gets all its time there if NRPE answers', 4_000, true, 'answers' as const, 25_000, [25_000, true]],
     ['gets all its time if its host answers late', 4_000, false, undefined, 25_000, [25_000, true]],
     ['gets the timeout of its host check', 15_000, true, undefined, 12_000, [12_000, true]],
   ])('%s', async (_, hostMs, isSilent, reached, agentMs, expected) => {
     const asking = makeAsking(
       {
         command: () => later(agentMs, answer([])),
-        tcp: (_, { seconds }) => later(seconds * 1000, failure('timeout', 'no answer', undefined, reached)),
+        tcp: (_, { seconds }) =>
+          reached === 'answers'
+            ? later(1, success({} as never))
+            : later(seconds * 1000, failure('timeout', 'no answer', undefined, reached)),
       },
       Date.now,
     )

@@ -194,24 +194,26 @@ async function giveUpIfSilent<Answer>(
   const isUp = Promise.race([running.then(() => true), agent.isSilent.then(isSilent => !isSilent)])
   if (await waitAtMost(pingMs, isUp)) return running
   const queued: number = estimateQueue()
-  const isUnreached = isPortSilent(agent, asking)
+  const port = askPort(agent, asking)
   if (!(await agent.isSilent)) return running
-  if (await isUnreached) return undefined
-  // Its port has answered, and a broken network makes its checks slow.
-  if (asking.site.transport === 'nrpe') return running
+  if ((await port) === 'silent') return undefined
+  // A broken network makes the checks of a host slow, and only they show the cause.
+  if ((await port) === 'answers') return running
   return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
-async function isPortSilent(
+async function askPort(
   { name, address }: Agent,
   { site, options, probes, deadline }: Asking,
-): Promise<boolean> {
-  if (site.transport !== 'nrpe') return false
+): Promise<'silent' | 'answers' | undefined> {
+  if (site.transport !== 'nrpe') return undefined
   const port: number = findOwnPort(name, site) ?? site.nrpe.port
   const request = askNrpeVersion({ host: address, port, family: chosenFamily(options) })
   const reply = await probes.tcp(request, withinSeconds(connectSeconds, deadline))
-  return !reply.ok && reply.kind === 'timeout' && reply.connection === undefined
+  if (reply.ok) return reply.value.ended === 'silent' ? undefined : 'answers'
+  if (reply.kind === 'refused') return 'answers'
+  return reply.kind === 'timeout' && reply.connection === undefined ? 'silent' : undefined
 }
 
 function noteSilence(host: string, failure: Failure, { site }: Asking): Reply {

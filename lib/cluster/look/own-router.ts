@@ -19,7 +19,9 @@ export async function findOwnOutage(
   { layout, views, reports }: Gathered,
   context: Context,
 ): Promise<Look['problem']> {
-  const { probes, deadline } = context
+  const { deadline } = context
+  // No verdict lacks these sources.
+  const probes: Context['probes'] = { ...context.probes, noteGap: () => undefined }
   const [vip] = layout.vips
   if (vip === undefined || views.length > 0 || reports.some(hasAnswer)) return undefined
   const [way, defaults] = await Promise.all([
@@ -32,7 +34,11 @@ export async function findOwnOutage(
   const router: string | undefined =
     way.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
   const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
-  if (router === undefined || ofCluster.includes(router) || !(await isGone(router, device, context)))
+  if (
+    router === undefined ||
+    ofCluster.includes(router) ||
+    !(await isGone(router, device, { ...context, probes }))
+  )
     return undefined
   const text: string = `the monitoring host is cut off: even its router ${router} does not answer`
   const action = look('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)

@@ -1,6 +1,7 @@
 /** When troubles began and ended. Mails need that to wait, and to tell an incident from its traces in the log. */
+import { limits } from '../../core/limits.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { mostSpells, type Spell } from '../wire/spell.ts'
+import type { Spell } from '../wire/spell.ts'
 import type { Cluster } from './cluster.ts'
 import type { Statement } from './problem.ts'
 
@@ -48,7 +49,7 @@ export function continueSpells(spells: readonly Spell[], before: number, cluster
     })
   const begun: Spell[] = [...present.values()].map(each => ({ ...each, before, first: now, last: now }))
   // A spell that began again in each look would never notify.
-  return [...known, ...begun].slice(0, mostSpells)
+  return [...known, ...begun].slice(0, limits.spells)
 }
 
 /** False if nobody knows since when the server is lost. */

@@ -348,7 +348,7 @@ export const clusterRemedies = {
     means:
       'No director, VIP or service answers, and neither does the router of the monitoring host. Clients may be served. But a failed switch or a power loss may have hit the cluster too.',
     confirm: [
-      { run: 'ip neighbour', text: 'On the monitoring host: FAILED marks the hosts that do not answer.' },
+      { run: 'ip neigh show', text: 'On the monitoring host: FAILED marks the hosts that do not answer.' },
       { text: 'Open one of your websites from another network.' },
     ],
     fix: [{ text: 'Check the cable, the switch port and the VLAN of the monitoring host.' }],

@@ -1,7 +1,6 @@
 import * as z from 'zod'
+import { limits } from '../../core/limits.ts'
 import { name, type TypeOf, time } from './fields.ts'
-
-export const mostSpells: number = 1_000
 
 const spellSchema = z.object({
   /** `absence` and `downtime` are those of a director. */
@@ -17,4 +16,4 @@ const spellSchema = z.object({
 /** Looks in a row that have seen the same trouble. */
 export type Spell = TypeOf<typeof spellSchema>
 
-export const spellsSchema = z.array(spellSchema).max(mostSpells)
+export const spellsSchema = z.array(spellSchema).max(limits.spells)

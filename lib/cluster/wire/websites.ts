@@ -2,11 +2,9 @@
 
 import * as z from 'zod'
 import { obstacles } from '../../balancers/tree.ts'
+import { limits } from '../../core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
 import { flag, name, names, port, type TypeOf, text, time } from './fields.ts'
-
-/** Far more than the looks of a day can send. */
-export const mostVisits: number = 10_000
 
 export const answerSchema = z.object({
   time,
@@ -64,10 +62,10 @@ const unreached = z.object({ service: name, standby: name.optional(), reason: te
 export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
-  visits: z.array(visit).max(mostVisits),
+  visits: z.array(visit).max(limits.visits),
   /** The websites that the request of their service asks for. */
   ofServices: names.optional(),
-  skipped: z.array(skipped).max(mostVisits),
+  skipped: z.array(skipped).max(limits.visits),
   unreached: z.array(unreached),
   /** Another service reports the certificates that are about to expire. */
   ignoresExpiring: flag,

@@ -233,19 +233,15 @@ describe('--history', () => {
   test('lists incidents, downtimes and gaps', async () => {
     const host = await makeHost().play('osossuuoppos     sso')
     expect((await host.ask('--history')).stdout).toMatchInlineSnapshot(`
-      "shop: 5 incidents, besides planned work, in the looks from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
+      "shop: 4 incidents, besides planned work, in the looks from 2024-03-05 03:00:10 to 2024-03-05 03:19:10
 
       2024-03-05 03:01:10 to 03:02:10 (seen by one look)
         CRITICAL: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:01:10
 
-      2024-03-05 03:03:10 to 03:05:10 (2 min), then the cause changed
+      2024-03-05 03:03:10 to 03:07:10 (4 min)
         CRITICAL: keepalived on lvs2 is not running
         lvs-checks status --at 2024-03-05T03:03:10
-
-      2024-03-05 03:05:10 to 03:07:10 (2 min)
-        UNKNOWN: NRPE gets no results from lvs2: connection refused
-        lvs-checks status --at 2024-03-05T03:05:10
 
       2024-03-05 03:08:10 to 03:10:10 (2 min)
         planned: lvs2 is in maintenance
@@ -272,8 +268,13 @@ describe('--history', () => {
     `)
   })
 
+  test('the steps of a shutdown are one incident', async () => {
+    const [{ incidents }] = await (await makeHost().play('osuo')).list()
+    expect(incidents).toMatchObject([{ state: 'CRITICAL', outcome: 'ended' }])
+  })
+
   test('the command of each incident shows it', async () => {
-    const host = await makeHost().play('osuo')
+    const host = await makeHost().play('osouo')
     const [{ incidents }] = await host.list()
     expect(incidents).toHaveLength(2)
     for (const { command, sentence } of incidents)

@@ -1,6 +1,7 @@
 /** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
 
 import * as z from 'zod'
+import { limits } from '../../../core/limits.ts'
 import { runInTurns } from '../../../probe/concurrency.ts'
 import type { Gathered } from '../../agent/run-check.ts'
 import { isService } from '../../site/options/options.ts'
@@ -15,7 +16,6 @@ import {
 } from '../../wire/website-answers.ts'
 import {
   answerSchema,
-  mostVisits,
   type Unreached,
   type Visit,
   type WebsiteAnswer,
@@ -60,11 +60,11 @@ export async function askWebsites(
   )
   // A website that has worked is not closed while a director still has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
-  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, mostVisits)
+  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, limits.visits)
   const began: number = deadline.today()
   const failed: Unreached[] = await sendDue(planned, answers, asking)
   if (answers.values().some(({ time }) => time >= began))
-    await probes.store.write(name, JSON.stringify([...answers].slice(-2 * mostVisits)))
+    await probes.store.write(name, JSON.stringify([...answers].slice(-2 * limits.visits)))
   return {
     ...rest,
     visits: planned.map(each => addAnswer(each, answers).visit),

@@ -1,9 +1,10 @@
 /** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
 
 import { matchesName, type Page } from '../../../balancers/tree.ts'
+import { limits } from '../../../core/limits.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import type { Site, SiteWebsite } from '../../site/file/site.ts'
-import { mostVisits, type SkippedWebsite, type Visit, type Websites } from '../../wire/websites.ts'
+import type { SkippedWebsite, Visit, Websites } from '../../wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
 
 export interface PlannedVisit {
@@ -69,7 +70,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     ...listed.flatMap(([name]) =>
       ofSite.some(each => each.name === name) ? [] : { name, reason: 'no service' as const },
     ),
-    ...planned.slice(mostVisits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
+    ...planned.slice(limits.visits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
   ]
   const withTls = new Set(
     usable.flatMap(({ port, website }) =>
@@ -80,10 +81,10 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     .flatMap(port => offerDiscovered({ ...port, websites: port.missing, isCertain: false }))
     .filter(each => !isListed(each.name) && findObstacle(each) === undefined)
   return {
-    planned: planned.slice(0, mostVisits),
+    planned: planned.slice(0, limits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
     ofServices: [...new Set(ports.flatMap(({ usual }) => usual?.name ?? []))],
-    skipped: [...new Map(skipped.map(each => [each.name, each])).values()].slice(0, mostVisits),
+    skipped: [...new Map(skipped.map(each => [each.name, each])).values()].slice(0, limits.visits),
     unreached: [...withTls].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>
         obstacle === undefined ? [] : { service, standby: name, reason: obstacle },
@@ -98,8 +99,12 @@ function offerDiscovered(port: WebPort): Offer[] {
   const offers: Offer[] = websites.flatMap(website => website.names.map(name => ({ name, port, website })))
   const nameless: OfferedWebsite | undefined = websites.find(({ names }) => names.length === 0)
   const pages: Page[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
-  if (nameless === undefined || usual === undefined || pages.length === 0) return offers.slice(0, mostVisits)
-  return [...offers.slice(0, mostVisits), { name: usual.name ?? vip, port, website: { ...nameless, pages } }]
+  if (nameless === undefined || usual === undefined || pages.length === 0)
+    return offers.slice(0, limits.visits)
+  return [
+    ...offers.slice(0, limits.visits),
+    { name: usual.name ?? vip, port, website: { ...nameless, pages } },
+  ]
 }
 
 /** Without a proxy that knows the name, the site file must leave no doubt about the service. */

@@ -2,13 +2,13 @@
 
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import { formatCount } from '../../../core/limits.ts'
+import { formatCount, limits } from '../../../core/limits.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeFailure, nameVisit } from '../../model/problems/websites.ts'
 import { findLoss, ratePage } from '../../wire/website-answers.ts'
-import { mostVisits, type SkippedWebsite, type Visit } from '../../wire/websites.ts'
+import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
 import { listInDowntime } from './clients.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
@@ -23,7 +23,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
   'no page': 'no rule shows a page for all clients. Add a url under websites in the site file',
   'no service': 'the service is unknown. Add service under websites in the site file',
   excluded: 'excluded by the site file',
-  limit: `the cluster exceeds the limit of ${formatCount(mostVisits)} requests to websites`,
+  limit: `the cluster exceeds the limit of ${formatCount(limits.visits)} requests to websites`,
   unknown: 'the check does not know a valid request',
 }
 
