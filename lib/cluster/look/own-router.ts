@@ -2,8 +2,10 @@
 import { look } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { isRunning } from '../../parsers/host/interface.ts'
 import { isUnanswered } from '../../parsers/host/neighbour.ts'
-import { matchRoute, readDefaultRoutes } from '../../probe/host/iproute.ts'
+import { askWhoAnswers } from '../../probe/host/first-hop.ts'
+import { matchRoute, readDefaultRoutes, readInterfaces } from '../../probe/host/iproute.ts'
 import { readNeighbours } from '../../probe/host/neighbours.ts'
 import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
 import { describeFailure } from '../agent/summarize.ts'
@@ -31,6 +33,9 @@ export async function findOwnOutage(
   if (!way.ok || !defaults.ok) return undefined
   const { device } = way.value
   if (device === undefined) return undefined
+  const links = await readInterfaces(probes, deadline)
+  if (links.ok && links.value.some(each => each.name === device && !isRunning(each)))
+    return describeCutOff(`${device} has no link`, device)
   const router: string | undefined =
     way.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
   const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
@@ -40,7 +45,11 @@ export async function findOwnOutage(
     !(await isGone(router, device, { ...context, probes }))
   )
     return undefined
-  const text: string = `the monitoring host is cut off: even its router ${router} does not answer`
+  return describeCutOff(`even its router ${router} does not answer`, device)
+}
+
+function describeCutOff(reason: string, device: string): Look['problem'] {
+  const text: string = `the monitoring host is cut off: ${reason}`
   const action = look('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)
   return { ...describeFailure(text, [action]), isCutOff: true }
 }
@@ -65,6 +74,9 @@ async function isGone(router: string, device: string, { probes, deadline }: Cont
     const all = await readNeighbours(probes, deadline)
     const { state = '' } =
       (all.ok && all.value.find(each => each.address === router && each.device === device)) || {}
+    // The kernel trusts an entry for up to 45 s.
+    if (state === 'REACHABLE')
+      return (await askWhoAnswers({ address: router, device }, probes, deadline))?.length === 0
     if (!/DELAY|PROBE/.test(state)) return isUnanswered(state)
   }
   return false

@@ -17,8 +17,9 @@ export function isTrace({ rule, values }: Statement): boolean {
 }
 
 /** The real servers or back ends that are out of service. Whoever notices that first, the fault is theirs. */
-export function listLostServers({ rule, host, place, shows, servers }: Statement): string[] {
-  if (servers !== undefined && (shows === 'member' || shows === 'program')) return [...servers]
+export function listLostServers({ rule, host, place, shows, servers, values }: Statement): string[] {
+  const isDrained: boolean = rule === 'weight-differs' && Number(values.weightless) > 0
+  if (servers !== undefined && (isDrained || shows === 'member' || shows === 'program')) return [...servers]
   return place === 'real server' && hasTrait(rule, 'absence') ? [host] : []
 }
 

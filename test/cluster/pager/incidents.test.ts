@@ -45,17 +45,20 @@ class Watch {
 describe('a lost real server', () => {
   const lost = recorded('service-stopped')
 
-  test.each(['service-stopped', 'real-server-gone', 'real-server-inhibited'])(
-    '%s: the mail waits, but status does not',
-    async scene => {
-      const watch = new Watch()
-      expect(await watch.see(recorded(scene), 5)).toEqual([])
-      expect(show(watch.last)).toMatch(/^shop is (WARNING|CRITICAL)/)
-      expect(ask(watch.last, '--about', 'redundancy').state).toBe('WARNING')
-      expect(await watch.see(recorded(scene), 20)).toEqual(['PROBLEM 1 WARNING'])
-      expect(await watch.see(healthy, 3)).toEqual(['RECOVERY 1'])
-    },
-  )
+  test.each([
+    'service-stopped',
+    'real-server-gone',
+    'real-server-inhibited',
+    'real-server-drained-by-hand',
+    'removed-in-right-order',
+  ])('%s: the mail waits, but status does not', async scene => {
+    const watch = new Watch()
+    expect(await watch.see(recorded(scene), 5)).toEqual([])
+    expect(show(watch.last)).toMatch(/^shop is (WARNING|CRITICAL)/)
+    expect(ask(watch.last, '--about', 'redundancy').state).toBe('WARNING')
+    expect(await watch.see(recorded(scene), 20)).toEqual(['PROBLEM 1 WARNING'])
+    expect(await watch.see(healthy, 3)).toEqual(['RECOVERY 1'])
+  })
 
   test('a deploy in every ten minutes sends nothing, but a crash in every third one does', async () => {
     const watch = new Watch()
