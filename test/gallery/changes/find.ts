@@ -183,6 +183,7 @@ async function isIntact({ bed, ways }: Search, director: number): Promise<boolea
 /** Four changes that leave the cluster intact, also after a failover. */
 async function findHarmless(search: Search): Promise<Change[]> {
   const { bed, innocent } = search
+  const objections: number = await bed.countObjections()
   for (;;) {
     const changes: Change[] = []
     while (changes.length < 4) {
@@ -194,6 +195,7 @@ async function findHarmless(search: Search): Promise<Change[]> {
     }
     const isHarmless: boolean =
       (await bed.apply(changes)) &&
+      (await bed.countObjections()) <= objections &&
       (await bed.settle().then(() => isIntact(search, 0))) &&
       (await bed.failOver().then(() => isIntact(search, 1)))
     await bed.reset()

@@ -170,6 +170,11 @@ export class Testbed implements AsyncDisposable {
     await sleep(1500)
   }
 
+  /** The number of lines with which keepalived itself objects to its files. */
+  async countObjections(): Promise<number> {
+    return (await this.run(this.directors, 'keepalived -t 2>&1 || :')).split('\n').length - 1
+  }
+
   async listHolders(): Promise<string[]> {
     const script: string = 'case $(ip -4 -o address) in *" 192.0.2.10/"*) cat /proc/sys/kernel/hostname; esac'
     return (await this.run(this.directors, script)).match(/\S+/g) ?? []
