@@ -6,6 +6,7 @@ import { type ClusterKey, nameInCache } from './look/last-known.ts'
 import { dayMs } from './model/certificates.ts'
 import { type Cluster, makeCluster } from './model/cluster.ts'
 import { continueOnsets } from './model/settings/onsets.ts'
+import { listStops } from './model/settings/stops.ts'
 import { readStored, time } from './wire/fields.ts'
 import type { Look } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
@@ -98,7 +99,10 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   const old: readonly Section[] = known?.sections ?? []
   const find = (all: readonly Section[], section: string) => all.find(({ name }) => name === section)
   const { differences, compared } = settings.compare({ host, sections: old }, { host, sections: present })
-  const changes = differences.map((each): Change => {
+  const readEarlier = (): readonly Change[] | undefined =>
+    known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
+  const stops = listStops(old, present, differences, () => readEarlier() ?? [])
+  const changes = [...differences, ...stops].map((each): Change => {
     const from: number = find(old, each.section)?.seen ?? until
     const loaded: number = (find(present, each.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
     // A log only shows whole seconds.
@@ -123,7 +127,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
       : (known?.later?.find(each => each.name === name) ?? []),
   )
   if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
-  const earlier = known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
+  const earlier = readEarlier()
   const all: Change[] = [...(earlier ?? []), ...changes]
   const most: number = findDirector(host) ? limits.changesOfDirector : limits.changesOfServer
   const kept: Change[] = all.slice(

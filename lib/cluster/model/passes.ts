@@ -10,7 +10,7 @@ import { excuseUnreached, trustAgents } from './out-of-reach.ts'
 import type { Parts } from './parts.ts'
 import type { Statement } from './problem.ts'
 import { judgeAnnouncements } from './problems/announcements.ts'
-import { addStoppers, blameOwnService, blameRefusedProxy } from './problems/blame.ts'
+import { addStoppers, blameLostLeader, blameOwnService, blameRefusedProxy } from './problems/blame.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
 import { judgeGateways } from './problems/gateways.ts'
@@ -90,6 +90,7 @@ export function listProblems(
     all => addWitnesses(all, parts),
     // A replica with old data still answers, so no pass above may take it for a failing server.
     all => addReplicas(all, parts, states),
+    blameLostLeader,
     // No other pass may take a website for its whole service.
     all => addWebsites(all, look, parts, states),
     // A loss may explain the harm that the next pass finds.

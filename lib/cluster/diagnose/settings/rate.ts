@@ -49,6 +49,7 @@ export function rateAlone({ kind, name, within, before, after }: SectionDifferen
   const ratio: number = readLast(after) / readLast(before)
   return addUp(
     [true, weights[kind]],
+    [kind === 'program' && after === 'stopped', 5],
     // Less of something hurts more often than more of it.
     [ratio < 0.6, 1],
     [ratio > 1 && Number.isFinite(ratio) && !/port|listen|_id$/.test(name), -1],

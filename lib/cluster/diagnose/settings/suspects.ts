@@ -192,5 +192,9 @@ function choose(all: readonly Suspect[], way: Way): Suspect[] {
 function mayFollow({ name, kind, after }: Suspect, first: Suspect): boolean {
   if (name === first.name) return kind !== 'filter'
   const isGone: boolean = after === undefined && (kind === 'address' || kind === 'route')
-  return isGone && (first.name === 'state' || (first.kind === 'address' && first.before !== undefined))
+  return (
+    isGone &&
+    ((first.kind === 'link' && first.name === 'state') ||
+      (first.kind === 'address' && first.before !== undefined))
+  )
 }

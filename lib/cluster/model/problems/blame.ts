@@ -1,6 +1,6 @@
 /** The passes that add a cause which the check of one host cannot know. */
 
-import { fix } from '../../../core/action.ts'
+import { fix, look, orElse } from '../../../core/action.ts'
 import { isOfLoopback } from '../../../core/address.ts'
 import { joinWords } from '../../../core/text.ts'
 import { namesAddress } from '../../../parsers/exchange/standing.ts'
@@ -47,6 +47,23 @@ export function addStoppers(statements: readonly Statement[], reports: readonly 
       values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
       actions: actions.toSpliced(1, 0, change),
     }
+  })
+}
+
+/** A proxy that has lost the writable server may use a replica. A promotion would then make two leaders. */
+export function blameLostLeader(statements: readonly Statement[]): Statement[] {
+  return statements.map(statement => {
+    const { rule, services = new Set(), actions } = statement
+    if (rule !== 'read-only') return statement
+    const lost = statements.find(
+      each => each.rule === 'back-end-down' && each.services?.isDisjointFrom(services) === false,
+    )
+    if (lost === undefined) return statement
+    const names: string = joinWords([...(lost.servers ?? [])], 3)
+    const check = look(
+      `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
+    )
+    return { ...statement, actions: [check, ...actions.slice(0, 1).map(orElse)] }
   })
 }
 

@@ -108,7 +108,8 @@ function showsMore(symptom: Statement, { harm, kind }: TrafficFinding): boolean 
 }
 
 /** Another problem hurts the same clients, and is closer to the cause. */
-function mayExplain(cause: Statement, { tree, pool, outliers }: TrafficFinding, harm: Statement): boolean {
+function mayExplain(cause: Statement, finding: TrafficFinding, harm: Statement): boolean {
+  const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
   // No health check watches a real server that keepalived.conf lacks.
   const mayHurt: boolean =
@@ -127,6 +128,9 @@ function mayExplain(cause: Statement, { tree, pool, outliers }: TrafficFinding, 
       own !== tree.director &&
       tree.pools.some(other => other.servers.some(each => each.host === own && servers?.has(each.name))))
   if (servers !== undefined) return suspects.some(isNamed)
+  // A lost packet does not make a server answer with an error.
+  const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole holder'
+  if (isOfPackets && finding.harm.failure?.kind === 'status') return false
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)
 }
 

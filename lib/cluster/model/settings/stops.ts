@@ -1,0 +1,33 @@
+/** A stopped program sends no section, so no comparison of sections shows its end. */
+import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+
+const prefix: string = 'process of '
+
+/**
+ * The programs that have stopped since the last look, and those that have come back.
+ * @param others the other differences of this look
+ */
+export function listStops(
+  old: readonly Section[],
+  present: readonly Section[],
+  others: readonly SectionDifference[],
+  readJournal: () => readonly Change[],
+): SectionDifference[] {
+  const lastLook: number = Math.max(...old.map(({ seen = 0 }) => seen))
+  // A user with fewer rights may not see the process either.
+  const hasLostPort: boolean = others.some(({ kind, after }) => kind === 'listener' && after === undefined)
+  return old.flatMap(({ name: section, seen }): SectionDifference | [] => {
+    const isRunning: boolean = present.some(({ name }) => name === section)
+    if (!section.startsWith(prefix) || isRunning === (seen === lastLook)) return []
+    const setting = {
+      section,
+      kind: 'program',
+      within: [section.slice(prefix.length)],
+      name: 'state',
+    } as const
+    if (!isRunning) return hasLostPort ? { ...setting, before: 'running', after: 'stopped' } : []
+    const last = readJournal().findLast(each => each.section === section && each.name === 'state')
+    return last?.after === 'stopped' ? { ...setting, before: 'stopped', after: 'running' } : []
+  })
+}
