@@ -40,7 +40,7 @@ export interface Cluster
   readonly problems: readonly Statement[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Statement[]
-  /** From waitForLasting(): the spells decide about lost servers, and about the traces of incidents. */
+  /** A service of the monitoring system asks, so the spells decide about lost servers, and about the traces of incidents. */
   readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
@@ -137,9 +137,7 @@ export function waitForLasting(cluster: Cluster): Cluster {
     hasTrait(rule, 'of traffic') && lasted < shortestForMail
   const brief: Statement[] = cluster.problems.filter(isBrief)
   const problems = cluster.problems.flatMap(each => (isBrief(each) ? (each.replaces ?? []) : each))
-  return brief.length + cluster.spells.length === 0
-    ? cluster
-    : { ...cluster, problems, brief, isForMail: true }
+  return brief.length === 0 ? cluster : { ...cluster, problems, brief }
 }
 
 /** Predictions need that. A look at one host has no configuration. */

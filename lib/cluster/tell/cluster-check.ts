@@ -21,7 +21,10 @@ const mostListed = 20
 
 /** The verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
-  const finding: Finding = judgeFaults(isService(options) ? waitForLasting(cluster) : cluster, options)
+  const finding: Finding = judgeFaults(
+    isService(options) ? { ...waitForLasting(cluster), isForMail: true } : cluster,
+    options,
+  )
   const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
   const notes = options.about === undefined ? all : all.map(makeRobust)
   return notes.length === 0 ? finding : { ...finding, notes }

@@ -18,6 +18,7 @@ import { aboutOf, type Problem, type Statement } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
 import { lowerFirst } from '../predict/words.ts'
 import type { ConcernValues } from '../rules/concerns.ts'
+import { isMistakeInFile } from '../rules/rule-index.ts'
 import { describeBrief, describeHarms, describeServed, isMeasured } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
@@ -219,7 +220,10 @@ export function explain(
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
-      ...(inquiry ? adviseOnLead(inquiry, cluster) : []),
+      // Nobody should load a file before its mistake is fixed.
+      ...(inquiry && (inquiry.weak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
+        ? adviseOnLead(inquiry, cluster)
+        : []),
       ...(inquiry?.weak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster)),
       ...adviseStay(stay),
       ...(disagreement ? [adviseHealthCheck(disagreement)] : []),

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
 import type { HeardBoot } from '../../../lib/cluster/wire/boot.ts'
-import { clean } from '../../../lib/core/text.ts'
+import { cleanCommand } from '../../../lib/core/show-command.ts'
 import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
@@ -108,7 +108,7 @@ need(...bootNeeds)('a host with systemd, and an agent without root', () => {
   test('after the printed commands, the agent finds everything, and a second boot brings it', async () => {
     const open = answer.facts.filter(({ effect }) => effect !== 'restored')
     const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s /bin/bash /opt/bash')
-    await host.shell([...new Set(commands), 'systemctl reset-failed'].map(clean).join('\n'), 120)
+    await host.shell([...new Set(commands), 'systemctl reset-failed'].map(cleanCommand).join('\n'), 120)
     const { facts } = await askAgent(host, calls)
     expect(facts.filter(({ effect }) => effect !== 'restored')).toEqual([])
     await host.reboot()

@@ -91,7 +91,7 @@ need(
     await scene.lan.d1.shell('ip link set eth0 down')
     const { exitCode, stdout } = await ask(scene.lan.m, '--site', scene.siteFile, '-t', '12')
     expect(stdout.split('\n').filter(line => /^(shop|fault \d) is /.test(line))).toEqual([
-      expect.stringMatching(/^shop is CRITICAL: .*\. d1 (?:at \S+ )?is down or cut off/),
+      expect.stringMatching(/^shop is CRITICAL: d1 (?:at \S+ )?is down or cut off/),
       'fault 2 is UNKNOWN: NRPE gets no results from r1: connection refused',
     ])
     expect(exitCode).toBe(2)

@@ -126,7 +126,7 @@ function judgeReserve(
       'Standby is running',
       `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
     )
-  if (answer.held?.length || listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
+  if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
   if (outlook === undefined && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
