@@ -54,20 +54,21 @@ Command: \`npm run lab -- incidents third\`. A new figure needs new incidents.
 
 ### Random changes
 
-A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm. The checks of 0.12.0 were tuned on two other seeds.
-They saw each of these 58 changes once, half of them on IPVS. Two more did not hurt when they were played. The results are model-labelled.
+A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm. The checks of 0.12.0 were tuned on four other seeds.
+They saw each of these 66 changes once, half of them on IPVS. Two more did not hurt when they were played. The results are model-labelled.
 
 | the changed host | changes | in the first five lines of \`status\` |
 |---|--:|--:|
-| still answers | 41 | 39 |
-| is cut off by the change | 13 | 0, but 13 on its console |
-| is a back end of a proxy, without an agent | 4 | 0 |
+| has an agent | 63 | 63 |
+| is a back end of a proxy, without an agent | 3 | 0 |
 
-- No first line gave a false cause for the harm. In one scene, a second fault did.
-- In 6 scenes, the first line showed no harm to clients. Too few requests had failed, or the clients were lost before any log, or the director had never served the page.
-- 1 of 8 harmless scenes would notify through \`Redundancy\`, because its change removes a health check.
+- The agents were asked over a management path that no change could cut. Without one, 13 of the 58 changes of seed 3 cut off their host, and only its console showed them.
+- A scene has four changes, and an alarm shows three. The seeds draw from the same settings, so many changes resemble those of the tuning.
+- No first line gave a false cause for the harm. In one scene, a third fault was false.
+- In 3 scenes, the first line showed no harm to clients. The next lines said that only our own requests were seen.
+- 2 of 8 harmless scenes would notify through \`Redundancy\`. One stops the health checks of the standby, and one gives its VIP the prefix /3.
 
-Command: \`npm run lab -- changes --recorded --seed 3\`, in the rows "as played". A new figure needs a new seed.
+Command: \`npm run lab -- changes --recorded --seed 5\`, in the rows "as played". A new figure needs a new seed.
 
 ## New shapes
 

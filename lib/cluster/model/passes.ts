@@ -13,7 +13,7 @@ import { judgeAnnouncements } from './problems/announcements.ts'
 import { addStoppers, blameLostLeader, blameOwnService, blameRefusedProxy } from './problems/blame.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
-import { judgeGateways } from './problems/gateways.ts'
+import { isAnswerToDirector, judgeGateways } from './problems/gateways.ts'
 import { reportLapses } from './problems/lapses.ts'
 import { isOfFollower, judgeLeaderships } from './problems/leaders.ts'
 import { addLocalServices } from './problems/local-services.ts'
@@ -77,6 +77,7 @@ export function listProblems(
   const passes: readonly ((statements: readonly Statement[]) => readonly Statement[])[] = [
     // No later pass may take these for a cause.
     all => all.filter(each => !isLeftToScript(each, parts) && !isOfFollower(each, each.host, parts)),
+    all => all.filter(each => !isAnswerToDirector(each, parts)),
     // These two join what several directors report about one thing.
     all => addOwnership(all, parts),
     all => joinFlapping(all, parts),

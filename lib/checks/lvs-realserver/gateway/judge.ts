@@ -3,6 +3,7 @@ import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
 import { ipFor, neighbourRemoval, showSnat } from '../../kernel/commands.ts'
@@ -137,8 +138,14 @@ function judgeDetours(ways: readonly Way[], expected: readonly string[]): Findin
     const text = say`answers to ${who} leave through ${gateway ?? device}, expected the director at ${joinWords(expected)}${bypassed}`
     const ip = ipFor(served)
     const via = gateway === undefined ? '' : ` via ${gateway}`
+    // Without the route of its own network, the host would lose its gateway too.
+    const [network = '', prefix] = special?.split('/') ?? []
+    const isOwnNetwork: boolean =
+      gateway === undefined &&
+      prefix !== undefined &&
+      expected.some(each => isInSubnet(each, network, Number(prefix)))
     const action =
-      special === undefined
+      special === undefined || isOwnNetwork
         ? look('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
         : keepNetwork(fix('Remove the route', `${ip} route del ${special}${via} dev ${quoteWord(device)}`))
     const values = { client, gateway, interface: device }

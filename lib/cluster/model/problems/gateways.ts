@@ -10,6 +10,7 @@ import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Parts, Service } from '../parts.ts'
+import type { Statement } from '../problem.ts'
 
 /** For each service with NAT: the VIPs that can be the gateway of its real servers. */
 export function listGateways({ directors, services }: Parts): Map<Service, readonly string[]> {
@@ -55,4 +56,13 @@ export function judgeGateways(parts: Parts): Report[] {
     })
     return toOwnReport(holder, finding)
   })
+}
+
+/** A real server takes a failed health check for a client. But its answer to a director needs no gateway. */
+export function isAnswerToDirector({ rule, values }: Statement, { directors }: Parts): boolean {
+  return (
+    rule === 'gateway' &&
+    values.gateway === undefined &&
+    directors.some(({ addresses }) => addresses.includes(`${values.client}`))
+  )
 }
