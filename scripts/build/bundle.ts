@@ -50,7 +50,8 @@ const replaceParts: Plugin = {
 const asFunction = {
   banner: { js: '(function(require,calledCheck){' },
   footer: { js: '})' },
-  define: { 'import.meta.main': 'false' },
+  // Only this `require` lets a module of Node use its code cache: see late-optimizing.ts.
+  define: { 'import.meta.main': 'false', 'process.getBuiltinModule': 'require' },
   // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
   supported: { 'dynamic-import': false },
 } satisfies BuildOptions

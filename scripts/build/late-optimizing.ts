@@ -1,10 +1,11 @@
 /**
  * A look at a cluster runs much code a few hundred times, and ends before compiled code would pay for its compiler. Large
- * inputs reach the higher counts within milliseconds. V8 accepts a code cache only with its usual values, which a test compares.
+ * inputs reach the higher counts within milliseconds. It also ends before it needs the room that an early collection would make.
+ * V8 accepts a code cache only with its usual values, which a test compares.
  */
 export const optimizing = {
   usual:
-    '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization',
-  late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization',
+    '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization --minor-gc-task',
+  late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization --no-minor-gc-task',
   scripts: ['check_lvs_cluster', 'agent', 'keeper'],
 } as const

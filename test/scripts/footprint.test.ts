@@ -22,6 +22,12 @@ test('each ratio is judged with and without the cost of the idle hosts', () => {
   expect(page).not.toMatch(/Icinga|clusters/)
 })
 
+test('this version is also compared with the plugins in C', () => {
+  const handbook = cost(60, 2_600, 35, 130)
+  const page: string = renderFootprint({ alone: { idle, handbook, today }, loaded: {} })
+  expect(page).toContain('director: CPU time against the plugins in C | 1.5 | 1.43 met | 2.00 **missed** |')
+})
+
 test('many clusters share one idle monitoring host, but not their directors', () => {
   const page: string = renderFootprint({
     alone: {},

@@ -23,10 +23,25 @@ const run = key => new (require('node:vm').Script)(asset(key).toString('latin1')
 const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed('script:' + name, run) : require(name)
 load('lvs-checks')`
 
+/**
+ * Most code of a look runs a few times in a minute, so it would never pay for its compiler. A busy process reaches the higher
+ * count within seconds. V8 accepts a code cache only with the usual count, so a new thread has that for a while.
+ */
+const callsBeforeOptimizing = { usual: 400, late: 10_000 } as const
+const loadingMs: number = 10_000
+let loading: NodeJS.Timeout | undefined
+
+function optimizeAfter(calls: number): void {
+  setFlagsFromString(`--invocation-count-for-maglev=${calls}`)
+}
+
 /** Runs `lvs-checks serve --thread` in a thread. */
 export const startThread: StartThread = options => {
   // These flags of the executable would override the limits of the thread, and give it 48 MB for young objects.
   setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
+  optimizeAfter(callsBeforeOptimizing.usual)
+  clearTimeout(loading)
+  loading = setTimeout(optimizeAfter, loadingMs, callsBeforeOptimizing.late).unref()
   return new Worker(ownWords[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
 }
 

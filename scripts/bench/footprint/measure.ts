@@ -102,6 +102,7 @@ async function measureWindow(
     const found: string[] =
       variant === 'idle' ? [] : listDisturbances(await systemOf(variant).readResults(monitor), [from, to])
     const status: string | undefined = setups[variant].hasServe ? await askServe(monitor) : undefined
+    if (status !== undefined) say(`${variant}: ${status.split('\n', 1)[0]}`)
     if (status !== undefined && !/has sent [1-9]\d* checks/.test(status)) found.push(status)
     return found.slice(0, 10).map(each => `\n  ${variant}: ${each}`)
   })

@@ -115,6 +115,9 @@ function listTargets(alone: Window, loaded: Window): string[][] {
     return verdicts.length === 0 ? [] : [[`${setups[variant].title}, ${title}`, `${limit}`, ...verdicts]]
   }
   return [
+    ...[directorCpu, monitorCpu].flatMap(([title, read]) =>
+      compare(alone, ['today', 'handbook'], [`${title} against the plugins in C`, read], 1.5),
+    ),
     ...againstRelease.flatMap(rivals => [
       ...countLogins(alone, rivals[0]),
       ...[directorCpu, monitorCpu].flatMap(measure => compare(alone, rivals, measure, 1.25)),
