@@ -185,6 +185,17 @@ describe('a mail', () => {
     expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')
   })
 
+  test('reports no recovery while clients still get errors', () => {
+    const askAfter = (servers: Partial<Server>[], previous: string) =>
+      ask(lookWith([pool('shop', servers)]), '--about', 'clients', '--previous', `${previous},OK,OK,`)
+    expect(askAfter([well, broken], 'HARD,1,CRITICAL')).toMatchObject({
+      state: 'CRITICAL',
+      line: expect.stringMatching(/^49 % .*, so the alarm stays$/),
+    })
+    expect(askAfter([well, well], 'HARD,1,CRITICAL').state).toBe('OK')
+    expect(askAfter([well, broken], 'SOFT,0,CRITICAL').state).toBe('OK')
+  })
+
   test('comes once, from the service about clients', () => {
     const look = lookWith([pool('shop', [seen(195, 0, {}, 3), seen(193, 191, {}, 3)])])
     expect(askService(look, 'clients').mail.split('\n').slice(0, -1).join('\n')).toMatchInlineSnapshot(`

@@ -1,8 +1,11 @@
-/** A monitoring host that sees nothing reports that once, through the service Clients. */
+/** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
 import { type Finding, state } from '../../../core/finding.ts'
 import { spell } from '../../../core/phrase.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { ClusterOptions } from '../../site/options/options.ts'
 import { type Previous, writeMemory } from '../../wire/memory.ts'
+import { beginSentence } from '../words/first-line.ts'
+import { makeRobust } from './mail.ts'
 
 function repeatMemory({ receipt, memory }: Previous): string | undefined {
   return receipt ?? (memory && writeMemory(memory))
@@ -16,6 +19,15 @@ export function holdState(previous: Previous, reason: string): Finding {
     `Not checked, so the last state stays: ${reason}. See the service Clients`,
   )
   return last === 'OK' ? finding : { ...finding, memory: repeatMemory(previous) }
+}
+
+/** Harm to clients that is too new for a PROBLEM still forbids a RECOVERY. */
+export function holdAlarm(previous: Previous, { brief = [] }: Cluster): Finding | undefined {
+  const [last] = previous.states
+  const harm = brief.find(({ place }) => place === 'service')
+  if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
+  const text: string = `${beginSentence(spell(harm.text))}, so the alarm stays`
+  return { ...state(last, makeRobust(text)), memory: repeatMemory(previous) }
 }
 
 /** @param finding it reports that the overload has left no result */

@@ -13,7 +13,7 @@ import { type Account, explain, type Story, type ToldFault } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
 import { adviseStay } from '../words/stay.ts'
-import { holdState } from './hold.ts'
+import { holdAlarm, holdState } from './hold.ts'
 import { makeRobust, writeStep } from './mail.ts'
 import { findNews, listTold, type News } from './news.ts'
 import { type Alarm, askAboutClients, describeMove, listLevels, type PagerAnswer } from './questions.ts'
@@ -31,6 +31,9 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
   const told = joinLevels(previous === undefined ? [] : listTold(previous))
   const answer = about === 'clients' ? askAboutClients(story) : askAboutRedundancy(story, told)
+  const mayRecover: boolean = about === 'clients' && answer.alarms.length === 0
+  const kept: Finding | undefined = mayRecover && previous ? holdAlarm(previous, story.cluster) : undefined
+  if (kept !== undefined) return kept
   const status = writeCommandLine('status', nameCluster(options))
   const writer: Writer = { ...answer, status, cluster: story.cluster }
   const planned = story.planned
