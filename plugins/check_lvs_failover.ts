@@ -14,7 +14,7 @@ import { parts } from './parts.ts'
 export const check: Check = {
   name: 'check_lvs_failover',
   service: 'LVS FAILOVER',
-  summary: 'Would clients be served after each single failure?',
+  summary: 'Predicts whether clients would be served after each single failure',
   reads: ['site file', 'connections', 'ping'],
   rules: failoverRules,
   remedies: async () => (await import('../lib/cluster/rules/failover-remedies.ts')).failoverRemedies,

@@ -7,9 +7,9 @@ import { readMaps } from './maps.ts'
 import { listNeeds } from './needs.ts'
 import { listPasses, type Module, readServerBlock, type Way } from './server-block.ts'
 
-const deepest: number = 30
+export const deepestBlock: number = 30
 
-/** The directives of one file. undefined if its braces do not match. */
+/** The directives of one file. undefined if its braces do not match, or are nested too deep. */
 export function parseNginxFile(text: string, file?: string): Directive[] | undefined {
   const top: Directive[] = []
   const open: Directive[][] = [top]
@@ -31,7 +31,7 @@ export function parseNginxFile(text: string, file?: string): Directive[] | undef
       continue
     }
     words = []
-    if (open.length === 0 || open.length > deepest) return undefined
+    if (open.length === 0 || open.length > deepestBlock + 1) return undefined
   }
   return open.length === 1 ? top : undefined
 }

@@ -4,7 +4,7 @@ import { readCommandLine } from '../../probe/host/processes.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { ProxyFiles } from '../proxy/files.ts'
 import type { ProxyReader } from '../proxy/proxy.ts'
-import { parseNginxFile, readNginxConfig } from './config.ts'
+import { deepestBlock, parseNginxFile, readNginxConfig } from './config.ts'
 import { type Directive, flatten } from './directives.ts'
 import { readPortsTraffic } from './logs/traffic.ts'
 import { parseComplaints } from './needs.ts'
@@ -62,9 +62,11 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
     }
     const directives = parseNginxFile(await files.read(path), path)
     if (directives === undefined)
-      files.problem ??= failure('malformed', `the check does not understand ${path}`, [
-        fix('Test it', 'nginx -t'),
-      ])
+      files.problem ??= failure(
+        'malformed',
+        `the braces of ${path} do not match, or exceed the limit of ${deepestBlock} nested blocks`,
+        [fix('Test it', 'nginx -t')],
+      )
     return expand(directives ?? [], depth)
   }
   const expand = async (directives: readonly Directive[], depth: number): Promise<Directive[]> => {

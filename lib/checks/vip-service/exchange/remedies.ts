@@ -37,7 +37,7 @@ export const exchangeRemedies = {
   },
   'writes-refused': {
     means: 'Redis is the master and answers reads, but each write gets the error OOM or NOREPLICAS.',
-    confirm: [askServer],
+    confirm: [{ ...askServer, run: 'check_vip_service --tcp -H RIP -p PORT --protocol redis' }],
     fix: [
       {
         text: 'If its memory is full, raise maxmemory or delete keys. For a cache, set maxmemory-policy to allkeys-lru.',
