@@ -91,13 +91,13 @@ export function testCluster(
 
     test('shows a fault in the right services, but with alarms: cluster only those of the whole cluster notify', async () => {
       // The fault exists from the start. Frequent checks would only slow down the service of the whole cluster.
-      await using scene = await makeScene(`${pace(15, 2)}alarms: cluster\n`)
+      await using scene = await makeScene(`${pace(15, 2)}alarms: cluster\nnotify: { grace: 0 }\n`)
       await stopServing(scene.lan.r1)
       await using monitor = await start(scene)
       await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })
       await waitForAlarms(monitor, ['shop-cluster!Redundancy'])
       expect(await monitor.outputs()).toMatch(
-        /^shop-cluster!Cluster.*CRITICAL - .*\. On r1, nothing listens on port 80/m,
+        /^shop-cluster!Cluster.*CRITICAL - On r1, nothing listens on port 80/m,
       )
       // After their retries, the services read the look of Clients.
       for (const name of ['shop-cluster!Cluster', 'r1!Real server DR 192.0.2.10']) {
