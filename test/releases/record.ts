@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { renderUnit } from '../../lib/commands/door/unit.ts'
 import { formats } from '../../lib/commands/objects/files.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { describeConfig } from '../cluster/description/support.ts'
@@ -50,6 +51,8 @@ try {
 copyFileSync(join(root, 'docs/dev/public-surface.txt'), join(folder, 'public-surface.txt'))
 mkdirSync(join(folder, 'answers'))
 for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers', `${name}.json`), text)
+// The hosts of recordStored have no systemd.
+writeFileSync(join(folder, 'stored/director/door.service'), renderUnit('/usr/lib/nagios/plugins/lvs-checks'))
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))
 writeFileSync(join(folder, 'look.json'), writeSavedLook({ look: recorded('keepalived-killed') }))
 writeFileSync(

@@ -6,6 +6,8 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
+import { doorSettings, readerStore } from '../../../lib/core/door.ts'
+import { quoteWord } from '../../../lib/core/shell-word.ts'
 import type { State } from '../../../lib/core/state.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { makeIdentity } from '../../support/certificate.ts'
@@ -17,7 +19,7 @@ import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../../support/vrrp.ts'
 import { compareVersions } from '../fixtures.ts'
-import { type KeptService, locateStored, siteFile, stages } from './scene.ts'
+import { changedSetting, type KeptService, locateStored, siteFile, stages } from './scene.ts'
 
 const site = `cluster: shop
 transport: ssh
@@ -34,6 +36,21 @@ services:
 const states: readonly State[] = ['OK', 'WARNING', 'CRITICAL']
 const pagePorts = [80, 8080]
 const bin = '/usr/local/bin'
+/** With a proxy, the hosts also store traffic, pools and websites. */
+const proxy = `global
+  stats socket /run/haproxy.sock mode 600
+defaults
+  mode http
+  timeout connect 5s
+  timeout client 30s
+  timeout server 30s
+frontend shop
+  bind :443 ssl crt /run/tls.pem
+  use_backend web if { hdr(host) -i www.example.com }
+  default_backend web
+backend web
+  server web1 127.0.0.1:8081 check
+`
 
 export async function recordStored(release: string, program: string): Promise<void> {
   if (existsSync(locateStored(release)))
@@ -59,6 +76,7 @@ export async function recordStored(release: string, program: string): Promise<vo
   const pager: Record<string, KeptService[]> = {}
   for (const [stage, closed] of Object.entries(stages)) {
     for (const port of pagePorts) await switchPage(d1, port, !closed.some(each => each === port))
+    if (stage === 'one-outage') await d1.shell(`sysctl -w ${changedSetting}=1`)
     // A change counts after two runs, and the numbered services follow in the next ones.
     for (let round = 0; round < (stage === 'healthy' ? 1 : 4); round++)
       await checkClients(m, monitor, objects)
@@ -77,13 +95,8 @@ export async function recordStored(release: string, program: string): Promise<vo
   draft.write('pager.json', `${JSON.stringify(pager, null, 2)}\n`)
   keep(m, siteFile, 'shop.yaml')
   keep(m, '/var/cache/lvs-checks', 'store')
-  const agentStore = `/var/tmp/lvs-checks-${(await d1.shell('id -u lvs-checks')).trim()}`
-  if (existsSync(d1.path(agentStore))) keep(d1, agentStore, 'director/store')
-  const home = (await d1.shell('echo ~lvs-checks')).trim()
-  keep(d1, `${home}/.ssh/authorized_keys`, 'director/authorized_keys')
-  keep(d1, '/etc/sudoers.d/lvs-checks-lvs-checks', 'director/sudoers')
-  if (existsSync(d1.path('/var/lib/lvs-checks-setup')))
-    keep(d1, '/var/lib/lvs-checks-setup', 'director/setup')
+  for (const [name, path] of Object.entries(await listFilesOfDirector(d1)))
+    if (existsSync(d1.path(path))) keep(d1, path, `director/${name}`)
   cpSync(m.path('/var/lib/lvs-checks-ssh'), join(draft.path, 'ssh'), {
     recursive: true,
     // A private key does not belong in a repository.
@@ -92,6 +105,21 @@ export async function recordStored(release: string, program: string): Promise<vo
   // The files of the store are private.
   execFileSync('chmod', ['-R', 'a+rX', draft.path])
   cpSync(draft.path, locateStored(release), { recursive: true })
+}
+
+/** By their names in the fixture. stored.test.ts knows which of them a release must have. */
+async function listFilesOfDirector(host: Host): Promise<Record<string, string>> {
+  const [uid, home] = (await host.shell('id -u lvs-checks; echo ~lvs-checks')).split('\n')
+  return {
+    authorized_keys: `${home}/.ssh/authorized_keys`,
+    sudoers: '/etc/sudoers.d/lvs-checks-lvs-checks',
+    setup: '/var/lib/lvs-checks-setup',
+    door: doorSettings,
+    store: existsSync(host.path(readerStore)) ? readerStore : `/var/tmp/lvs-checks-${uid}`,
+    // The stored settings come from these.
+    'keepalived.conf': '/etc/keepalived/keepalived.conf',
+    'haproxy.cfg': '/etc/haproxy/haproxy.cfg',
+  }
 }
 
 async function setUp({ m, d1, d2 }: Lan, program: string): Promise<void> {
@@ -104,7 +132,12 @@ async function setUp({ m, d1, d2 }: Lan, program: string): Promise<void> {
   mkdirSync(m.path('/etc/lvs-checks'), { recursive: true })
   writeFileSync(m.path(siteFile), site)
   const key = await makeRootKey(m)
-  const identity = makeIdentity({ name: 'www.example.com', names: [vips[4]], from: -30, until: 36_500 })
+  const identity = makeIdentity({
+    name: 'www.example.com',
+    names: [vips[4], 'www.example.com'],
+    from: -30,
+    until: 36_500,
+  })
   for (const [host, name, address, priority] of [
     [d1, 'lvs1', hosts.d1[4], 150],
     [d2, 'lvs2', hosts.d2[4], 100],
@@ -114,9 +147,11 @@ async function setUp({ m, d1, d2 }: Lan, program: string): Promise<void> {
     await startSshd(host)
     await trustHost(m, host, address)
     writeFileSync(host.path('/run/tls.pem'), identity.cert + identity.key)
+    writeFileSync(host.path('/etc/haproxy/haproxy.cfg'), proxy)
     await host.shell(`hostname ${name}; echo '127.0.1.1 ${name}' >>/run/hosts
       mkdir /run/www; echo well >/run/www/index.html
-      openssl s_server -quiet -www -4 -accept 443 -cert /run/tls.pem >/dev/null 2>&1 &`)
+      busybox httpd -p 127.0.0.1:8081 -h /run/www
+      haproxy -D -f /etc/haproxy/haproxy.cfg`)
     await untilListening(host, 443, true)
     for (const port of pagePorts) await switchPage(host, port, true)
     const config = vrrpConfig({ state: 'BACKUP', priority, addresses: [vips[4]] })
@@ -160,7 +195,7 @@ async function runAs(host: Host, user: string, line: string, expected?: number) 
 
 /** The command of the generated service with these options, without the options that have macros. */
 function findCall(objects: string, options: string): string {
-  const words = new RegExp(`check_lvs_cluster!(--site .*${options}.*)`).exec(objects)?.[1]
+  const words = new RegExp(`check_command +[\\w-]+!(.*${options}.*)`).exec(objects)?.[1]
   if (words === undefined) throw new Error(`no generated service has ${options}`)
   return `check_lvs_cluster ${words.replace(/ --(?:downtimes|previous) '[^']*'/g, '').replace(/,\$SERVICE[^']*/, ',HARD,OK')}`
 }
@@ -173,11 +208,14 @@ async function checkClients(host: Host, monitor: Monitor, objects: string): Prom
       main?.isHard ? 'HARD' : 'SOFT',
       main?.number,
       ...monitor.services.map(each => each.state),
+      main?.output,
     ]
-    const call =
-      at === 1 ? findCall(objects, '--about clients') : `check_lvs_cluster --alarm ${at} --about clients`
-    const memory = /^for the next check: .*/m.exec(main?.output.replaceAll('\\n', '\n') ?? '')?.[0] ?? ''
-    const { stdout, exitCode } = await runAs(host, 'nagios', `${call} --previous '${previous},${memory}'`)
+    const call = findCall(objects, `${at === 1 ? '--site .*' : `--alarm ${at} `}--about clients`)
+    const { stdout, exitCode } = await runAs(
+      host,
+      'nagios',
+      `${call} --previous ${quoteWord(previous.join())}`,
+    )
     const state = states[exitCode ?? 3] ?? 'UNKNOWN'
     if (state === 'UNKNOWN') throw new Error(`${call}\n${stdout}`)
     const [line = '', ...rest] = stdout.trimEnd().split('\n')

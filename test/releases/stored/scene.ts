@@ -12,13 +12,16 @@ export const siteFile = '/etc/lvs-checks/shop.yaml'
 export const stages = { healthy: [], 'one-outage': [80], 'two-outages': [80, 8080], repaired: [] } as const
 export type Stage = keyof typeof stages
 
+/** From 0.12.0 on, this harmless setting of lvs1 changes with the first outage. */
+export const changedSetting = 'net.ipv4.conf.all.arp_announce'
+
 /** What Nagios keeps about one of the services `Clients`, `Clients 2` and `Clients 3`. */
 export interface KeptService {
   readonly state: State
   readonly isHard: boolean
   /** The number of its last notification. */
   readonly number: number
-  /** The lines after the first one. They contain the memory of the pager. */
+  /** The lines after the first one. They contain the memory of the pager, or name its file in the store. */
   readonly output: string
 }
 

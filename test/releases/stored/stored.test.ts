@@ -1,13 +1,26 @@
-import { chmodSync, cpSync, readdirSync, readFileSync, renameSync, utimesSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, cpSync, readdirSync, readFileSync, utimesSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { recallTraffic } from '../../../lib/balancers/traffic/memory.ts'
+import { sumStretches } from '../../../lib/balancers/traffic/traffic.ts'
+import { sentFiles } from '../../../lib/cluster/agent/settings/watch.ts'
 import { recordLook } from '../../../lib/cluster/history.ts'
 import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
+import { recallOutages } from '../../../lib/cluster/look/outages.ts'
 import { findOutputs, findShared } from '../../../lib/cluster/look/shared.ts'
+import { recallUsedPools } from '../../../lib/cluster/look/used-pools.ts'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
+import { addOwnPast, rememberSettings } from '../../../lib/cluster/remember-settings.ts'
+import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
+import { recallMemory } from '../../../lib/cluster/stored-memory.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
+import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
+import { answerSchema } from '../../../lib/cluster/wire/websites.ts'
+import { renderUnit } from '../../../lib/commands/door/unit.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
 import { sshCommandOptions } from '../../../lib/commands/ssh/options.ts'
 import { runStatus } from '../../../lib/commands/status/command.ts'
@@ -33,7 +46,15 @@ import { askKey } from '../../support/restricted-key.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { compareVersions, readFiles, releases } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
-import { type KeptService, locateStored, releasesWith, type Stage, siteFile, stages } from './scene.ts'
+import {
+  changedSetting,
+  type KeptService,
+  locateStored,
+  releasesWith,
+  type Stage,
+  siteFile,
+  stages,
+} from './scene.ts'
 
 const signal = new AbortController().signal
 const read = (release: string, path: string) => readFileSync(locateStored(release, path), 'utf8')
@@ -47,9 +68,12 @@ function lookOf(release: string, stage: Stage): Look {
 function upgrade(release: string, store = 'store') {
   const folder = makeFolder()
   const own = join(folder.path, `user-${findOwnId()}`)
-  cpSync(locateStored(release, store), store === 'store' ? folder.path : own, { recursive: true })
-  const ofNagios = readdirSync(folder.path).find(name => name.startsWith('user-'))
-  if (ofNagios !== undefined) renameSync(join(folder.path, ofNagios), own)
+  const source = locateStored(release, store)
+  // The user of this test takes the place of nagios, or of the agent.
+  const user = readdirSync(source).find(name => /^user-[1-9]/.test(name))
+  const filter = (path: string) => !basename(path).startsWith('user-')
+  cpSync(source, store === 'store' ? folder.path : own, { recursive: true, filter })
+  if (user !== undefined) cpSync(join(source, user), own, { recursive: true })
   // The modes of a checkout depend on its umask, and the store ignores what others may change.
   for (const name of readdirSync(folder.path, { recursive: true }))
     chmodSync(join(folder.path, `${name}`), 0o700)
@@ -79,28 +103,44 @@ test('each release has all that it could store', () => {
   for (const path of ['pager.json', 'store', 'nagios', 'icinga2', 'director/authorized_keys'])
     expect(releasesWith(path), path).toEqual(since('0.10.0'))
   for (const path of ['looks', 'director/store']) expect(releasesWith(path), path).toEqual(since('0.11.0'))
+  for (const path of ['director/door', 'director/door.service'])
+    expect(releasesWith(path), path).toEqual(since('0.12.0'))
 })
 
 describe.each(releasesWith('pager.json'))('the memory of the pager of %s', release => {
   const kept: Record<Stage, KeptService[]> = JSON.parse(read(release, 'pager.json'))
   /** The mails of today's check in the next stages, if the upgrade comes during the first one. */
-  const play = (first: Stage, ...next: Stage[]) => {
+  const play = async (first: Stage, ...next: Stage[]) => {
+    using host = upgrade(release)
     const monitor = new Monitor('clients')
-    for (const [at, service] of monitor.services.entries()) Object.assign(service, kept[first][at])
+    for (const [at, service] of monitor.services.entries()) {
+      Object.assign(service, kept[first][at])
+      // Monitor has no store, so it gets the memory as a line of the output.
+      const options = readOptions(
+        '--about',
+        'clients',
+        '--memory',
+        'shop',
+        '--previous',
+        `HARD,0,OK,OK,OK,${service.output}`,
+      )
+      service.output = (await recallMemory(options, host.probes)) ?? service.output
+    }
+    expect(readMemory(monitor.services[0]?.output ?? '')).toMatchObject({ state: 'CRITICAL' })
     return next.map(stage => monitor.settle(lookOf(release, stage)))
   }
 
-  test('prevents a second mail, and lets a new outage send one', () =>
-    expect(play('one-outage', 'one-outage', 'two-outages')).toEqual([
+  test('prevents a second mail, and lets a new outage send one', async () =>
+    expect(await play('one-outage', 'one-outage', 'two-outages')).toEqual([
       [],
       [expect.stringMatching(/^PROBLEM 2 CRITICAL: .*192\.0\.2\.10:8080/)],
     ]))
 
-  test('lets an outage send a mail that begins during the upgrade', () =>
-    expect(play('one-outage', 'two-outages')).toEqual([[expect.stringMatching(/^PROBLEM 2 .*:8080/)]]))
+  test('lets an outage send a mail that begins during the upgrade', async () =>
+    expect(await play('one-outage', 'two-outages')).toEqual([[expect.stringMatching(/^PROBLEM 2 .*:8080/)]]))
 
-  test('keeps two outages quiet until they end', () =>
-    expect(play('two-outages', 'two-outages', 'repaired')).toEqual([
+  test('keeps two outages quiet until they end', async () =>
+    expect(await play('two-outages', 'two-outages', 'repaired')).toEqual([
       [],
       [expect.stringMatching(/^RECOVERY 1/), expect.stringMatching(/^RECOVERY 2/)],
     ]))
@@ -222,5 +262,64 @@ describe.each(releasesWith('looks'))('%s', release => {
     const deadline = { ...makeManualDeadline(), today: () => now }
     const rises = await findRises(async () => new Map([[name, value + 5]]), probes, deadline)
     expect(rises.get(name)?.by).toBe(5)
+  })
+})
+
+describe.each(releasesWith('director/door'))('the past that %s has stored', release => {
+  const repaired = lookOf(release, 'repaired')
+  const time = repaired.ended + 1_000
+  const deadline = { ...makeManualDeadline(), today: () => time }
+  const next: Look = { ...repaired, began: time, ended: time, past: undefined, spells: undefined }
+  const findFile = (folder: string, start: string) =>
+    readdirSync(folder).find(name => name.startsWith(start)) ?? expect.fail(`${start} is missing`)
+  const listChanges = ({ past }: Look) => new Unpacker().readChanges(past?.hosts[0]?.journal ?? '')
+
+  test('the next look keeps the changes of settings, and adds none', async () => {
+    using host = upgrade(release)
+    const changes = listChanges(await rememberSettings(next, readOptions(), host.probes))
+    expect(JSON.stringify(changes)).toContain(changedSetting)
+    expect(changes).toEqual(listChanges(repaired))
+  })
+
+  test('the next look knows the spells, the outages and the used pools', async () => {
+    using host = upgrade(release)
+    const { probes } = host
+    expect(await rememberSpells(makeCluster(next), readOptions(), probes)).toContainEqual(
+      expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
+    )
+    expect(await recallOutages(next, time, readOptions(), { checks: parts, probes, deadline })).toHaveLength(
+      2,
+    )
+    expect(await recallUsedPools(next, readOptions(), probes)).toEqual(['web'])
+  })
+
+  test('the answers of its websites are valid', () => {
+    using host = upgrade(release)
+    const stored: [string, unknown][] = JSON.parse(
+      readFileSync(join(host.own, findFile(host.own, 'websites-')), 'utf8'),
+    )
+    expect(stored.map(([, answer]) => answerSchema.parse(answer).isProven)).toContain(true)
+  })
+
+  test('its agent knows the traffic of HAProxy', async () => {
+    using host = upgrade(release, 'director/store')
+    const [, name = '', inode] = /^traffic-(.*)-(\d+)$/.exec(findFile(host.own, 'traffic-HAProxy')) ?? []
+    const probes = { ...host.probes, describeFile: async () => success({ inode }) } as unknown as Probes
+    const { subjects } = await recallTraffic(name, probes, deadline)
+    expect(sumStretches(subjects.get('web')?.stretches ?? []).requests).toBeGreaterThan(0)
+  })
+
+  test('its agent knows the settings that it has sent', () => {
+    using host = upgrade(release, 'director/store')
+    const sent = sentFiles.map(name => readFileSync(join(host.own, name), 'utf8'))
+    const own = addOwnPast({ ...next, layout: { ...next.layout, name: 'lvs1' } }, sent)
+    expect(JSON.stringify(listChanges(own))).toContain(':8080')
+  })
+
+  test("the unit of its door starts today's keeper, and has the folders that this needs", () => {
+    const select = (unit: string) => unit.match(/^(?:ExecStart|RuntimeDirectory|ReadWritePaths)=.*/gm)
+    expect(select(read(release, 'director/door.service'))).toEqual(
+      select(renderUnit('/usr/lib/nagios/plugins/lvs-checks')),
+    )
   })
 })
