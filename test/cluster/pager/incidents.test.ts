@@ -45,6 +45,15 @@ class Watch {
 describe('a lost real server', () => {
   const lost = recorded('service-stopped')
 
+  test('an alarm of 0.11.0 about a drained server neither ends nor repeats after the upgrade', async () => {
+    const watch = new Watch()
+    const output =
+      'for the next check: eJyLVjJU0omOVkoxjCkpT81MzyjRTclMS0stKlYoMlHSUQp3DPLz9HNXio1FsJFY0cRpjQYhCJVXmpOjAyJiYwEqmSZ2'
+    Object.assign(watch.monitor.services[0] ?? {}, { state: 'WARNING', number: 1, output })
+    expect(await watch.see(recorded('real-server-drained-by-hand'), 10)).toEqual([])
+    expect(await watch.see(healthy, 3)).toEqual(['RECOVERY 1'])
+  })
+
   test.each([
     'service-stopped',
     'real-server-gone',

@@ -60,7 +60,7 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     .filter(each => !traces.has(each) && !waiting.has(each))
     .flatMap(cause =>
       listFaults(cause).flatMap(each =>
-        listFaultKeys(each).flatMap(key => {
+        listFaultKeys(each, told).flatMap(key => {
           const level = felt.has(cause) ? told.get(key) : each.state
           return level === undefined ? [] : { key, level, cause }
         }),
@@ -129,12 +129,20 @@ export function describeBlindness(story: Story): string | undefined {
 /** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
 function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
   const emptiesPool = ({ rule, shows }: Statement): boolean => shows === 'pool' || rule === 'no-back-end'
-  const isNewLoss = (servers: readonly string[]): boolean =>
-    servers.length > 0 && servers.every(name => !told.has(keyOfAbsence(name)) && isInGrace(name, cluster))
-  return (
-    ![...fault.alike, ...fault.consequences].some(emptiesPool) &&
-    listFaults(fault).map(listLostServers).every(isNewLoss)
-  )
+  const isNewLoss = (statement: Statement): boolean => {
+    const servers: string[] = listLostServers(statement)
+    return (
+      servers.length > 0 &&
+      servers.every(name => !told.has(keyOfLoss(name, statement, told)) && isInGrace(name, cluster))
+    )
+  }
+  return ![...fault.alike, ...fault.consequences].some(emptiesPool) && listFaults(fault).every(isNewLoss)
+}
+
+/** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
+function keyOfLoss(server: string, { host, rule }: Statement, told: Levels): string {
+  const former: string = `${host}\t${rule} ${server}`
+  return told.has(former) ? former : keyOfAbsence(server)
 }
 
 function keyOfAbsence(host: string): string {
@@ -153,12 +161,12 @@ function isDeadOnDirector({ rule, place, values }: Statement): boolean {
 const mostWebsites: number = 20
 
 /** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
-function listFaultKeys(statement: Statement): string[] {
+function listFaultKeys(statement: Statement, told: Levels): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = statement
   if (isOfWebsite(statement))
     return (statement.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
   const lost: string[] = listLostServers(statement)
-  if (lost.length > 0) return lost.map(keyOfAbsence)
+  if (lost.length > 0) return lost.map(name => keyOfLoss(name, statement, told))
   // A dead program and the tracked script that notices it later are one fault.
   if (isDeadOnDirector(statement))
     return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
