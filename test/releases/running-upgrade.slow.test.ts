@@ -1,0 +1,166 @@
+/** Follows docs/upgrade.md on booted hosts that run the package of an earlier release. */
+import { expect, test } from 'vitest'
+import { settleAll } from '../../scripts/bench/footprint/hosts.ts'
+import { release } from '../../scripts/bench/footprint/release.ts'
+import { makeHostPackage } from '../support/host-package.ts'
+import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
+import { need } from '../support/need.ts'
+import { until } from '../support/until.ts'
+import { makeReleasePackage } from './running/package.ts'
+import { installPackage, site, systems, vip, WatchedPair } from './running/watched-pair.ts'
+
+type Outage = (pair: WatchedPair, isBroken: boolean) => Promise<unknown>
+
+/** Closes the ports of all other back ends, and waits for HAProxy. */
+async function keepBackEnds({ web, directors }: WatchedPair, count: number): Promise<void> {
+  await web.shell('iptables -F INPUT')
+  for (const port of [8081, 8082].slice(count))
+    await web.shell(`iptables -A INPUT -p tcp --dport ${port} -j REJECT --reject-with tcp-reset`)
+  for (const host of directors) {
+    const ask = () => host.shell(`journalctl -u haproxy -o cat | grep 'Server web/' | tail -1`)
+    await until(
+      `HAProxy of ${host.name}`,
+      async () => (await ask()).includes(` ${count} active`) || undefined,
+      60,
+    )
+  }
+}
+
+const stopBackEnds: Outage = (pair, isBroken) => keepBackEnds(pair, isBroken ? 0 : 2)
+
+/** Its lasting fix has quotes and `>`. The other hosts still reach the master at its own address. */
+const ignoreArp: Outage = async ({ monitor, web, directors: [master, ...others] }, isBroken) => {
+  const mac = (await master?.shell('cat /sys/class/net/eth0/address'))?.trim()
+  for (const host of [monitor, web, ...others])
+    await host.shell(`ip neigh replace ${master?.address} lladdr ${mac} dev eth0 nud permanent`)
+  await master?.shell(`sysctl -w net.ipv4.conf.all.arp_ignore=${isBroken ? 8 : 0}`)
+  await monitor.shell(`ip neigh flush to ${vip}`)
+}
+
+/** Lets the states become HARD, and returns the only new mail. */
+async function expectMail(pair: WatchedPair, subject: RegExp): Promise<string> {
+  await pair.settle()
+  const mails: string[] = await until(
+    `the mail ${subject}`,
+    () => [pair.takeMails()].find(all => all.length > 0),
+    60,
+  )
+  expect(mails).toEqual([expect.stringMatching(subject)])
+  return mails.join()
+}
+
+/** Returns the mail about the problem, and the output of `status` meanwhile. */
+async function playOutage(pair: WatchedPair, outage: Outage): Promise<{ mail: string; status: string }> {
+  await outage(pair, true)
+  const mail: string = await expectMail(pair, /^.*PROBLEM.*Clients.* CRITICAL/)
+  const status: string = await pair.ask('status')
+  await outage(pair, false)
+  await expectMail(pair, /^.*RECOVERY.*Clients/)
+  return { mail, status }
+}
+
+/** @param alarm the service whose alarm has been open since before the upgrade */
+async function expectQuiet(pair: WatchedPair, step: string, alarm?: string): Promise<void> {
+  const problems: string[] = await pair.settle()
+  expect(
+    problems.filter(each => !each.startsWith(`${alarm}:`)),
+    step,
+  ).toEqual([])
+  if (alarm === undefined) await pair.expectGreen()
+  expect(pair.takeMails(), step).toEqual([])
+}
+
+/** The checks continue while apt runs. */
+async function upgrade(pair: WatchedPair, host: BootedHost): Promise<void> {
+  let isInstalling: boolean = true
+  const check = async () => {
+    while (isInstalling) await pair.checkAlarms()
+  }
+  const { deb } = await makeHostPackage()
+  await settleAll([check(), installPackage(host, deb).finally(() => (isInstalling = false))])
+}
+
+async function upgradeMonitor(pair: WatchedPair, alarm?: string): Promise<void> {
+  const { monitor, system } = pair
+  const findProcess = (unit: string) => monitor.shell(`systemctl show --value -p MainPID ${unit}`)
+  const [serve, daemon] = await Promise.all(['lvs-checks@nagios', system.unit].map(findProcess))
+  await upgrade(pair, monitor)
+  const isNew = async () => ![serve, '0\n'].includes(await findProcess('lvs-checks@nagios')) || undefined
+  await until('serve to restart by itself', isNew, 120)
+  await expectQuiet(pair, 'the new package on the monitoring host', alarm)
+  expect(await findProcess(system.unit)).toBe(daemon)
+  await pair.generateObjects()
+  await expectQuiet(pair, 'the new objects', alarm)
+}
+
+async function upgradeDirectors(pair: WatchedPair, alarm?: string): Promise<void> {
+  for (const host of pair.directors) {
+    await upgrade(pair, host)
+    await expectQuiet(pair, `the new package on ${host.name}`, alarm)
+  }
+}
+
+async function openDoors(pair: WatchedPair, alarm?: string): Promise<void> {
+  await pair.monitor.shell(`lvs-checks ssh-setup --site ${site} --run`)
+  for (const host of pair.directors) await host.shell('systemctl is-active lvs-checks-door@lvs-checks')
+  await expectQuiet(pair, 'the doors', alarm)
+}
+
+async function readHistory(
+  pair: WatchedPair,
+): Promise<{ incidents: { start: string }[]; changes?: unknown[] }> {
+  const { histories } = JSON.parse(await pair.ask('status --history --output json'))
+  expect(histories).toHaveLength(1)
+  return histories[0]
+}
+
+need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, () => {
+  const timeout: number = 1_800_000
+
+  test.concurrent.for([
+    ['Nagios', 'directors', upgradeDirectors, upgradeMonitor],
+    ['Icinga 2', 'monitoring host', upgradeMonitor, upgradeDirectors],
+  ] as const)(
+    'sends no mail and loses nothing: %s, %s first',
+    { timeout },
+    async ([name, , first, second]) => {
+      await using pair = new WatchedPair(systems[name])
+      await pair.setUp(await makeReleasePackage())
+      await pair.expectGreen()
+      const services: string[] = await pair.listServices()
+      await playOutage(pair, stopBackEnds)
+      const [old] = (await readHistory(pair)).incidents
+
+      await first(pair)
+      const mixed = await playOutage(pair, ignoreArp)
+      for (const text of [mixed.mail, mixed.status]) {
+        expect(text).toContain('sysctl -w net.ipv4.conf.all.arp_ignore=0')
+        expect(text).not.toContain('›')
+      }
+      await second(pair)
+      await openDoors(pair)
+
+      expect(await pair.listServices()).toEqual(expect.arrayContaining(services))
+      expect(await readHistory(pair)).toMatchObject({ incidents: [old, { outcome: 'ended' }], changes: [] })
+      expect(await pair.ask(`status --at ${old?.start}`)).toMatch(/is CRITICAL: .*web1/)
+
+      const { mail, status } = await playOutage(pair, ignoreArp)
+      expect(mail).toMatch(/changed between .*arp_ignore/)
+      expect(mail).not.toMatch(/›|for the next check/)
+      expect(status).toContain("echo 'net.ipv4.conf.all.arp_ignore = 0' > /etc/sysctl.d/")
+      expect((await readHistory(pair)).changes).not.toEqual([])
+    },
+  )
+
+  test.concurrent('neither repeats nor ends an open alarm', { timeout }, async () => {
+    await using pair = new WatchedPair(systems.Nagios)
+    await pair.setUp(await makeReleasePackage())
+    await pair.expectGreen()
+    await keepBackEnds(pair, 1)
+    await expectMail(pair, /^.*PROBLEM.*Redundancy/)
+    for (const step of [upgradeMonitor, upgradeDirectors, openDoors]) await step(pair, 'Redundancy')
+    await keepBackEnds(pair, 2)
+    await expectMail(pair, /^.*RECOVERY.*Redundancy/)
+    expect((await readHistory(pair)).incidents).toHaveLength(1)
+  })
+})

@@ -1,0 +1,149 @@
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
+import { Hosts, makePair, settleAll } from '../../../scripts/bench/footprint/hosts.ts'
+import { icinga as icingaSetup } from '../../../scripts/bench/footprint/icinga.ts'
+import { askServe, startServe } from '../../../scripts/bench/footprint/monitoring.ts'
+import { nagios as nagiosSetup } from '../../../scripts/bench/footprint/nagios.ts'
+import { followSetup } from '../../../scripts/bench/footprint/setups.ts'
+import { readOrNothing } from '../../daemons/daemon.ts'
+import {
+  askLivestatus,
+  checkOnce,
+  expectStates,
+  icinga,
+  nagios,
+  readServices,
+} from '../../docs/monitoring-system.ts'
+import { useCheapKeyExchange } from '../../support/booted-ssh.ts'
+import type { BootedHost } from '../../support/hosts/systemd.ts'
+import { until } from '../../support/until.ts'
+
+export const { cluster, vip } = makePair(0)
+export const site: string = `/etc/lvs-checks/${cluster}.yaml`
+
+/** `lvs-checks objects nagios` advises this change, so that a mail has all lines. */
+const mailAllLines: string = String.raw`sed -i '/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/' /etc/nagios4/objects/commands.cfg`
+
+export const systems = {
+  Nagios: {
+    ...nagiosSetup,
+    ...nagios,
+    connect: `${nagios.connect}\n${mailAllLines}`,
+    readStart: async (monitor: BootedHost) =>
+      Number(/program_start=(\d+)/.exec(readOrNothing(monitor.path('/var/lib/nagios4/status.dat')))?.[1]),
+  },
+  'Icinga 2': {
+    ...icingaSetup,
+    ...icinga,
+    readStart: async (monitor: BootedHost) =>
+      Number((await askLivestatus(monitor, 'status', 'program_start'))?.[0]?.[0]),
+  },
+} as const
+type System = (typeof systems)[keyof typeof systems]
+
+const mailbox: string = '/var/mail/all'
+const mailProgram: string = `#!/bin/bash\nprintf '%s\\n%s\\0' "$*" "$(cat)" >>${mailbox}\n`
+
+/** After so many checks, a problem is HARD and notifies. */
+const attempts: number = 3
+
+export async function installPackage(host: BootedHost, deb: string): Promise<void> {
+  copyFileSync(deb, host.path('/tmp/checks.deb'))
+  await host.shell('DEBIAN_FRONTEND=noninteractive apt-get install -y /tmp/checks.deb; rm /tmp/checks.deb')
+}
+
+/** A pair with keepalived and HAProxy, and a monitoring system with serve. It only runs the checks that the test forces. */
+export class WatchedPair extends Hosts {
+  readonly system: System
+  private mailsTaken: number = 0
+
+  constructor(system: System) {
+    super(1)
+    this.system = system
+  }
+
+  /** Boots the hosts, and sets up the monitoring with this package. */
+  async setUp(deb: string): Promise<void> {
+    await this.boot(this.system.debian)
+    const { monitor, directors, system } = this
+    await settleAll(
+      [monitor, ...directors].map(async host => {
+        await host.shell('dpkg --purge nagios-plugins-lvs')
+        await installPackage(host, deb)
+      }),
+    )
+    useCheapKeyExchange(monitor)
+    await system.install(monitor)
+    await monitor.shell(`install -o nagios /dev/null ${mailbox}; rm -f /usr/bin/mail\n${system.connect}`)
+    writeFileSync(monitor.path('/usr/bin/mail'), mailProgram, { mode: 0o755 })
+    await followSetup(this, system)
+    await monitor.shell(`systemctl restart ${system.unit}`)
+    await startServe(monitor)
+  }
+
+  /** Returns when the monitoring system has loaded the new objects. */
+  async generateObjects(): Promise<void> {
+    const { monitor, system } = this
+    const readStart = () => system.readStart(monitor)
+    const before: number = await readStart()
+    await monitor.shell(`lvs-checks objects ${system.format} --site ${site} -o ${system.objectFolder}
+      systemctl reload ${system.unit}`)
+    await until('the reload', async () => (await readStart()) > before || undefined, 120)
+  }
+
+  /** The hosts and services, as `host!service`. */
+  listServices(): Promise<string[]> {
+    const list = async () => {
+      const names: string[] = [...(await readServices(this.monitor, this.system)).keys()]
+      return names.length > 0 ? names : undefined
+    }
+    return until('the services', list, 120)
+  }
+
+  /** One check of each service that notifies. Returns the problems among their results. */
+  async checkAlarms(): Promise<string[]> {
+    const check = (name: string) => checkOnce(this.monitor, this.system, `${cluster}-cluster!${name}`)
+    const others: string[] = [
+      'Clients 2',
+      'Clients 3',
+      'Redundancy',
+      'Redundancy 2',
+      'Redundancy 3',
+      'Certificates',
+    ]
+    const results = [await check('Clients'), ...(await settleAll(others.map(check)))]
+    return results.flatMap(({ state, service, output }) => (state === 0 ? [] : `${service}: ${output}`))
+  }
+
+  /** Lets each state become HARD. Returns all problems of these checks, also SOFT ones. */
+  async settle(): Promise<string[]> {
+    const problems: string[] = []
+    // The numbered services follow one check later.
+    for (let round = 0; round <= attempts; round++) problems.push(...(await this.checkAlarms()))
+    return problems
+  }
+
+  /** Checks all hosts and services again, also the silent ones. */
+  async expectGreen(): Promise<void> {
+    // The time of a result has whole seconds.
+    await sleep(1000 - (Date.now() % 1000))
+    const green = Object.fromEntries((await this.listServices()).map(name => [name, 0]))
+    await expectStates(this.monitor, this.system, green, new Date())
+    expect(await askServe(this.monitor)).toMatch(/has sent [1-9]\d* checks/)
+  }
+
+  /** The mails since the last call. The first line of each contains its subject. */
+  takeMails(): string[] {
+    const mails: string[] = readFileSync(this.monitor.path(mailbox), 'utf8')
+      .split('\0')
+      .slice(this.mailsTaken, -1)
+    this.mailsTaken += mails.length
+    return mails
+  }
+
+  /** The output of a verb of lvs-checks on the monitoring host, whatever its exit code is. */
+  ask(words: string): Promise<string> {
+    return this.monitor.shell(`lvs-checks ${words} --site ${site} 2>&1 || true`)
+  }
+}
