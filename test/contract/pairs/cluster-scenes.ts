@@ -1,4 +1,5 @@
 import { clusterRules } from '../../../lib/cluster/rules/cluster.ts'
+import { writeReceipt } from '../../../lib/cluster/wire/memory.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import {
@@ -47,6 +48,7 @@ const worlds = [
 ]
 const conflict = ['site', 'config', 'config-id'] as const
 const config = ['192.0.2.1', '192.0.2.2']
+const receipt = writeReceipt(0)
 const samples = {
   site: siteFile,
   config,
@@ -60,22 +62,27 @@ const samples = {
 
 export const clusterScenes: Readonly<Record<string, Scene>> = {
   check_lvs_cluster: {
-    bases: [{}, { site: siteFile }, { config, about: 'redundancy', previous: 'HARD,0,OK,WARNING,OK,' }],
+    bases: [
+      {},
+      { site: siteFile },
+      { config, about: 'redundancy', previous: `HARD,0,OK,WARNING,OK,${receipt}` },
+    ],
     worlds: [...worlds, troubled(0, 0)],
     samples: {
       ...samples,
       state: `${Object.keys(clusterRules)[0]}=critical`,
-      previous: 'HARD,0,CRITICAL,OK,OK,',
+      previous: `HARD,0,CRITICAL,OK,OK,${receipt}`,
       call: 'check_vip_ping 192.0.2.11',
       about: 'redundancy',
     },
     more: [['about', 'clients']],
     conflict,
     skipped: {
+      // With --certificates only, the next two do not change the result. But the look stores the maintenance for other services.
       // Generated services give it to each question. On one host, the sample of --planned is unknown.
-      downtimes: ['alarm', 'planned', 'standby'],
+      downtimes: ['alarm', 'planned', 'standby', 'certificates'],
       // It would need a world in which the service of a standby fails.
-      planned: ['standby'],
+      planned: ['standby', 'certificates'],
       // These samples disturb the cluster, and the check only predicts for a calm one.
       preference: ['planned', 'downtimes', 'generated'],
     },

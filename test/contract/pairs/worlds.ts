@@ -66,5 +66,6 @@ export function recordedHost(
   const probes = routeProbes(nothing, async (probe, asked) =>
     answer(nameQuestion(probe, asked).replace('/usr/sbin/', '')),
   )
-  return { ...probes, store: nothing.store, thisHost: onDebian, environment: nothing.environment }
+  const { store, environment } = nothing
+  return { ...probes, store, storesOfMonitoring: async () => [], thisHost: onDebian, environment }
 }
