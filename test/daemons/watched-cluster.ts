@@ -97,7 +97,7 @@ export function testCluster(
       await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })
       await waitForAlarms(monitor, ['shop-cluster!Redundancy'])
       expect(await monitor.outputs()).toMatch(
-        /^shop-cluster!Cluster.*CRITICAL - On r1, nothing listens on port 80/m,
+        /^shop-cluster!Cluster.*CRITICAL - on r1, nothing listens on port 80/m,
       )
       // After their retries, the services read the look of Clients.
       for (const name of ['shop-cluster!Cluster', 'r1!Real server DR 192.0.2.10']) {

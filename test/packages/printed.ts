@@ -107,7 +107,7 @@ export async function expectPrintedCommandsWork(root: BareHost): Promise<void> {
 /** The shell or the program has not understood the command, or it is incomplete. A file of an example may be missing. */
 function isRefused(output: string): boolean {
   const misuse =
-    /^[A-Z ]+ UNKNOWN - (?:unknown |-[\w-]+:? |the manual is not|.*(?:, see --help|(?:missing|given): use))/
+    /^[A-Z ]+ UNKNOWN - (?:unknown |-[\w-]+:? (?!cannot read .*: no such file)|the manual is not|.*(?:, see --help|(?:missing|given): use))/
   return misuse.test(output) || /^exit (?!(?:[123]|124)$)\d+$/m.test(output)
 }
 

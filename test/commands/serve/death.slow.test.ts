@@ -6,6 +6,7 @@ import { icinga } from '../../../scripts/bench/footprint/icinga.ts'
 import { askServe, type MonitoringSystem, startServe } from '../../../scripts/bench/footprint/monitoring.ts'
 import { nagios } from '../../../scripts/bench/footprint/nagios.ts'
 import { followSetup } from '../../../scripts/bench/footprint/setups.ts'
+import { useCheapKeyExchange } from '../../support/booted-ssh.ts'
 import { type BootedHost, bootNeeds } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { until } from '../../support/until.ts'
@@ -16,7 +17,7 @@ const unit: string = 'lvs-checks@nagios'
 const pace: string = 'notify: { clients: { check: { interval: 10, retry: 5, attempts: 3 } } }\n'
 
 /** Both systems call it as `mail -s SUBJECT RECIPIENT`. */
-const mail: string = '#!/bin/sh\ncat >/dev/null\necho "$2" >>/run/mails\n'
+const mail: string = '#!/bin/sh\ncat >>/run/bodies\necho "$2" >>/run/mails\n'
 
 /** `PROBLEM Clients CRITICAL` for each mail. */
 function readMails(monitor: BootedHost): string[] {
@@ -29,12 +30,13 @@ function readMails(monitor: BootedHost): string[] {
 async function startMonitoring(hosts: Hosts, system: MonitoringSystem): Promise<void> {
   await hosts.boot(system.debian)
   const { monitor } = hosts
+  useCheapKeyExchange(monitor)
   await system.install(monitor)
   await followSetup(hosts, system)
   appendFileSync(monitor.path(site), pace)
   writeFileSync(monitor.path('/root/mail'), mail)
   await monitor.shell(`lvs-checks objects ${system.format} --site ${site} -o ${system.objectFolder}
-    rm -f /usr/bin/mail; install mail /usr/bin/mail; install -m 666 /dev/null /run/mails
+    rm -f /usr/bin/mail; install mail /usr/bin/mail; install -m 666 /dev/null /run/mails; cp -p /run/mails /run/bodies
     mkdir /etc/systemd/system/${unit}.service.d
     printf '[Service]\\nRestart=no\\n' >/etc/systemd/system/${unit}.service.d/stay-dead.conf
     systemctl daemon-reload`)
@@ -77,7 +79,7 @@ need(...bootNeeds, 'debian13')('if serve is killed during a look', () => {
       mails.push(...added)
       await until('the mails', () => readMails(monitor).length >= mails.length || undefined, patience)
       await untilClients(monitor, system, state)
-      expect(readMails(monitor)).toEqual(mails)
+      expect(readMails(monitor), readFileSync(monitor.path('/run/bodies'), 'utf8')).toEqual(mails)
     }
     await expectMails(0, [])
 
