@@ -98,6 +98,15 @@ test('a check that has lost its time while the process stood still runs again, b
   expect(lines).toEqual([expect.stringContaining('has stood still')])
 })
 
+test('a check that gets no turn on a starved host reports the overload, not the limit', async () => {
+  const { run, runner } = makeRunner(1)
+  runner.turns.take()
+  const result = run('--light -t 6')
+  // Each pause is too short for a standstill.
+  const starving = setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900), 1_000)
+  expect(await result.finally(() => clearInterval(starving))).toMatch(/for other checks: .*overloaded/)
+})
+
 test.concurrent('each run reads the file of --extra-opts again, and finds it by the variables of its job', async () => {
   using folder = makeFolder()
   const { runner } = makeRunner()

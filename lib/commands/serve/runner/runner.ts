@@ -96,7 +96,11 @@ export class Runner {
     if (turns.take()) return start(order.signal, ms)
 
     const began = performance.now()
+    const stopWatching: () => void = watchLostTime()
+    const lostBefore: number = readLostTime()
     const hasTurn = await turns.wait(ms)
+    const isStarved: boolean = readLostTime() - lostBefore >= starvedMs
+    stopWatching()
     const waited = performance.now() - began
     if (hasTurn && waited < graceMs) return start(order.signal, ms)
     if (hasTurn) {
@@ -106,8 +110,10 @@ export class Runner {
       if (!late.aborted || order.signal.aborted) return result
     }
     this.counts.crowdedOut++
-    this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
     const reason = `did not finish within ${call.values.timeout} s: it waited ${(waited / 1000).toFixed(1)} s for other checks`
+    // A higher limit would only add to the load.
+    if (isStarved) return reportOverload(call, reason)
+    this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
     return reportUnfinished(call, reason, [fix(`Raise ${option} of lvs-checks serve on this host`)])
   }
 
