@@ -55,7 +55,10 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   })
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
-  const shown = (lasts.length > 0 ? lasts : unknown).filter(({ place }) => place === 'service')
+  // A proxy without a back end still accepts connections, so no request may have failed.
+  const shown = (lasts.length > 0 ? lasts : unknown).filter(
+    ({ place, rule, clients }) => place === 'service' || (rule === 'no-back-end' && clients === 'all fail'),
+  )
   const services = [...new Set(shown.flatMap(each => [...(each.services ?? [])]))]
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
   const names =
