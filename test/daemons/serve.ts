@@ -48,7 +48,7 @@ export async function startServe({ nagios, icinga, words = [], host }: ServeOpti
     password: () => readdirSync(join(folder.path, 'icinga'))[0],
     end: async signal => {
       daemon.signal(signal)
-      await until('lvs-checks serve to end', () => (daemon.isRunning() ? undefined : true), 30)
+      await until('lvs-checks serve to end', () => (daemon.isRunning() ? undefined : true), 60)
     },
     [Symbol.asyncDispose]: async () => {
       await daemon[Symbol.asyncDispose]()

@@ -111,10 +111,15 @@ need(
     expect(serve.printed()).toContain('has died: finishing 1 check')
   }, 60_000)
 
-  test('leaves a Nagios that always has a job for it, and restores its load control', async () => {
+  test('leaves a Nagios that always has a job for it, interrupts none, and restores its load control', async () => {
     // The answers take time, so that some checks are always running.
     await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))
-    const commands = Array(20).fill(`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`)
+    let count = 0
+    await using slower = await startTcp(socket =>
+      setTimeout(() => socket.end('220 hello\n'), 3_000 + 700 * (count++ % 4)),
+    )
+    const ports = [...Array(16).fill(slow.port), ...Array(4).fill(slower.port)]
+    const commands = ports.map(port => `$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${port} -e 220`)
     // With this interval, each result makes Nagios send the next job at once.
     await using nagios = await startBusyNagios({ commands, interval: 0.01 })
     await ask(nagios, 'core loadctl jobs_min=7;jobs_limit=77;enabled=1')
@@ -124,11 +129,14 @@ need(
       async () => /has sent \d\d+ checks/.exec((await serve.status()).stdout) ?? undefined,
       30,
     )
+    const before = count
+    await until('slow jobs', () => count >= before + 4 || undefined, 60)
     await serve.end('SIGTERM')
     expect(serve.printed()).not.toContain('just as we left')
     expect(await ask(nagios, 'core loadctl')).toMatch(/jobs_min=7;.*jobs_limit=77;.*options=1;/)
+    expect(nagios.takeResults().filter(({ output }) => output.includes('was stopped'))).toEqual([])
     await expectResults(nagios, Array(20).fill(/^0 VIP SERVICE OK/))
-  }, 90_000)
+  }, 150_000)
 
   test('ends a pause of Nagios after the death of the process that has begun it', async () => {
     await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })

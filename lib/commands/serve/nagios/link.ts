@@ -60,6 +60,11 @@ export class Link {
     return oldest === undefined ? 0 : Math.max(1, Date.now() - oldest.began)
   }
 
+  /** Whether a job has been running for less than this time. */
+  hasJobWithin(ms: number): boolean {
+    return Object.values(this.#running).some(({ began }) => Date.now() - began < ms)
+  }
+
   /** The jobs that run are UNKNOWN. */
   interrupt(): void {
     for (const { abandon } of Object.values(this.#running)) abandon(interrupted)

@@ -160,11 +160,13 @@ async function leaveNagios(links: readonly Link[], path: string, log: Log): Prom
   }
   const end = performance.now() + patienceMs
   const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
+  const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(patienceMs))
   for (;;) {
     const hasTime = await waitUntil(hasNoJobFor(quickMs), end)
     await using _ = await pauseNagios(path)
-    const isIdle = await waitUntil(hasNoJobFor(0), performance.now() + (hasTime ? quickMs : 1_000))
-    if (hasTime && !isIdle) continue
+    // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two mails.
+    if (!hasTime) await waitUntil(haveHadTime, performance.now() + patienceMs)
+    else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
     for (const link of links) link.interrupt()
     await close()
     break

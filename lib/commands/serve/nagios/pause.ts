@@ -3,6 +3,7 @@ import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseLoadControl, pausedLoad } from '../../../parsers/monitoring/load-control.ts'
 import type { Log } from '../log.ts'
+import { patienceMs } from '../receiver.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
 import { askNagios } from './query-socket.ts'
 
@@ -43,9 +44,12 @@ async function askLoadControl(path: string) {
   return parseLoadControl((await askNagios(path, 'core loadctl')) ?? '')
 }
 
-/** One process must not end the pause of another. The kernel frees this name at its death. Anybody can take it, so we wait only 5 s. */
+/** Anybody can take the lock, so we only wait a little longer than a pause can last. */
+const lockMs: number = patienceMs + 3_000
+
+/** One process must not end the pause of another. The kernel frees this name at its death. */
 async function takeLock(): Promise<AsyncDisposable | undefined> {
-  for (let tries = 0; tries < 250; tries++) {
+  for (let waited = 0; waited < lockMs; waited += 20) {
     const lock = createServer(socket => socket.destroy()).listen('\0lvs-checks pauses Nagios')
     if (await once(lock, 'listening').catch(() => false)) return lock
     await sleep(20)
