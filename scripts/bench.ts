@@ -139,7 +139,6 @@ async function benchFootprint({ only, minutes = '10', release, write }: Footprin
   if (unknown !== undefined) throw new Error(`--only ${unknown}: use one of ${allVariants.join(', ')}`)
   if (!/^[1-9]\d{0,2}$/.test(minutes))
     throw new Error(`--minutes ${minutes}: use a whole number from 1 to 999`)
-  if (only !== undefined && write) throw new Error('--write needs all results: remove --only')
   const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
   const head: string = `Measured for ${minutes} min on ${describeMachine()}`
   const measured: Footprints = await measureFootprint({ variants, minutes: Number(minutes), release })

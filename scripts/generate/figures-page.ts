@@ -159,19 +159,24 @@ function renderRow(kind: string, rows: readonly Row[]): string {
 }
 
 function renderCost({ measured, table }: Figure): string {
+  const ifMeasured = (row: string, note: string): string =>
+    table.some(line => line.includes(row)) ? `\n- ${note}` : ''
+  const notes: string =
+    ifMeasured('Icinga', 'Icinga 2.14 runs on Debian 13.') +
+    ifMeasured('20 clusters', 'The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.')
   return `The table shows one hour of a healthy pair, for the MASTER / the standby. The figures in brackets exclude the cost of the idle hosts.
 
 ${table.join('\n')}
 
-Command: \`npm run bench -- --footprint --write\`. ${measured}
+Command: \`npm run bench -- --footprint\`, for the setups in the table. ${measured}
 
-- Each setup has a monitoring host, and two directors with keepalived and HAProxy on three ports. The hosts have Debian 12 and Nagios. Only Icinga 2.14 runs on Debian 13.
+- Each setup has a monitoring host, and two directors with keepalived and HAProxy on three ports. The hosts have Debian 12 and Nagios.
 - "This version" is the default setup: the restricted key for ssh, [the door](../security.md#the-door), and \`serve\`. Release 0.11.0 has the same key, and sudo instead of the door.
 - The plugins in C are check_ping for each host, check_http or check_tcp for each port, and one check_procs by ssh. Each runs once a minute.
-- CPU time is that of the whole host, with the monitoring system, sshd, sudo, systemd and the journal.
-- The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.
+- CPU time is that of the whole host, with the monitoring system, sshd, sudo, systemd and the journal. ssh uses Debian's default key exchange.${notes}
 
-Without [\`lvs-checks serve\`](../serve.md), most of the cost on the monitoring host is the start of Node.js.
+Our aim is 1.5 times the cost of the plugins in C, and both kinds of hosts miss it. [This stands in the way](../dev/adr/0021-services-share-one-look.md#what-a-look-costs).
+Without [\`lvs-checks serve\`](../serve.md), the monitoring host also pays for a start of Node.js in each check.
 [scripts/bench/results.md](../../scripts/bench/results.md) has figures for single checks.`
 }
 
