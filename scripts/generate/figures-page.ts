@@ -163,7 +163,10 @@ function renderCost({ measured, table }: Figure): string {
     table.some(line => line.includes(row)) ? `\n- ${note}` : ''
   const notes: string =
     ifMeasured('Icinga', 'Icinga 2.14 runs on Debian 13.') +
-    ifMeasured('20 clusters', 'The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.')
+    ifMeasured(
+      '20 clusters',
+      'The 20 clusters share one monitoring host. They ran for two minutes, beside the single cluster of the last row.',
+    )
   return `The table shows one hour of a healthy pair, for the MASTER / the standby. The figures in brackets exclude the cost of the idle hosts.
 
 ${table.join('\n')}

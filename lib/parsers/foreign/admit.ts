@@ -2,7 +2,9 @@
  * All text of other programs passes here before it is printed, sent or stored. Any part of it may be a password, so only
  * the parts that known.ts lists come through. The caller names the command that shows the whole message on its host.
  */
+
 import { shorten } from '../../core/text.ts'
+import { replaceLogin } from '../../core/url-login.ts'
 import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
 
 /** Stands for the parts that stay on their host. */
@@ -83,8 +85,7 @@ export function admitCommand(command: string): string {
 /** The host of a URL, and its path as far as that consists of short words. Never the login or the query. */
 export function admitUrl(url: string): string {
   const [, origin = '', rest = ''] =
-    /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(url.replace(/(?<=^\w*:?\/\/)[^/]*@/, '')) ??
-    []
+    /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(replaceLogin(url)) ?? []
   const [path = ''] =
     /^(?:\/(?:(?:[a-z][a-z._-]{0,19}\d?|\d{1,3})(?=[/?#;]|$))?)*\??/.exec(rest.slice(0, 200)) ?? []
   return `${origin}${path}${path === rest ? '' : withheld}`
