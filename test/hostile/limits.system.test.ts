@@ -12,6 +12,9 @@ async function measure(name: string, argv: readonly string[]) {
   return { ...run, megabytes: Number(run.stderr) / 1024 }
 }
 
+/** On a busy machine, the usual time limit would end a check before the limit of a size does. */
+const longLimit = ['-t', '80']
+
 const repeat = (count: number, make: (at: number) => string) =>
   Array.from({ length: count }, (_, at) => make(at + 1)).join('\n')
 
@@ -29,10 +32,9 @@ need('binaries', 'time')('hostile configurations', () => {
     ],
   ])('%s', { timeout: 90_000 }, async (_, text, expected) => {
     using folder = makeFolder()
-    // On a busy machine, the usual time limit would end the check before the limit of the size does.
     const { stdout, megabytes } = await measure('check_keepalived_config', [
       folder.write('keepalived.conf', text),
-      ...['--output', 'json', '-t', '80'],
+      ...['--output', 'json', ...longLimit],
     ])
     expect(Buffer.byteLength(stdout)).toBeLessThan(65_536)
     expect(JSON.stringify(JSON.parse(stdout).finding).includes(expected), stdout.slice(0, 400)).toBe(true)
@@ -42,7 +44,10 @@ need('binaries', 'time')('hostile configurations', () => {
   test('the block in which the check stops reading is not broken', async () => {
     using folder = makeFolder()
     const text = 'global_defs {\n  notification_email {\n    ~SEQ(i,1,400000) a${i}@example.com\n  }\n}\n'
-    const { stdout } = await runBinary('check_keepalived_config', [folder.write('keepalived.conf', text)])
+    const { stdout } = await measure('check_keepalived_config', [
+      folder.write('keepalived.conf', text),
+      ...longLimit,
+    ])
     expect(stdout).toMatch(/^KEEPALIVED CONFIG UNKNOWN .* too large/)
   })
 
@@ -50,9 +55,10 @@ need('binaries', 'time')('hostile configurations', () => {
     using folder = makeFolder()
     const group = `virtual_server_group g {\n${repeat(3000, at => `2001:db8:${at}::1-ffff 80`)}\n}`
     const text = `${group}\nvirtual_server group g {\nlb_kind DR\nprotocol TCP\nreal_server 2001:db8::21 80 {\n}\n}\n`
-    const { stdout } = await runBinary('check_lvs_realserver', [
+    const { stdout } = await measure('check_lvs_realserver', [
       '--config',
       folder.write('keepalived.conf', text),
+      ...longLimit,
     ])
     expect(stdout).toContain('has no real server with an address of this host')
   })
