@@ -191,6 +191,7 @@ describe('a mail', () => {
     expect(askAfter([well, broken], 'HARD,1,CRITICAL')).toMatchObject({
       state: 'CRITICAL',
       line: expect.stringMatching(/^49 % .*, so the alarm stays$/),
+      rest: [expect.stringContaining('hint: Look next on the monitoring host: lvs-checks status --site ')],
     })
     expect(askAfter([well, well], 'HARD,1,CRITICAL').state).toBe('OK')
     expect(askAfter([well, broken], 'SOFT,0,CRITICAL').state).toBe('OK')

@@ -335,3 +335,11 @@ test('a server whose use is unknown is not up, and has no such metric', async ()
     /^lvs_(real_server|pool|website)_up/m,
   )
 })
+
+test('what-if names a port without a back end, although its connections succeed', async () => {
+  const pools = [pool('db', [dead(), dead()])]
+  const look = lookWith({ pools, websites: [{ names: [], services, routes: [{ pool: 'db' }] }] })
+  expect(await run(runWhatIf, look, '--stop', 'd2')).toContain(
+    '192.0.2.10:80 and 192.0.2.10:443 still fail, as now',
+  )
+})

@@ -1,4 +1,5 @@
 /** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
+import { type Action, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -21,13 +22,14 @@ export function holdState(previous: Previous, reason: string): Finding {
   return last === 'OK' ? finding : { ...finding, memory: repeatMemory(previous) }
 }
 
-/** Harm to clients that is too new for a PROBLEM still forbids a RECOVERY. */
-export function holdAlarm(previous: Previous, { brief = [] }: Cluster): Finding | undefined {
+/** Harm to clients that is too new for a PROBLEM still forbids a RECOVERY. @param status the command that shows it */
+export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: string): Finding | undefined {
   const [last] = previous.states
   const harm = brief.find(({ place }) => place === 'service')
   if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
   const text: string = `${beginSentence(spell(harm.text))}, so the alarm stays`
-  return { ...state(last, makeRobust(text)), memory: repeatMemory(previous) }
+  const actions: Action[] = [look('Look next on the monitoring host', status)]
+  return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
 }
 
 /** @param finding it reports that the overload has left no result */

@@ -31,10 +31,11 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
   const told = joinLevels(previous === undefined ? [] : listTold(previous))
   const answer = about === 'clients' ? askAboutClients(story) : askAboutRedundancy(story, told)
-  const mayRecover: boolean = about === 'clients' && answer.alarms.length === 0
-  const kept: Finding | undefined = mayRecover && previous ? holdAlarm(previous, story.cluster) : undefined
-  if (kept !== undefined) return kept
   const status = writeCommandLine('status', nameCluster(options))
+  const mayRecover: boolean = about === 'clients' && answer.alarms.length === 0
+  const kept: Finding | undefined =
+    mayRecover && previous ? holdAlarm(previous, story.cluster, status) : undefined
+  if (kept !== undefined) return kept
   const writer: Writer = { ...answer, status, cluster: story.cluster }
   const planned = story.planned
     .slice(0, mostListed)
