@@ -7,7 +7,7 @@ export interface Dependency {
   /** By default on the same host. `holder`: the director that has the VIP. `anywhere`: the part belongs to no single host. */
   readonly at?: 'holder' | 'each director' | 'each real server' | 'anywhere'
   /** `NAT`, `TUN`: only for real servers with this forwarding method. `local`: the holder is known, and serves the VIP itself. */
-  readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local'
+  readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'holder is unseen'
   /** A problem there may be the cause, but it need not be. */
   readonly isUncertain?: true
 }
@@ -30,6 +30,9 @@ const ownProgram: readonly Dependency[] = [
   { on: 'delivery', at: 'holder', if: 'local' },
 ]
 
+/** All directors use the same servers, so a standby is the witness for a holder whose agent is silent. */
+const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'holder is unseen' }
+
 /**
  * What each part depends on. A part that a check observes directly is not listed as a dependency: its symptom passes the
  * failure on. So a wrong password explains a failing service only if two directors really answer for its VIP.
@@ -41,9 +44,11 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
     ...realServers,
     ...ownProgram,
     ...perhaps(at('holder', 'member')),
+    poolOfWitness,
   ],
   content: [
     ...at('holder', 'choice'),
+    poolOfWitness,
     ...perhaps([...at('holder', 'instance', 'other'), ...at('each real server', 'program', 'other')]),
   ],
   VIP: [

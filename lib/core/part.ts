@@ -16,7 +16,7 @@ export type Part =
   | 'arrival' // packets for a VIP get in
   | 'table' // the IPVS table as a whole
   | 'entry' // the table contains a virtual server
-  | 'pool' // a virtual server has enough real servers
+  | 'pool' // a virtual server or a pool of a proxy has enough servers
   | 'choice' // the table sends clients to the right servers
   | 'member' // keepalived keeps a real server in the table
   | 'health check' // the health checks of a real server succeed

@@ -6,12 +6,13 @@ import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import type { Values } from '../../lib/core/values.ts'
 import { success } from '../../lib/probe/outcome.ts'
+import { pairRecordings } from '../lab/status/recordings.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
 import { lookOf } from './model.ts'
 import { ask } from './pager/support.ts'
-import { healthy, recorded, reportOf, withReports } from './support.ts'
+import { healthy, recorded, reportOf, withReports, withSilentAgent } from './support.ts'
 
 const listRules = (look: Look): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
 const readSteps = (look: Look): string =>
@@ -239,4 +240,24 @@ describe('a sign of life rules out the question whether a host is running', () =
 test('no step leads to real servers that have answered, or to packets that no client misses', () => {
   expect(readSteps(recorded('port-filtered-on-director'))).not.toContain('ss -lntp')
   expect(readSteps(recorded('keyword-mistyped'))).not.toContain('tcpdump')
+})
+
+describe('the standby is the witness if the agent of the MASTER is silent', () => {
+  test.each([
+    ['IPVS', recorded('health-page-moved'), 'no-real-server'],
+    ['HAProxy', pairRecordings.open('no-back-end-left'), 'no-back-end'],
+    ['HAProxy in TCP mode', pairRecordings.open('no-tcp-back-end-left'), 'no-back-end'],
+    ['nginx', pairRecordings.open('no-upstream-left'), 'no-back-end'],
+  ])('an empty pool of %s is the cause, and no second fault', (_, whole, rule) => {
+    const look = withSilentAgent(whole, 'd1')
+    expect(listRules(look)).toEqual([rule, 'agent-silent'])
+    expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')
+    expect(ask(look, '--about', 'redundancy').line).toMatch(/Another fault: on d1, NRPE gets no results$/)
+  })
+
+  test('its empty pool alone is no outage', () => {
+    const look = withSilentAgent(pairRecordings.open('standby-not-allowed-by-back-ends'), 'd1')
+    expect(ask(look, '--about', 'clients').state).toBe('OK')
+    expect(ask(look, '--about', 'redundancy').line).toContain('d2 cannot use back ends')
+  })
 })

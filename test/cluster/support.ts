@@ -1,3 +1,5 @@
+import { summarize } from '../../lib/cluster/agent/summarize.ts'
+import { report } from '../../lib/cluster/rules/cluster.ts'
 import { findRule } from '../../lib/cluster/rules/rule-index.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
@@ -38,4 +40,14 @@ export function reportOf(
 
 export function withReports(facts: Look, ...reports: readonly Report[]): Look {
   return { ...facts, reports: [...facts.reports, ...reports] }
+}
+
+export function withSilentAgent(look: Look, host: string): Look {
+  const finding = report('agent-silent', 'NRPE gets no results', { values: { reason: 'no answer in time' } })
+  const silence: Report = { host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }
+  return {
+    ...look,
+    reports: [...look.reports.filter(each => each.host !== host), silence],
+    views: look.views.filter(each => each.host !== host),
+  }
 }

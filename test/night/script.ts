@@ -57,6 +57,12 @@ export const script: Script = [
   [start('port 443 fails'), 'PROBLEM Clients'],
   [end('port 443 fails'), 'RECOVERY Clients'],
 
+  // Only the standby can show why a port fails.
+  [start('the agent is silent on lvs1'), 'PROBLEM Redundancy'],
+  [start('port 80 fails'), 'PROBLEM Clients'],
+  [end('port 80 fails'), 'RECOVERY Clients'],
+  [end('the agent is silent on lvs1'), 'RECOVERY Redundancy'],
+
   // Maintenance without a downtime, and then the other director fails.
   [start('keepalived is stopped on lvs1'), 'PROBLEM Redundancy'],
   [start('HAProxy is stopped on lvs2'), 'PROBLEM Clients'],

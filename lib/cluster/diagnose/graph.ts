@@ -2,6 +2,7 @@ import { type Dependency, dependencies } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Service, Vip } from '../model/parts.ts'
+import { hasUnseenHolder } from '../model/vips.ts'
 import type { Subjects } from '../site/plan/address-index.ts'
 import type { ConfiguredInstance } from '../wire/layout.ts'
 
@@ -104,6 +105,10 @@ export class Graph {
           : subjects
       case 'no director is MASTER':
         return this.#listVips(subjects).some(vip => !this.#cluster.findVip(vip).hasMaster.or(true))
+          ? subjects
+          : undefined
+      case 'holder is unseen':
+        return this.#listVips(subjects).some(vip => hasUnseenHolder(this.#cluster.findVip(vip)))
           ? subjects
           : undefined
       case 'behind NAT':

@@ -65,6 +65,11 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
   return claims
 }
 
+/** No director that has answered has it, but another one may. */
+export function hasUnseenHolder({ holders, isCertain }: Vip): boolean {
+  return holders.length === 0 && !isCertain
+}
+
 /** The directors that have one of the VIPs. */
 export function listHolders({ directors, vips }: Parts): string[] {
   return directors.map(({ name }) => name).filter(name => vips.some(({ holders }) => holders.includes(name)))

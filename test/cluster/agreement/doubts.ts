@@ -4,10 +4,11 @@ import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { report } from '../../../lib/cluster/rules/cluster.ts'
 import { undescribed } from '../../../lib/cluster/site/file/directors.ts'
-import type { Instance, Report, View } from '../../../lib/cluster/wire/answer.ts'
+import type { Instance, View } from '../../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { spell } from '../../../lib/core/phrase.ts'
 import type { State } from '../../../lib/core/state.ts'
+import { withSilentAgent } from '../support.ts'
 import { questions, type Views } from './views.ts'
 
 export interface Doubt {
@@ -66,15 +67,8 @@ function listDoubtsOfHost(view: View, look: Look): Doubt[] {
   })
   const changeInstance = (kind: string, at: number, instance: Instance) =>
     change(kind, `${instance.name} on `, { instances: instances.with(at, instance) })
-  const finding = report('agent-silent', 'NRPE gets no results', { values: { reason: 'no answer in time' } })
-  const silence: Report = { host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }
-  const fallSilent = (): Look => ({
-    ...look,
-    reports: [...look.reports.filter(each => each.host !== host), silence],
-    views: look.views.filter(each => each !== view),
-  })
   return [
-    { kind: 'agent', subject: host, make: fallSilent },
+    { kind: 'agent', subject: host, make: () => withSilentAgent(look, host) },
     ...(table ? [change('table', '', { table: undefined, kernel: undefined, counters: undefined })] : []),
     ...(instances.length > 0 ? [change('roles', '', { instances: undefined })] : []),
     ...instances.flatMap((instance, at) => {

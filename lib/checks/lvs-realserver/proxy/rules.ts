@@ -39,7 +39,7 @@ export const proxyRules = {
     cases: { 'on a standby, or if no client may use the pool': 'WARNING' },
     clients: 'all fail',
     shows: 'member',
-    breaks,
+    breaks: [...breaks, 'pool'],
     explains: ['script-failed', 'no-takeover'],
     variants: { unasked: { shows: 'member', breaks: [] } },
     traits: ['of back end'],

@@ -18,6 +18,7 @@ import type { PageRequest } from '../../wire/layout.ts'
 import type { Look } from '../../wire/look.ts'
 import type { OwnTree, Parts } from '../parts.ts'
 import { groupByService, listProxyTrees } from '../trees.ts'
+import { hasUnseenHolder } from '../vips.ts'
 
 const check = 'check_lvs_realserver'
 
@@ -60,7 +61,7 @@ function findCircumstances(
   { usedPools = [], unusedPools, planned }: Look,
   parts: Parts,
 ): Circumstances {
-  const { trees, findDirector, index } = parts
+  const { trees, findDirector, findVip, index } = parts
   const listHeld = (director: string): string[] =>
     findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
   const lost = new Set(
@@ -71,6 +72,8 @@ function findCircumstances(
       )
     }),
   )
+  const isUnseen = (key: string): boolean =>
+    index.findServices(key).some(({ vip }) => hasUnseenHolder(findVip(vip)))
   const asked = new Set(
     [...groupByService(tree.websites)].flatMap(([key, websites]) =>
       listAskedPools(websites, index.findServices(key)[0]?.request),
@@ -83,7 +86,7 @@ function findCircumstances(
       ...usedPools,
       ...trees.flatMap(({ pools }) => pools.filter(showsUse).map(({ name }) => name)),
     ]),
-    isLostEverywhere: ({ name }) => lost.has(name),
+    isLostEverywhere: ({ name, services }) => lost.has(name) || services.some(isUnseen),
     findDowntime: pool => findDowntime(pool, tree, new Set(planned), parts),
     mayBeAsked: ({ name }) => asked.has(name),
   }

@@ -7,7 +7,7 @@ export interface Circumstances {
   /** The pools that the site file calls unused, and those that earlier looks have seen in use. */
   readonly unused?: ReadonlySet<string>
   readonly used?: ReadonlySet<string>
-  /** The director with the clients lacks this pool too, so a failover would change nothing. */
+  /** The director with the clients lacks this pool too, or its agent is silent. So the fault is not one of the standby. */
   readonly isLostEverywhere?: (pool: Pool) => boolean
   /** What has a downtime: its websites, or else all its servers. */
   readonly findDowntime?: (pool: Pool) => 'website' | 'servers' | undefined
