@@ -193,5 +193,6 @@ export function killGroup(child: ChildProcess, program: string): void {
 }
 
 export function explainTimeout(program: string, { seconds }: Pick<Deadline, 'seconds'>): Failure {
+  if (seconds === 0) return failure('timeout', `no time was left for ${program}`)
   return failure('timeout', `${program} did not finish within ${seconds} s and was killed`)
 }

@@ -176,3 +176,11 @@ test('two hundred programs at the same time get their own answers, and no handle
   process.off('warning', note)
   expect(warnings).toEqual([])
 })
+
+test('a program that gets no time is not called slow', async () => {
+  const late = { ...deadlineOf(), signal: AbortSignal.abort(), seconds: 0 }
+  expect(await runCommand('true', [], late)).toMatchObject({
+    ok: false,
+    text: 'no time was left for true',
+  })
+})
