@@ -1,6 +1,7 @@
 import {
   type Change,
   type Condition,
+  canHoldVip,
   canServe,
   type Director,
   type DirectorFault,
@@ -156,9 +157,12 @@ function listOutages(conditions: ReadonlySet<Condition>): Trouble[] {
 
 function listBroken(conditions: ReadonlySet<Condition>, before: World): Trouble[] {
   const serving = directors.filter(each => canServe(each, conditions))
-  // A downtime does not cover the last director.
-  const isPlanned = (director: Director) =>
-    conditions.has(`${director} has a downtime`) && !(serving.length === 1 && serving.includes(director))
+  const known = directors.filter(each => !conditions.has(`the agent is silent on ${each}`))
+  // A downtime does not cover the last director, and a silent one proves no reserve.
+  const isLast = (director: Director) =>
+    (serving.length === 1 && serving.includes(director)) ||
+    (known.length === 1 && known.includes(director) && canHoldVip(director, conditions))
+  const isPlanned = (director: Director) => conditions.has(`${director} has a downtime`) && !isLast(director)
   const broken = directors
     .filter(director => !isPlanned(director))
     .flatMap(director =>

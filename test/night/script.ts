@@ -69,7 +69,15 @@ export const script: Script = [
   [end('HAProxy is stopped on lvs2'), 'RECOVERY Clients'],
   [end('keepalived is stopped on lvs1'), 'RECOVERY Redundancy'],
 
-  // A total outage after these two short ones. With flap detection, Nagios would send nothing.
+  // A port fails, and then a total outage hides that for a while.
+  [start('HAProxy is stopped on lvs1'), 'PROBLEM Redundancy'],
+  [start('port 443 fails'), 'PROBLEM Clients'],
+  [start('keepalived is stopped on lvs2'), 'PROBLEM Clients+'],
+  [end('keepalived is stopped on lvs2'), 'RECOVERY Clients+'],
+  [end('port 443 fails'), 'RECOVERY Clients'],
+  [end('HAProxy is stopped on lvs1'), 'RECOVERY Redundancy'],
+
+  // A total outage after these short ones. With flap detection, Nagios would send nothing.
   [start(...noHaproxy), 'PROBLEM Clients'],
   [end(...noHaproxy), 'RECOVERY Clients'],
 

@@ -4,10 +4,11 @@ import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
+import { pairRecordings } from '../../lab/status/recordings.ts'
 import { deafProbes } from '../../support/probes.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
-import { ask } from './support.ts'
+import { ask, withPorts } from './support.ts'
 
 /** The service Redundancy, with one look a minute. */
 class Watch {
@@ -139,4 +140,37 @@ test('a monitoring host that is cut off neither begins nor ends an alarm about t
     0, 1, 0, 0, 1,
   ])
   expect(ask(cutOff, '--about', 'redundancy').state).toBe('UNKNOWN')
+})
+
+describe('one incident has no second PROBLEM', () => {
+  const warn = (host: string, check: string, rule: string) =>
+    reportOf({ host, check }, rule, rule, { state: 'WARNING' })
+  const typo = warn('d2', 'check_keepalived_config', 'unknown-keyword')
+  const unloaded = (host: string) => warn(host, 'check_lvs_director', 'config-not-loaded')
+
+  test('if a file with a mistake stays unloaded, but the file of another director counts', async () => {
+    const watch = new Watch()
+    expect(await watch.see(withReports(healthy, typo), 4)).toEqual(['PROBLEM 1 WARNING'])
+    expect(await watch.see(withReports(healthy, typo, unloaded('d2')), 4)).toEqual([])
+    expect(watch.monitor.services[0]?.output).toContain('config-not-loaded')
+    expect(await watch.see(withReports(healthy, typo, unloaded('d1')), 4)).toEqual(['PROBLEM 2 WARNING'])
+  })
+
+  test('if a wider outage hides an empty pool, but the pool counts afterwards', async () => {
+    const empty = pairRecordings.open('standby-not-allowed-by-back-ends')
+    const watch = new Watch()
+    expect(await watch.see(withPorts({ 80: 'refused', 443: 'refused' }, empty), 4)).toEqual([])
+    expect(await watch.see(empty, 4)).toEqual(['PROBLEM 1 WARNING'])
+  })
+})
+
+test('a possible cause follows the harm that it may explain', () => {
+  const typo = reportOf({ host: 'd1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
+    state: 'WARNING',
+    about: { vips: ['192.0.2.10'] },
+  })
+  const look = withPorts({ 8080: 'slow' }, withReports(recorded('no-real-server'), typo))
+  expect(ask(look, '--about', 'redundancy').line).toMatch(
+    /^Clients wait too long for 192.0.2.10:8080. A possible cause/,
+  )
 })

@@ -10,7 +10,7 @@ import { isDoubt } from '../../diagnose/clients.ts'
 import type { Fault } from '../../diagnose/fault.ts'
 import { isGuess } from '../../diagnose/group-faults.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { isOfWebsite, type Statement } from '../../model/problem.ts'
+import type { Statement } from '../../model/problem.ts'
 import { isInGrace, listLostServers } from '../../model/spells.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -20,6 +20,7 @@ import { mentionUnchecked } from '../words/gaps.ts'
 import { describeReservation } from '../words/local-services.ts'
 import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
 import { makeStep } from '../words/steps.ts'
+import { findFirstSign, hostOfFault, keyOfLoss, listFaultKeys, listFaults } from './fault-keys.ts'
 import {
   type Alarm,
   describeCause,
@@ -46,6 +47,7 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     // A mere guess may be a fault of its own, but a tracked script watches the service.
     if (named.has(fault)) return !isGuess(fault) || cause.shows === 'tracker'
     if (isDoubt(cause)) return failure === undefined
+    if (isBehindOutage(fault, ofClients)) return true
     // This is why the VIP stays with a dead service.
     const director = cause.place === 'director' ? findDirector(cause.host) : undefined
     const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
@@ -60,7 +62,7 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     .filter(each => !traces.has(each) && !waiting.has(each))
     .flatMap(cause =>
       listFaults(cause).flatMap(each =>
-        listFaultKeys(each, told).flatMap(key => {
+        listFaultKeys(findFirstSign(each, cluster, told), told).flatMap(key => {
           const level = felt.has(cause) ? told.get(key) : each.state
           return level === undefined ? [] : { key, level, cause }
         }),
@@ -94,7 +96,11 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
-    describeWho: () => [who],
+    describeWho([first]) {
+      // "A possible cause" must follow the harm that it may explain.
+      const own = ofClients.filter(({ cause }) => cause === first?.cause)
+      return [own.length > 0 ? describeWho(own, cluster)[0] : who]
+    },
     describeCause(cause) {
       const [whole, ...shorter] = describeCause(cause, cluster)
       const start: string = isOther(cause) ? 'Another fault: ' : ''
@@ -126,9 +132,25 @@ export function describeBlindness(story: Story): string | undefined {
     : undefined
 }
 
+function emptiesPool({ rule, shows }: Statement): boolean {
+  return shows === 'pool' || rule === 'no-back-end'
+}
+
+/** A second outage of a service hides its empty pool from the clients. That does not make the pool a new fault. */
+function isBehindOutage({ cause, alike, consequences }: Fault, ofClients: readonly Alarm[]): boolean {
+  if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
+  const dead = new Set(
+    ofClients.flatMap(({ harm }) =>
+      harm?.statement.clients === 'all fail' && !harm.part ? harm.target : [],
+    ),
+  )
+  return [...alike, ...consequences].some(
+    each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),
+  )
+}
+
 /** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
 function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
-  const emptiesPool = ({ rule, shows }: Statement): boolean => shows === 'pool' || rule === 'no-back-end'
   const isNewLoss = (statement: Statement): boolean => {
     const servers: string[] = listLostServers(statement)
     return (
@@ -137,48 +159,6 @@ function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
     )
   }
   return ![...fault.alike, ...fault.consequences].some(emptiesPool) && listFaults(fault).every(isNewLoss)
-}
-
-/** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
-function keyOfLoss(server: string, { host, rule }: Statement, told: Levels): string {
-  const former: string = `${host}\t${rule} ${server}`
-  return told.has(former) ? former : keyOfAbsence(server)
-}
-
-function keyOfAbsence(host: string): string {
-  return `${host}\taway`
-}
-
-/** Each dead service of a director counts, although one tracked script may stand for all of them. */
-function listFaults({ alike, consequences }: Fault): Statement[] {
-  return [...alike, ...consequences.filter(isDeadOnDirector)]
-}
-
-function isDeadOnDirector({ rule, place, values }: Statement): boolean {
-  return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
-}
-
-const mostWebsites: number = 20
-
-/** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
-function listFaultKeys(statement: Statement, told: Levels): string[] {
-  const { rule, host, place, shows, servers, services = new Set() } = statement
-  if (isOfWebsite(statement))
-    return (statement.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
-  const lost: string[] = listLostServers(statement)
-  if (lost.length > 0) return lost.map(name => keyOfLoss(name, statement, told))
-  // A dead program and the tracked script that notices it later are one fault.
-  if (isDeadOnDirector(statement))
-    return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
-  // The steps of a shutdown and a start are one fault.
-  if (hasTrait(rule, 'absence') && place !== 'service') return [keyOfAbsence(host)]
-  const kind = shows === 'tracker' ? shows : rule
-  const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
-  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)
-}
-
-function hostOfFault(key: string): string {
-  return key.split('\t', 1)[0] ?? ''
 }
 
 /** A weakness belongs to no host: it stays the same if the roles change. */
