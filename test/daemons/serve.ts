@@ -26,10 +26,17 @@ export interface Serve extends Daemon {
   end(signal: NodeJS.Signals): Promise<void>
 }
 
+const unit: string = readFileSync(
+  new URL('../../packaging/systemd/lvs-checks@.service', import.meta.url),
+  'utf8',
+)
+const unitEnvironment: string[] = unit.match(/(?<=^Environment=).*/gm) ?? []
+
 export async function startServe({ nagios, icinga, words = [], host }: ServeOptions): Promise<Serve> {
   const folder = makeFolder()
   const none = join(folder.path, 'none')
   const call = [
+    ...['env', ...unitEnvironment],
     ...[join(builtChecks, 'lvs-checks'), 'serve', '--folder', folder.path, '--icinga', icinga ?? none],
     ...['--nagios', nagios === undefined ? none : join(nagios.folder, 'rw/nagios.qh'), ...words],
   ]
