@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { makeLargeSite } from '../../test/cluster/large-site.ts'
 import { builtChecks } from '../../test/daemons/nagios.ts'
-import { makeScene, type Scene } from '../../test/daemons/scene.ts'
+import { makeScene, type Scene, serve, stopServing } from '../../test/daemons/scene.ts'
 import type { Host } from '../../test/support/hosts/host.ts'
 import { dropVrrp, hosts, passVrrp, vips } from '../../test/support/lan.ts'
 import { type Measured, measure } from '../../test/support/measure.ts'
@@ -92,9 +92,14 @@ async function measurePair(): Promise<Timing[]> {
   await time({ title: 'silent VIP', target, answer: /^shop is CRITICAL: clients .* 192\.0\.2\.10\b/ })
   await d1.shell('nft delete table inet silence')
 
+  // The tables are files, and the MASTER answers for the real server. So both must follow its death.
   await drop(r1, '')
+  for (const each of [d1, d2]) await each.shell("sed -i.whole '/Route/d' /run/ip_vs")
+  await stopServing(d1)
   await time({ title: 'dead real server', target, answer: /^shop is CRITICAL: .*\. r1 / })
   await r1.shell('nft delete table inet silence')
+  for (const each of [d1, d2]) await each.shell('mv /run/ip_vs.whole /run/ip_vs')
+  await serve(d1)
 
   await dropVrrp(d1, d2)
   await untilBound(true, Object.values(vips), d2)
@@ -109,7 +114,7 @@ async function measurePair(): Promise<Timing[]> {
   )
 
   await d1.shell('ip link set eth0 down')
-  const dead: Case = { title: 'dead director', target, answer: /^shop is CRITICAL: .*\. d1 .* is down/ }
+  const dead: Case = { title: 'dead director', target, answer: /^shop is CRITICAL: d1 .* is down/ }
   await time(dead)
   await time(dead, { ...byNrpe, isFirst: true })
   return timings
