@@ -33,7 +33,7 @@ export interface Soaked {
   readonly starved: number
   /** Second answers after a crash. Nagios ignores them. */
   readonly ignored: number
-  /** Memory in the third and in the last quarter, as medians. */
+  /** Memory of the last process in the middle and at the end of its life, as medians. */
   readonly megabytes: readonly [number, number]
   /** Results that are lost, wrong or double, and errors. */
   readonly problems: readonly string[]
@@ -84,13 +84,12 @@ export async function soak({ checks, perSecond, interval, lifeSeconds, progress 
     progress?.(`${tally.results} results, ${logs.length} restarts`)
   }
   const serve = await start()
-  const sizes: number[] = []
+  const sizes: Size[] = []
   while (tally.results < checks || sizes.length < 2) {
     await step(1)
-    sizes.push(
-      Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${serve.pid()}/status`, 'latin1'))?.[1]) / 1000,
-    )
-    if (sizes.length % 30 === 0) progress?.(`${tally.results} results, ${sizes.at(-1)?.toFixed(0)} MB`)
+    sizes.push(readSize(serve.pid()))
+    if (sizes.length % 30 === 0)
+      progress?.(`${tally.results} results, ${sizes.at(-1)?.megabytes.toFixed(0)} MB`)
   }
 
   const findLines = (pattern: RegExp) =>
@@ -104,19 +103,40 @@ export async function soak({ checks, perSecond, interval, lifeSeconds, progress 
     tally.problems.add(`Nagios waits in vain for ${countLost()} results`),
   )
   tally.update()
-  const half = Math.floor(sizes.length / 2)
   return {
     results: tally.results,
     restarts: logs.length - 1,
     interrupted: tally.interrupted,
     starved: tally.starved,
     ignored: findLines(/Job with id .* doesn't exist/).length,
-    megabytes: [median(sizes.slice(0, half)), median(sizes.slice(half))],
+    megabytes: compareSizes(sizes),
     problems: [
       ...tally.problems,
       ...findLines(/just as we left|choked|Failed to parse|internal error|thread was ended/),
     ],
   }
+}
+
+interface Size {
+  readonly megabytes: number
+  readonly threads: number
+}
+
+function readSize(pid: number): Size {
+  const status: string = readFileSync(`/proc/${pid}/status`, 'latin1')
+  return {
+    megabytes: Number(/^VmRSS:\s+(\d+)/m.exec(status)?.[1]) / 1000,
+    threads: Number(/^Threads:\s+(\d+)/m.exec(status)?.[1]),
+  }
+}
+
+/** Neither the warm-up nor a further thread is a leak. So only the most frequent number of threads counts, after its first third. */
+function compareSizes(sizes: readonly Size[]): [number, number] {
+  const groups: Size[][] = [...Map.groupBy(sizes, ({ threads }) => threads).values()]
+  const [usual = []] = groups.toSorted((one, other) => other.length - one.length)
+  const all: number[] = usual.map(({ megabytes }) => megabytes)
+  const third: number = Math.ceil(all.length / 3)
+  return [median(all.slice(-2 * third).slice(0, third)), median(all.slice(-third))]
 }
 
 function listKinds(

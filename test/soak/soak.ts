@@ -21,6 +21,6 @@ console.log(
 console.log(
   `${soaked.interrupted} checks were UNKNOWN because of a restart, and Nagios has ignored ${soaked.ignored} answers`,
 )
-console.log(`memory: ${before.toFixed(0)} MB in the third quarter, ${after.toFixed(0)} MB in the last`)
+console.log(`memory: ${before.toFixed(0)} MB after the warm-up, ${after.toFixed(0)} MB at the end`)
 console.log(problems.length === 0 ? 'no result was lost, wrong or double' : problems.slice(0, 50).join('\n'))
 process.exitCode = problems.length === 0 ? 0 : 1
