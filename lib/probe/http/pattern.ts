@@ -11,6 +11,16 @@ let shared: Context | undefined
  * and no timer of this process can stop it.
  */
 export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
+  const began = process.threadCpuUsage()
+  for (;;) {
+    const outcome: Outcome<boolean> = matchOnce(pattern, text, ms)
+    const { user, system } = process.threadCpuUsage(began)
+    // The limit also runs while the thread waits for a processor. So only CPU time proves that a pattern is slow.
+    if (outcome.ok || outcome.kind !== 'timeout' || (user + system) / 1000 >= ms / 2) return outcome
+  }
+}
+
+function matchOnce(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
   shared ??= createContext()
   const context = Object.assign(shared, { source: pattern.source, flags: pattern.flags, text })
   try {

@@ -2,7 +2,7 @@ import type { Loaders } from '../../../cluster/agent/run-check.ts'
 import { fix } from '../../../core/action.ts'
 import { matchWithin } from '../../../probe/http/pattern.ts'
 import { readLostTime, watchLostTime } from '../../../probe/lost-time.ts'
-import { failure, type Outcome } from '../../../probe/outcome.ts'
+import { failure } from '../../../probe/outcome.ts'
 import { starvedMs } from '../../../probe/overload.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Signal, Switch } from '../../../probe/signal.ts'
@@ -151,7 +151,7 @@ export class Runner {
 
   /** Most patterns need microseconds. The others start again in a thread. */
   async #match(pattern: RegExp, text: string, ms: number): ReturnType<Probes['match']> {
-    const quick = matchQuickly(pattern, text)
+    const quick = matchWithin(pattern, text, matchMs)
     if (quick.ok || quick.kind !== 'timeout' || ms <= matchMs) return quick
     if (!(await this.threads.turns.wait(ms)))
       return failure('timeout', 'the pattern is slow, and all threads were busy')
@@ -162,16 +162,6 @@ export class Runner {
         this.#log.seldom(`the thread of a slow pattern has failed: ${error}`)
         return failure('timeout', 'the pattern is slow, and its thread has failed')
       })
-  }
-}
-
-/** The limit of matchWithin() also runs while the thread waits for a processor. So only CPU time proves that a pattern is slow. */
-function matchQuickly(pattern: RegExp, text: string): Outcome<boolean> {
-  const began = process.threadCpuUsage()
-  for (;;) {
-    const outcome = matchWithin(pattern, text, matchMs)
-    const { user, system } = process.threadCpuUsage(began)
-    if (outcome.ok || outcome.kind !== 'timeout' || (user + system) / 1000 >= matchMs / 2) return outcome
   }
 }
 
