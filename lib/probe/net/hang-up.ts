@@ -138,7 +138,8 @@ async function waitFor(socket: Socket, ms: number, start: (done: () => void) => 
   if (socket.destroyed) return
   const { promise, resolve } = Promise.withResolvers<void>()
   const done = () => resolve()
-  const timer = limitWaiting(ms, done)
+  // Timers run before sockets are read, so a greeting may have arrived while this process was busy.
+  const timer = limitWaiting(ms, () => setImmediate(done))
   socket.once('close', done)
   start(done)
   await promise

@@ -1,10 +1,12 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { afterAll, describe, expect, test } from 'vitest'
 import { hangUp } from '../../../lib/probe/net/hang-up.ts'
 import { converse, type TcpRequest } from '../../../lib/probe/net/tcp.ts'
 import { runBinary } from '../../support/binary.ts'
+import { keepBusy } from '../../support/busy.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { within } from '../../support/deadline.ts'
 import { greetings, mysqlAnswers } from '../../support/greetings.ts'
@@ -93,6 +95,20 @@ describe('a probe that sends nothing says goodbye in the protocol of the greetin
   test('also if the greeting comes after the deadline of the probe', async () => {
     const client: Client = probe({ expect: ['220'] }, {}, 0.2)
     expect(await overhear([greetings.smtp], client, { pauseMs: 400 })).toEqual(['QUIT\r\n'])
+  })
+
+  test('also if this process is busy from the greeting until the end of its wait', async () => {
+    const { promise: heard, resolve } = Promise.withResolvers<string>()
+    const { promise: accepted, resolve: accept } = Promise.withResolvers<Socket>()
+    await using server = await startTcp(accept)
+    const client: Socket = connect(server.port, server.host)
+    const [socket] = await Promise.all([accepted, once(client, 'connect')])
+    socket.once('data', part => resolve(`${part}`)).once('end', () => resolve('nothing'))
+    await nextTurn()
+    hangUp(client, { host: server.host, port: server.port })
+    socket.write(greetings.smtp)
+    keepBusy(1_005)
+    expect(await heard).toBe('QUIT\r\n')
   })
 
   test('also to a server whose certificate is not trusted', async () => {
