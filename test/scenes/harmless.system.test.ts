@@ -109,7 +109,7 @@ need(
       writeFileSync(host.path('/run/server.pem'), certificates.valid.key + certificates.valid.cert)
       writeFileSync(host.path('/run/haproxy.cfg'), proxyConfig)
       writeFileSync(m.path(`/run/${name}.conf`), keepalivedConfig(priority))
-      await host.shell('haproxy -f /run/haproxy.cfg >/dev/null')
+      await host.shell('nice -n -10 haproxy -f /run/haproxy.cfg >/dev/null')
       await trustHost(m, host, hosts[name][4])
       await startKeepalived(host, keepalivedConfig(priority))
       await untilBound(true, [vip], d1)

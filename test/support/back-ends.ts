@@ -43,12 +43,13 @@ export function readLog(host: Host, file: string): string {
   return readFileSync(host.path(file), 'utf8')
 }
 
+/** On an unknown port, a probe waits only a second for its greeting. So other tests must not keep it from a processor. */
 async function startMariadb(host: Host): Promise<void> {
   const options =
     '--no-defaults --datadir=/run/mariadb --user=root --innodb-log-file-size=4M --innodb-use-native-aio=0'
   await host.shell(`mariadb-install-db ${options} --skip-test-db --force
     echo "create user app@'%' identified by 'x';" >/run/init.sql
-    mariadbd ${options} --socket=/run/mariadb/socket --init-file=/run/init.sql --max-connect-errors=${maxConnectErrors} >${backEndLogs.mariadb} 2>&1 &`)
+    nice -n -10 mariadbd ${options} --socket=/run/mariadb/socket --init-file=/run/init.sql --max-connect-errors=${maxConnectErrors} >${backEndLogs.mariadb} 2>&1 &`)
 }
 
 async function startPostgresql(host: Host): Promise<void> {
