@@ -9,6 +9,8 @@ export interface Step {
   readonly needs?: readonly string[]
   /** It runs only with --all, or if it is named. */
   readonly isSlow?: true
+  /** The next stages do not wait for it, so no step can need it. */
+  readonly isBackground?: true
 }
 
 const asNobody = 'setpriv --reuid=nobody --regid=nogroup --clear-groups env HOME="$PWD.home"'
@@ -45,6 +47,13 @@ export const stages: readonly (readonly Step[])[] = [
       script: startWithNpm('9.2.0'),
     },
     { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
+    {
+      name: 'static',
+      about: 'format, lint, types and generated files',
+      // It has no time limits, so it only takes the time that the others leave.
+      script: `${shareProcessors(19)}\nnice -n 19 npm run check -- --static`,
+      isBackground: true,
+    },
   ],
   [
     {
@@ -68,12 +77,6 @@ export const stages: readonly (readonly Step[])[] = [
       script: 'npm run test:bare -- --built',
       needs: ['prepare', 'build'],
     },
-    {
-      name: 'static',
-      about: 'format, lint, types and generated files',
-      // It has no time limits, so it only takes the time that the others leave.
-      script: `${shareProcessors(19)}\nnice -n 19 npm run check -- --static`,
-    },
   ],
   [
     {
@@ -82,11 +85,11 @@ export const stages: readonly (readonly Step[])[] = [
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },
-    // It mostly waits.
     {
       name: 'fuzz',
       about: 'the fuzzer, always with the same cases',
-      script: 'npm run fuzz -- --cases 60 --seed 1',
+      // It measures CPU time. With its full share, it would take one processor away from the daemons of the system tests.
+      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 60 --seed 1`,
     },
   ],
   [

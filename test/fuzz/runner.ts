@@ -8,7 +8,7 @@ export interface Runner extends Disposable {
 }
 
 /** Milliseconds after which a case hangs. */
-const patience = 30_000
+const patience = 90_000
 
 /** The cases run in another process, so the fuzzer survives even a crash of Node, and knows the case. */
 export async function startRunner(): Promise<Runner> {

@@ -6,11 +6,13 @@ import { main as icingaMain, makeIcinga } from '../commands/objects/publish/icin
 import { makeNagios } from '../commands/objects/publish/support.ts'
 import { runBinary } from '../support/binary.ts'
 import { need } from '../support/need.ts'
+import { byTier } from '../support/sweep.ts'
 import { clusters, fixtures, releases, siteOf } from './fixtures.ts'
 
 const packaged = join(import.meta.dirname, '../../nagios-cfg')
 /** Users of 0.2.0 and later call the commands of the package. */
-const cases = [['0.1.0', false], ...releases.map(release => [release, true])] as [string, boolean][]
+const withPackage: readonly string[] = byTier(releases.slice(-2), releases)
+const cases = [['0.1.0', false], ...withPackage.map(release => [release, true])] as [string, boolean][]
 
 /** Upgrades one cluster after the other. The monitoring system must accept each step. */
 async function upgradeAll(format: string, folder: string, main: string) {
