@@ -141,6 +141,7 @@ describe('refuses', () => {
   test.each<[string, () => string]>([
     ['it is empty', () => '\ufeff\r\n'],
     ["it is not JSON: it begins with 'shop is OK\\x1b'", () => 'shop is OK\x1b'],
+    ['it is cut off after 1 byte', () => good.slice(0, 1)],
     ['it is cut off after 1,000 bytes', () => good.slice(0, 1_000)],
     ['its JSON is damaged in line 2, column 1', () => good + good],
     ['its JSON is damaged near \'{"format":x,"version\'', () => good.replace('1', 'x')],

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { fix, type Hint } from '../../core/action.ts'
 import { formatCount, formatSize } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
-import { clean, quote, shorten } from '../../core/text.ts'
+import { clean, plural, quote, shorten } from '../../core/text.ts'
 import { describeExcess, list } from '../../parsers/schema.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
@@ -174,8 +174,9 @@ function parseJson(text: string): Outcome<unknown> {
     const { message } = error as SyntaxError
     if (!/^\s*\{/.test(text)) return refuse(`it is not JSON: it begins with ${quote(text, 30)}`)
     const [, position, line, column] = /position (\d+) \(line (\d+) column (\d+)/.exec(message) ?? []
+    const bytes: number = Buffer.byteLength(text)
     if (message.includes('end of JSON') || Number(position) >= text.length)
-      return refuse(`it is cut off after ${formatCount(Buffer.byteLength(text))} bytes`)
+      return refuse(`it is cut off after ${formatCount(bytes)} ${plural(bytes, 'byte', 'bytes')}`)
     const near = /"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message)?.[1] ?? text
     return refuse(
       `its JSON is damaged ${line === undefined ? `near ${quote(near, 40)}` : `in line ${line}, column ${column}`}`,
