@@ -99,7 +99,7 @@ export default defineConfig({
         test: {
           name: 'system',
           include: system,
-          maxWorkers: 5,
+          maxWorkers: 4,
           server: { deps: { external: [product] } },
           sequence: { groupOrder: 1 },
         },
