@@ -17,8 +17,8 @@ const missing = failure('missing', 'it does not exist')
 /** @param stored gets what the checks keep */
 export function probesOfDirector({ config, error, keepalived }: Texts, stored: Map<string, string>): Probes {
   const now: number = Date.now()
-  const entry = (MESSAGE: string, age = 0): string =>
-    `${JSON.stringify({ __REALTIME_TIMESTAMP: `${now - age}000`, PRIORITY: '3', SYSLOG_IDENTIFIER: 'Keepalived_vrrp', _PID: '27', MESSAGE })}\n`
+  const entry = (MESSAGE: string, time: number): string =>
+    `${JSON.stringify({ __REALTIME_TIMESTAMP: `${time}000`, PRIORITY: '3', SYSLOG_IDENTIFIER: 'Keepalived_vrrp', _PID: '27', MESSAGE })}\n`
   const texts: Readonly<Record<string, string | undefined>> = {
     ...host,
     '/proc': `${host['/proc']}\n70`,
@@ -35,7 +35,8 @@ export function probesOfDirector({ config, error, keepalived }: Texts, stored: M
   const print = (program: string, words: string): string | undefined => {
     if (program === 'systemctl' && words.includes('*.service')) return unit
     if (program !== 'journalctl') return texts[`${program} ${words}`]
-    return words.includes('Keepalived') ? entry(keepalived) : entry(error)
+    // Only the last seconds of a unit count, and a busy machine needs longer to load the check.
+    return words.includes('Keepalived') ? entry(keepalived, now) : entry(error, Date.now())
   }
   const read = async (path: string) =>
     texts[path] === undefined ? missing : success(Buffer.from(texts[path]))
