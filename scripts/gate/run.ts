@@ -20,12 +20,6 @@ export interface Surroundings {
   readonly signal: AbortSignal
 }
 
-interface Ended {
-  readonly result: Result
-  /** The output that was not printed yet. */
-  readonly kept: readonly (string | Buffer)[]
-}
-
 /** A failure stops only the steps that need the failed one, so one run shows every fault. */
 export async function runStages(
   stages: readonly (readonly Step[])[],
@@ -33,28 +27,18 @@ export async function runStages(
 ): Promise<Result[]> {
   const results: Result[] = []
   const hasPassed = (name: string) => results.some(each => each.name === name && each.outcome === 'passed')
-  const start = async (step: Step, isLive: boolean): Promise<Ended> => {
-    const kept: (string | Buffer)[] = []
-    const print = isLive ? around.print : (text: string | Buffer) => void kept.push(text)
-    const result: Result =
-      !around.signal.aborted && (step.needs ?? []).every(hasPassed)
-        ? await runStep(step, { print, signal: around.signal })
-        : { name: step.name, outcome: 'not run', seconds: 0 }
-    return { result, kept }
-  }
-  const collect = async (running: readonly Promise<Ended>[]): Promise<void> => {
-    for (const { result, kept } of await Promise.all(running)) {
-      results.push(result)
-      for (const text of kept) around.print(text)
-    }
-  }
-  const background: Promise<Ended>[] = []
   for (const stage of stages) {
-    background.push(...stage.filter(step => step.isBackground).map(step => start(step, false)))
     // Only the first step prints at once, so that the lines of the steps do not mix.
-    await collect(stage.filter(step => !step.isBackground).map((step, at) => start(step, at === 0)))
+    const kept: (string | Buffer)[][] = stage.map(() => [])
+    const running = stage.map((step, at): Result | Promise<Result> => {
+      const print = at === 0 ? around.print : (text: string | Buffer) => void kept[at]?.push(text)
+      return !around.signal.aborted && (step.needs ?? []).every(hasPassed)
+        ? runStep(step, { print, signal: around.signal })
+        : { name: step.name, outcome: 'not run', seconds: 0 }
+    })
+    results.push(...(await Promise.all(running)))
+    for (const text of kept.flat()) around.print(text)
   }
-  await collect(background)
   return results
 }
 

@@ -9,8 +9,6 @@ export interface Step {
   readonly needs?: readonly string[]
   /** It runs only with --all, or if it is named. */
   readonly isSlow?: true
-  /** The next stages do not wait for it, so no step can need it. */
-  readonly isBackground?: true
 }
 
 const asNobody = 'setpriv --reuid=nobody --regid=nogroup --clear-groups env HOME="$PWD.home"'
@@ -47,13 +45,6 @@ export const stages: readonly (readonly Step[])[] = [
       script: startWithNpm('9.2.0'),
     },
     { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
-    {
-      name: 'static',
-      about: 'format, lint, types and generated files',
-      // It has no time limits, so it only takes the time that the others leave.
-      script: `${shareProcessors(19)}\nnice -n 19 npm run check -- --static`,
-      isBackground: true,
-    },
   ],
   [
     {
@@ -76,6 +67,12 @@ export const stages: readonly (readonly Step[])[] = [
       about: 'the part of npm test that uses the system, as root on a bare Debian',
       script: 'npm run test:bare -- --built',
       needs: ['prepare', 'build'],
+    },
+    {
+      name: 'static',
+      about: 'format, lint, types and generated files',
+      // It has no time limits, so it only takes the time that the others leave.
+      script: `${shareProcessors(19)}\nnice -n 19 npm run check -- --static`,
     },
   ],
   [

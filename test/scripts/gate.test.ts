@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runStages } from '../../scripts/gate/run.ts'
 import { chooseStages, stages } from '../../scripts/gate/steps.ts'
-import { makeFolder } from '../support/temporary.ts'
 
 const namesFor = (...words: string[]) => chooseStages(words).map(stage => stage.map(({ name }) => name))
 
@@ -36,16 +35,6 @@ describe('a run', () => {
     expect(results.map(({ outcome }) => outcome)).toEqual(['passed', 'FAILED', 'not run', 'passed'])
     expect(printed).toMatch(/^== a: x\n1\n2\n== a: passed after 0:\d\d$/m)
     expect(printed.match(/^\d$/gm)).toEqual(['1', '2', '5'])
-  })
-
-  test('later stages do not wait for a step in the background, but its failure counts', async () => {
-    using folder = makeFolder()
-    const waiting = step('a', `until [ -e ${folder.path}/b ]; do sleep 0.05; done; false`)
-    const results = await runStages(
-      [[{ ...waiting, isBackground: true }], [step('b', `touch ${folder.path}/b`)]],
-      { print: () => undefined, signal: new AbortController().signal },
-    )
-    expect(results.map(({ name, outcome }) => `${name} ${outcome}`)).toEqual(['b passed', 'a FAILED'])
   })
 
   test('a step that passes after a stall of the machine keeps the line about it', async () => {
