@@ -14,7 +14,7 @@ const longest = { read: 1_000, shown: 160 }
 const separator: RegExp = /^[ :;,.-]{0,4}$|^ (?:in|for|to|from|at) $/
 const pairs: readonly string[] = ['()', '[]', "''", '""']
 
-/** Most runs meet no error, so they do not compile this. */
+/** To compile this costs almost as much as the start of Node.js. Most runs meet no text that needs it. */
 let known: RegExp | undefined
 let vocabulary: ReadonlySet<string> | undefined
 
@@ -35,6 +35,7 @@ function compileKnown(): RegExp {
  */
 export function admit(text: string, isOwnWord?: (word: string) => boolean): string {
   const line: string = text.slice(0, longest.read).trim().replace(/\s+/g, ' ')
+  if (line === '') return ''
   known ??= compileKnown()
   let [shown, at, isBeginning] = ['', 0, true]
   const addBetween = (end: number): void => {
@@ -53,9 +54,7 @@ export function admit(text: string, isOwnWord?: (word: string) => boolean): stri
     shown += line.slice(index - around, at)
   }
   addBetween(line.length)
-  return (
-    shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || (line && withheld)
-  )
+  return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || withheld
 }
 
 function takeWords(text: string, isOwnWord: (word: string) => boolean): string {
