@@ -1,11 +1,14 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { parseLoadControl, pausedLoad } from '../../../parsers/monitoring/load-control.ts'
+import { type LoadControl, parseLoadControl, pausedLoad } from '../../../parsers/monitoring/load-control.ts'
 import type { Log } from '../log.ts'
 import { patienceMs } from '../receiver.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
 import { askNagios } from './query-socket.ts'
+
+/** A goodbye without a pause loses jobs. So it waits for a busy Nagios, but not until systemd kills us after 90 s. */
+const busyMs: number = 30_000
 
 /**
  * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process
@@ -15,13 +18,13 @@ import { askNagios } from './query-socket.ts'
 export async function pauseNagios(path: string): Promise<AsyncDisposable> {
   const pause = new AsyncDisposableStack()
   pause.use(await takeLock())
-  const load = await askLoadControl(path)
+  const load = await askLoadControl(path, busyMs)
   if (load === undefined) return pause
   const cancel = runAfterDeath([...ownWords, 'serve', '--resume', path, load.usual])
   pause.defer(async () => {
     if (await resumeNagios(path, load.usual)) cancel()
   })
-  await askNagios(path, `core loadctl ${pausedLoad}`)
+  await askNagios(path, `core loadctl ${pausedLoad}`, busyMs)
   return pause
 }
 
@@ -40,8 +43,8 @@ export async function endForgottenPause(path: string, log: Log): Promise<void> {
     log.event('Nagios was still paused by a process that was killed: it starts checks again')
 }
 
-async function askLoadControl(path: string) {
-  return parseLoadControl((await askNagios(path, 'core loadctl')) ?? '')
+async function askLoadControl(path: string, ms?: number): Promise<LoadControl | undefined> {
+  return parseLoadControl((await askNagios(path, 'core loadctl', ms)) ?? '')
 }
 
 /** Anybody can take the lock, so we only wait a little longer than a pause can last. */

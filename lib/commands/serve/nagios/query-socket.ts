@@ -28,8 +28,8 @@ export function findQuerySocket(): string | undefined {
 }
 
 /** Asks the query handler one question. Returns undefined if it does not answer. */
-export async function askNagios(path: string, question: string): Promise<string | undefined> {
-  const signal = AbortSignal.timeout(5_000)
+export async function askNagios(path: string, question: string, ms = 5_000): Promise<string | undefined> {
+  const signal = AbortSignal.timeout(ms)
   try {
     const socket = addAbortSignal(signal, await connectToNagios(path, signal))
     for await (const answer of socket.end(`#${question}\0`)) return String(answer)
