@@ -99,7 +99,7 @@ export default defineConfig({
         test: {
           name: 'system',
           include: system,
-          maxWorkers: 4,
+          maxWorkers: 5,
           server: { deps: { external: [product] } },
           sequence: { groupOrder: 1 },
         },

@@ -78,7 +78,7 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'system',
-      about: 'hosts and daemons, and a short path through the night, the guide and the packages',
+      about: 'hosts and daemons, and a short path through the guide and the packages',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },
@@ -86,14 +86,13 @@ export const stages: readonly (readonly Step[])[] = [
       name: 'fuzz',
       about: 'the fuzzer, always with the same cases',
       // It measures CPU time. With its full share, it would take one processor away from the daemons of the system tests.
-      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 60 --seed 1`,
+      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 15 --seed 1`,
     },
   ],
   [
     {
       name: 'slow',
-      about:
-        'the other faults of the lab, the long night, the whole guide, all packages, and the long sweeps',
+      about: 'the other faults of the lab, the night, the whole guide, all packages, and the long sweeps',
       script: 'npm run test:prepare -- slow\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,
@@ -105,6 +104,12 @@ export const stages: readonly (readonly Step[])[] = [
       about: 'the build and all of npm test, as root on a bare Debian',
       script: 'npm run test:bare -- --all',
       needs: ['prepare'],
+      isSlow: true,
+    },
+    {
+      name: 'fuzz-long',
+      about: 'the fuzzer, with four times as many cases',
+      script: `${shareProcessors(7)}\nnpm run fuzz -- --cases 60 --seed 1`,
       isSlow: true,
     },
   ],

@@ -110,7 +110,7 @@ The random predictions contain neither \`track_process\` nor BFD. Their share of
 Each outage notified. Each system sent its administrator 111 mails about a problem or its end, and **107 were needed** (model-labelled).
 The other four were second mails about one incident. The checks have learnt from them.
 
-Command: \`NIGHT_EVENTS=100 TEST_SEED=20271 npm run test:slow -- test/night\`. The night has no real boot, and imitates an overload with SIGSTOP.
+Command: \`NIGHT_EVENTS=100 TEST_SEED=20271 npm run test:slow -- night/night\`. The night has no real boot, and imitates an overload with SIGSTOP.
 
 ## Cost
 

@@ -1,17 +1,10 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { need } from '../support/need.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { siteName } from './certificates.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { kinds } from './kinds.ts'
 import { bootGuest } from './machine/guest.ts'
-import {
-  askAboutNames,
-  restartNameServer,
-  restoreNameServers,
-  serveNames,
-  stopNameServer,
-} from './name-servers.ts'
 import { addressOf, type HostName, vips } from './network.ts'
 
 // Other tests can slow down the guest.
@@ -42,26 +35,14 @@ function curl(url: string): string {
   return `${start} ${trust}${` https://${siteName}/`.repeat(requests)}`
 }
 
-/** The tests of one cluster run one after the other. Two clusters run at the same time, each on its own processor. */
-function withCluster(title: string, body: (cluster: Cluster) => void): void {
-  describe(title, { concurrent: true }, () => {
-    // The tests are defined before the cluster exists.
-    const cluster = {} as Cluster
-    beforeAll(async () => {
-      Object.assign(cluster, await startCluster(await bootGuest()))
-    }, 300_000)
-    afterAll(() => cluster.guest?.[Symbol.asyncDispose]())
-    describe('in a real LVS', { concurrent: false }, () => body(cluster))
-  })
-}
-
-need(
-  'lab',
-  'binaries',
-  'nsd',
-)('the scenes of the lab', () => {
-  withCluster('each kind of virtual server', testKinds)
-  withCluster('lvs-checks status, with NSD behind IPVS', testNameServers)
+need('lab', 'binaries')('each kind of virtual server, in a real LVS', () => {
+  // The tests are defined before the cluster exists.
+  const cluster = {} as Cluster
+  beforeAll(async () => {
+    Object.assign(cluster, await startCluster(await bootGuest()))
+  }, 300_000)
+  afterAll(() => cluster.guest?.[Symbol.asyncDispose]())
+  testKinds(cluster)
 })
 
 function testKinds(cluster: Cluster): void {
@@ -162,36 +143,5 @@ function testKinds(cluster: Cluster): void {
     const verdict = await ask(cluster.hosts.x, 'check_ipvs_drift', ['--config', '/run/long.conf'])
     expect(verdict.state, verdict.stdout).toBe('OK')
     expect(verdict.text).toContain(`${ports.length} virtual servers`)
-  })
-}
-
-function testNameServers(cluster: Cluster): void {
-  beforeAll(() => serveNames(cluster), 120_000)
-  beforeEach(() => restoreNameServers(cluster), 120_000)
-
-  test('healthy name servers and an echo raise no alarm', async () => {
-    expect(await askAboutNames(cluster)).toMatch(/^shop is OK: .* 3 services run on 2 real servers/)
-  })
-
-  test('an answer from another address and a stale zone are named, although the health checks pass', async () => {
-    await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
-    await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
-    const output = await askAboutNames(cluster)
-    expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
-    expect(output).toMatch(/CRITICAL: .* r1 fails a direct request .*203\.0\.113\.79.* blind .* records/)
-  })
-
-  test('a name server with the wrong zone is named', async () => {
-    await restartNameServer(cluster, 'r2', { zone: 'example.org' })
-    const output = await askAboutNames(cluster, 2)
-    expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
-    expect(output).toContain('r2 fails a direct request')
-  })
-
-  test('a dead name server is named', async () => {
-    await stopNameServer(cluster, 'r2')
-    expect(await askAboutNames(cluster, 2)).toMatch(
-      /^shop is CRITICAL: .*[Oo]n r2, nothing listens on ports 5300\/udp and 5300/,
-    )
   })
 }

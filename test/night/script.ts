@@ -10,7 +10,7 @@ export const noHaproxy: Condition[] = ['HAProxy is stopped on lvs1', 'HAProxy is
 /** Each event with its mails. `+` marks a numbered service. model.test.ts compares these mails with the model. */
 type Script = readonly (readonly [Event, ...mails: string[]])[]
 
-/** The gate plays this: one mail of each kind. */
+/** One mail of each kind, in a few minutes. */
 export const shortScript: Script = [
   [start('lvs1 has a downtime')],
   [start('keepalived is stopped on lvs1')],

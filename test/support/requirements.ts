@@ -163,7 +163,7 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
   system: outsideLab.filter(
-    name => !['npm', 'qemu', 'packagers', 'galleryRoot', 'kubernetes'].includes(name),
+    name => !['npm', 'chromium', 'qemu', 'packagers', 'galleryRoot', 'kubernetes'].includes(name),
   ),
   slow: [...outsideLab, 'lab'],
   lab: ['ip', 'lab'],

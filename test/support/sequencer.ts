@@ -4,9 +4,8 @@ import { BaseSequencer } from 'vitest/node'
 /** Files that take longest. They come first, so that no worker waits for one of them at the end. `npm test` has no such file. */
 const longest: readonly string[] = [
   ...[
-    'night/night',
     'docs/guide',
-    // The night and the setup keep the processors busy, so the files beside them mostly wait.
+    // The setup keeps the processors busy, so the files beside it mostly wait.
     'daemons/pager',
     'e2e/build',
     'probe/host/arp',
@@ -17,7 +16,6 @@ const longest: readonly string[] = [
     'scenes/started-twice',
     'scenes/own-network',
     'scenes/failed-script',
-    'scenes/what-if',
     'hostile/sudo',
     // These compute more.
     'commands/door/door',
@@ -31,12 +29,9 @@ const longest: readonly string[] = [
     'checks/keepalived-config/secrets',
     'releases/upgrade',
     'releases/corpus',
-    'oracle/recorded',
     'releases/agents',
     'scenes/answers',
-    'cluster/scale',
     'scenes/split-brain',
-    'e2e/objects',
     'versions/recorder',
     'cluster/boot/random-boot',
     'oracle/rulesets/rulesets',

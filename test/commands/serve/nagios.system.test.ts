@@ -2,36 +2,17 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { askNagios } from '../../../lib/commands/serve/nagios/query-socket.ts'
 import { parseLoadControl } from '../../../lib/parsers/monitoring/load-control.ts'
-import { type BusyNagios, startBusyNagios } from '../../daemons/busy-nagios.ts'
+import { startBusyNagios } from '../../daemons/busy-nagios.ts'
 import { builtChecks } from '../../daemons/nagios.ts'
 import { startServe } from '../../daemons/serve.ts'
-import { soak } from '../../soak/play.ts'
 import { runBinary } from '../../support/binary.ts'
 import { startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
-
-const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')
-const ask = async (nagios: BusyNagios, question: string) =>
-  (await askNagios(socketOf(nagios), question)) ?? ''
-
-/** Waits until each service has had a new result that matches its pattern, which begins with the state. */
-async function expectResults(nagios: BusyNagios, patterns: readonly RegExp[]): Promise<void> {
-  const outputs = patterns.map(() => '')
-  const isAsExpected = (at: number) => patterns[at]?.test(outputs[at] ?? '') === true
-  nagios.takeResults()
-  const collect = () => {
-    for (const { service, state, output } of nagios.takeResults())
-      if (!isAsExpected(service)) outputs[service] = `${state} ${output}`
-    return patterns.keys().every(isAsExpected) ? true : undefined
-  }
-  await until('the results', collect, 40).catch(() => undefined)
-  expect(outputs).toEqual(patterns.map(pattern => expect.stringMatching(pattern)))
-}
+import { ask, expectResults, socketOf } from './real-nagios.ts'
 
 need(
   'nagios4',
@@ -111,33 +92,6 @@ need(
     expect(serve.printed()).toContain('has died: finishing 1 check')
   }, 60_000)
 
-  test('leaves a Nagios that always has a job for it, interrupts none, and restores its load control', async () => {
-    // The answers take time, so that some checks are always running.
-    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))
-    let count = 0
-    await using slower = await startTcp(socket =>
-      setTimeout(() => socket.end('220 hello\n'), 3_000 + 700 * (count++ % 4)),
-    )
-    const ports = [...Array(16).fill(slow.port), ...Array(4).fill(slower.port)]
-    const commands = ports.map(port => `$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${port} -e 220`)
-    // With this interval, each result makes Nagios send the next job at once.
-    await using nagios = await startBusyNagios({ commands, interval: 0.01 })
-    await ask(nagios, 'core loadctl jobs_min=7;jobs_limit=77;enabled=1')
-    await using serve = await startServe({ nagios })
-    await until(
-      'jobs',
-      async () => /has sent \d\d+ checks/.exec((await serve.status()).stdout) ?? undefined,
-      30,
-    )
-    const before = count
-    await until('slow jobs', () => count >= before + 4 || undefined, 60)
-    await serve.end('SIGTERM')
-    expect(serve.printed()).not.toContain('just as we left')
-    expect(await ask(nagios, 'core loadctl')).toMatch(/jobs_min=7;.*jobs_limit=77;.*options=1;/)
-    expect(nagios.takeResults().filter(({ output }) => output.includes('was stopped'))).toEqual([])
-    await expectResults(nagios, Array(20).fill(/^0 VIP SERVICE OK/))
-  }, 150_000)
-
   test('ends a pause of Nagios after the death of the process that has begun it', async () => {
     await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
     const isPaused = async () => parseLoadControl(await ask(nagios, 'core loadctl'))?.isPaused
@@ -167,12 +121,4 @@ need(
     await die(join(builtChecks, 'lvs-checks'))
     await until('the guard to end it', async () => ((await isPaused()) ? undefined : true), 20)
   }, 90_000)
-
-  test('loses no result in a short soak', async () => {
-    // While serve is away, each check is a process. More checks in a second would starve the other tests.
-    const soaked = await soak({ checks: 160, perSecond: 8, interval: 8, lifeSeconds: 3 })
-    expect(soaked.problems).toEqual([])
-    expect(soaked.starved).toBeLessThan(soaked.results / 2)
-    expect(soaked.restarts).toBeGreaterThan(0)
-  }, 180_000)
 })

@@ -6,17 +6,14 @@ import { pairNeeds } from './pair.ts'
 import { chooseScenes } from './report.ts'
 import { playScene } from './scene.ts'
 
-/** A quick scene of each kind, one half in the gate, and the other in the slow tier. All scenes take minutes: `npm run lab -- pairs`. */
+/** A quick scene of each kind. The gate plays a fault and a healthy pair. All scenes take minutes: `npm run lab -- pairs`. */
 const played: readonly string[] = byTier(
+  ['standby-cannot-reach-back-end', 'nonlocal-bind'],
   [
-    'standby-cannot-reach-back-end',
     'standby-certificate-expired',
     'nopreempt-ignores-weight',
     'firewall-reload-closes-port',
-    'nonlocal-bind',
     'routed-vip',
-  ],
-  [
     'upstream-hangs-for-a-minute',
     'default-zone-blocks-adverts',
     'no-master-for-long',
