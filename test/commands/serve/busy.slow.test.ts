@@ -39,6 +39,16 @@ need(
     expect(serve.printed()).not.toContain('just as we left')
   })
 
+  test('keeps its registration open for a Nagios that gets no processor', async () => {
+    await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
+    process.kill(nagios.pid(), 'SIGSTOP')
+    const continued = sleep(15_000).then(() => process.kill(nagios.pid(), 'SIGCONT'))
+    await using serve = await startServe({ nagios })
+    await continued
+    expect(serve.printed()).not.toContain('does not answer')
+    expect(nagios.log()).not.toContain('broken, removing')
+  })
+
   test('leaves a Nagios that always has a job for it, interrupts none, and restores its load control', async () => {
     // The answers take time, so that some checks are always running.
     await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))

@@ -15,7 +15,7 @@ import { Jobs } from './jobs.ts'
 import { Link, type RunJob } from './link.ts'
 import { Journal } from './open-jobs.ts'
 import { endForgottenPause, pauseNagios } from './pause.ts'
-import { askNagios, connectToNagios, findQuerySocket } from './query-socket.ts'
+import { askNagios, busyMs, connectToNagios, findQuerySocket } from './query-socket.ts'
 
 /**
  * Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without one. No process can have this one.
@@ -117,7 +117,7 @@ interface NewConnection {
 /** Waits for the answer even if the process is stopping, because jobs may follow it at once. */
 async function register({ plugin, socket, journal }: NewConnection, runJob: RunJob): Promise<Link> {
   socket.write(`${registration};plugin=${plugin}\0`)
-  await once(socket, 'readable', { signal: AbortSignal.timeout(patienceMs) })
+  await once(socket, 'readable', { signal: AbortSignal.timeout(busyMs) })
   const answer = String(socket.read(3) ?? '')
   if (answer === '') throw new Error(hasClosed)
   if (answer !== 'OK\0')

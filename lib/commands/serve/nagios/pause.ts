@@ -5,10 +5,7 @@ import { type LoadControl, parseLoadControl, pausedLoad } from '../../../parsers
 import type { Log } from '../log.ts'
 import { patienceMs } from '../receiver.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
-import { askNagios } from './query-socket.ts'
-
-/** A goodbye without a pause loses jobs. So it waits for a busy Nagios, but not until systemd kills us after 90 s. */
-const busyMs: number = 30_000
+import { askNagios, busyMs } from './query-socket.ts'
 
 /**
  * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process

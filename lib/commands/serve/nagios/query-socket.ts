@@ -27,6 +27,12 @@ export function findQuerySocket(): string | undefined {
   return sockets.find(existsSync) ?? sockets[0]
 }
 
+/**
+ * A busy Nagios may answer late, and would then send jobs to a worker that has left. So a registration and a pause wait this
+ * long. systemd kills us after 90 s.
+ */
+export const busyMs: number = 30_000
+
 /** Asks the query handler one question. Returns undefined if it does not answer. */
 export async function askNagios(path: string, question: string, ms = 5_000): Promise<string | undefined> {
   const signal = AbortSignal.timeout(ms)
