@@ -67,6 +67,7 @@ export const stages: readonly (readonly Step[])[] = [
       about: 'the part of npm test that uses the system, as root on a bare Debian',
       script: 'npm run test:bare -- --built',
       needs: ['prepare', 'build'],
+      isSlow: true,
     },
     {
       name: 'static',

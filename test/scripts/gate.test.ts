@@ -10,7 +10,7 @@ describe('the choice of steps', () => {
     expect(namesFor('static')).toEqual([['static']])
   })
   test('only --all runs the slow steps', () => {
-    expect(namesFor().flat()).toEqual(expect.arrayContaining(['static', 'test', 'bare', 'lab', 'system']))
+    expect(namesFor().flat()).toEqual(expect.arrayContaining(['static', 'test', 'lab', 'system']))
     expect(namesFor().flat()).not.toContain('slow')
     expect(chooseStages(['--all'])).toEqual(stages)
   })
