@@ -32,13 +32,17 @@ const common: readonly string[] = [
 ]
 
 const installedOn: Readonly<Record<System, readonly string[]>> = {
+  'debian-11': common,
   'debian-12': common,
   // A stock host has these sysctls. They let each user ping, because ping has no capability there.
   'debian-13': [...common, 'linux-sysctl-defaults'],
 }
 
 /** The hosts can install these packages of docs/guide.md without a network. nagios4 brings the program for mail. */
-const downloaded: readonly string[] = ['nagios4', 'icinga2', 'nagios-nrpe-plugin', 'nagios-nrpe-server']
+function listDownloads(system: System): string[] {
+  const forMonitoring: string[] = system === 'debian-11' ? [] : ['nagios4', 'icinga2', 'nagios-nrpe-plugin']
+  return [...forMonitoring, 'nagios-nrpe-server']
+}
 
 /**
  * Each test starts the proxy that it needs. Each host gets its own name, id and key.
@@ -54,7 +58,7 @@ touch /etc/.updated /var/.updated
 apt-cache gencaches`
 
 const recipeOf = (system: System): string =>
-  JSON.stringify({ installed: installedOn[system], downloaded, finish })
+  JSON.stringify({ installed: installedOn[system], downloaded: listDownloads(system), finish })
 
 export function hasHostRoot(system: System): boolean {
   const stamp: string = hostRootStampOf(system)
@@ -83,7 +87,7 @@ async function installHostRoot(system: System): Promise<void> {
   if (!isBareNew) await runApt(partial, 'update')
   await runApt(partial, 'satisfy', '--no-install-recommends', installedOn[system].join(', '))
   // One call for each, because apt chooses among alternatives for each call.
-  for (const name of downloaded) await runApt(partial, 'install', '--download-only', name)
+  for (const name of listDownloads(system)) await runApt(partial, 'install', '--download-only', name)
   shortenLists(partial)
   const [command = '', ...argv] = [...enterRoot(partial), 'sh', '-ec', finish]
   await promisify(execFile)(command, argv)

@@ -133,6 +133,7 @@ export const requirements = {
     download: () => makeTemplate(defaultSystem),
   },
   hostRoot: hostRoot(defaultSystem),
+  debian11: hostRoot('debian-11'),
   debian13: hostRoot('debian-13'),
   galleryRoot: {
     met: hasGalleryRoot,
@@ -163,7 +164,7 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
   system: outsideLab.filter(
-    name => !['npm', 'chromium', 'qemu', 'packagers', 'galleryRoot', 'kubernetes'].includes(name),
+    name => !['npm', 'chromium', 'qemu', 'packagers', 'debian11', 'galleryRoot', 'kubernetes'].includes(name),
   ),
   slow: [...outsideLab, 'lab'],
   lab: ['ip', 'lab'],

@@ -21,7 +21,7 @@ export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'ho
 const patience: number = 300
 
 interface BootOptions {
-  /** A test on Debian 13 also needs `debian13`. */
+  /** A test on Debian 11 or 13 also needs `debian11` or `debian13`. */
   readonly system?: System
   /** Another root of this system, with more packages. */
   readonly root?: string
