@@ -1,5 +1,5 @@
-# `npm run package` sets release_version, release_date, maintainer, payload, tree (a folder with all files) and
-# file_list (their paths).
+# `npm run package` sets release_version, release_date, maintainer, payload, tree (a folder with all files),
+# file_list (their paths) and deb_scripts (the folder with the scripts of the .deb).
 Name:       nagios-plugins-lvs
 Version:    %{release_version}
 Release:    1
@@ -48,11 +48,9 @@ if [ -d /run/systemd/system ]; then
     systemctl daemon-reload || true
 fi
 
-%postun
-# The checks keep their store there. An upgrade keeps it.
-if [ "$1" = 0 ]; then
-    rm -rf /var/cache/lvs-checks /run/lvs-checks
-fi
+%preun -f %{deb_scripts}/prerm
+
+%postun -f %{deb_scripts}/postrm
 
 %files -f %{file_list}
 

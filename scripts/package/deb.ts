@@ -80,7 +80,7 @@ function writeControl(content: Content, tree: string, values: Readonly<Record<st
   writeFileSync(join(tree, 'DEBIAN/control'), control)
   writeFileSync(join(tree, 'DEBIAN/md5sums'), sums.join(''))
   writeFileSync(join(tree, 'DEBIAN/conffiles'), config.join(''))
-  for (const name of ['preinst', 'postinst', 'postrm']) {
+  for (const name of ['preinst', 'postinst', 'prerm', 'postrm']) {
     writeFileSync(join(tree, 'DEBIAN', name), readText(`packaging/deb/${name}`))
     chmodSync(join(tree, 'DEBIAN', name), 0o755)
   }

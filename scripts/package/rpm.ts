@@ -35,6 +35,7 @@ export async function makeRpm({ binary, arch, release, fast, work, output }: Ord
     _build_name_fmt: '%%{NAME}-%%{VERSION}-%%{RELEASE}.%%{ARCH}.rpm',
     tree,
     file_list: fileList,
+    deb_scripts: join(root, 'packaging/deb'),
     maintainer,
     payload: fast ? 'w1.gzdio' : 'w6T2.xzdio',
     release_version: release.version,
