@@ -115,7 +115,10 @@ async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshCommand } = await import('../lib/commands/ssh/command.ts')
   const { forwardToDoor } = await import('../lib/commands/ssh/forward.ts')
-  return (await forwardToDoor(words, signal)) ?? runSshCommand(words, signal, ownProcess(), registry)
+  const answer = await forwardToDoor(words, signal)
+  return answer && 'exitCode' in answer
+    ? answer
+    : runSshCommand(words, signal, ownProcess(), registry, answer)
 }
 
 async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {

@@ -15,6 +15,8 @@ export interface SwitchRequest {
   readonly servers: readonly { readonly pool: Pool; readonly server: Server }[]
   /** Where root can give it orders. */
   readonly socket?: string | undefined
+  /** The command that tests its files, and reloads it. An agent before 0.13.0 sends none. */
+  readonly reload?: string | undefined
 }
 
 export interface Balancer {

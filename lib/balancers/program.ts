@@ -15,6 +15,8 @@ export interface OwnProgram {
   readonly services: readonly string[]
   /** The socket at which root can give it orders. */
   readonly socket?: string | undefined
+  /** The command that tests its files, and then reloads its unit. */
+  readonly reload?: string | undefined
   /** It has not shown its statistics, so its queues and limits are unknown. */
   readonly lacksStatistics?: true | undefined
   /** It may lead these services to pools that are unknown. */

@@ -19,16 +19,8 @@ export function locateDoor(uid: number): string {
   return `${doorFolder}/${uid}`
 }
 
-/** What a caller sends to the reader, as JSON. */
-export interface DoorRequest {
-  /** The name of a check, and its options. */
-  readonly words: readonly string[]
-  readonly colour: boolean
-  readonly isTerminal?: boolean
-  /** NRPE has started the caller. */
-  readonly isNrpe: boolean
-  /** The network namespace of the caller. A check is about that one. */
-  readonly network?: number | undefined
-  /** The `--allow` of a key for ssh. The reader then only allows the further options that both the key and root allow. */
-  readonly keyAllows?: readonly string[] | undefined
-}
+/** These bytes come before a result, so that a caller can tell a busy door from a frozen one. */
+export const progress = { queued: '\x01', begun: '\x02' } as const
+
+/** An answer without a result begins like this. If the door itself is at fault, two more lines have the fix and its command. */
+export const doorRefusal = `${doorService} UNKNOWN - `

@@ -5,22 +5,30 @@ import { isOpenToAll } from './files/closed-files.ts'
 import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
 
+/** Why the door withholds a source. `fault` is set if root can end that by giving a file to root. */
+export type Distrust = Failure & { readonly fault?: Failure }
+
 export function refuseSight(reason: string, hint?: Hint): Failure {
   return failure('denied', `the door stays closed, because ${reason}`, hint)
 }
 
+export function explainChangeable(path: string): Failure {
+  const word: string = quoteWord(path)
+  return failure('refused', `another user than root may change ${path}`, [
+    fix('Give it to root', `chown root ${word} && chmod go-w ${word}`),
+  ])
+}
+
 /** Call it after reading a file or folder that names other sources. */
-export async function findDistrust(path: string, probes: Probes): Promise<Failure | undefined> {
+export async function findDistrust(path: string, probes: Probes): Promise<Distrust | undefined> {
   if (probes.door === undefined) return undefined
   // describeFile() removes `..` before it follows links, and so would describe another file.
   const about = path.split('/').includes('..') ? undefined : await probes.describeFile(path)
   if (!about?.ok) return refuseSight(`the owner of ${path} is unknown`)
   const [changeable] = about.value.changeable
   if (changeable === undefined) return undefined
-  const word: string = quoteWord(changeable.path)
-  return refuseSight(`another user than root may change ${changeable.path}`, [
-    fix('Give it to root', `chown root ${word} && chmod go-w ${word}`),
-  ])
+  const fault: Failure = explainChangeable(changeable.path)
+  return { ...refuseSight(fault.text, fault.hint), fault }
 }
 
 /** With distrust, these probes only see what each user sees, and they run no program but those of systemd. */

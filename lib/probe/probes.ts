@@ -16,7 +16,7 @@ import type { Statistics } from './net/statistics.ts'
 import type { TcpReply, TcpRequest } from './net/tcp.ts'
 import type { UdpRequest } from './net/udp.ts'
 import type { ExchangeReply, ExchangeRequest } from './net/udp-exchange.ts'
-import type { Outcome } from './outcome.ts'
+import type { Failure, Outcome } from './outcome.ts'
 import type { CommandOutcome } from './programs/command.ts'
 import type { Reader } from './programs/keepalived-version.ts'
 import type { ThisHost } from './this-host.ts'
@@ -96,6 +96,10 @@ export interface Probes {
     /** Lets the keeper kill this process when the caller of a check with this -t has given up. */
     killAfter(seconds: number): void
   }
+  /** Why a check runs without the door that its user has. `denied`: the door is not meant for this call. */
+  readonly whyNoDoor?: Failure
+  /** The runtime adds this for each check. The door has withheld a source, because it distrusts a file. */
+  noteDistrust?(problem: Failure): void
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
   runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>
   /** Checks that run together get the same result for a moment. share.ts adds this. */

@@ -61,7 +61,16 @@ export function watchComputing(
       }),
     )
   }
-  const { environment, store, door, noteFirewall, noteGap: _, ...others } = probes
+  const {
+    environment,
+    store,
+    door,
+    whyNoDoor,
+    noteFirewall,
+    noteGap: _,
+    noteDistrust: _d,
+    ...others
+  } = probes
   const watched = Object.entries<(...asked: never[]) => Promise<unknown>>(others).map(([name, ask]) => [
     name,
     async (...asked: never[]) => {
@@ -77,7 +86,10 @@ export function watchComputing(
       return answer
     },
   ])
-  return { probes: { environment, store, door, noteFirewall, ...Object.fromEntries(watched) }, resume }
+  return {
+    probes: { environment, store, door, whyNoDoor, noteFirewall, ...Object.fromEntries(watched) },
+    resume,
+  }
 }
 
 /** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */

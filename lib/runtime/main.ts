@@ -1,11 +1,11 @@
-import { existsSync, fstatSync } from 'node:fs'
-import { locateDoor } from '../core/door.ts'
+import { fstatSync } from 'node:fs'
 import { splitWords } from '../core/shell-word.ts'
-import { newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
+import { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
 import { type Signal, Switch } from '../probe/signal.ts'
 import type { Check } from './check.ts'
+import { hasDoor } from './door/settings.ts'
 import { printResult, stopSignals } from './print.ts'
 import { world } from './real-probes.ts'
 import { type Result, reportUnknown, run, type Surroundings } from './run.ts'
@@ -71,11 +71,8 @@ export async function runWithBestSight(
   signal: Signal,
   surroundings: Surroundings,
 ): Promise<Result> {
-  const hasDoor: boolean = existsSync(locateDoor(process.getuid?.() ?? 0))
-  const result = hasDoor
-    ? await (await import('./door.ts')).runBehindDoor(check, words, signal, surroundings)
-    : undefined
-  return result ?? run(check, words, signal, surroundings)
+  if (!isAgentCheck(check.name) || !hasDoor()) return run(check, words, signal, surroundings)
+  return (await import('./door/call.ts')).runBehindDoor(check, words, signal, surroundings)
 }
 
 /** The surroundings of a check that has this process for itself. */

@@ -254,6 +254,8 @@ export interface Examined {
   readonly finding: Finding
   /** undefined if the check has not finished. */
   readonly facts?: unknown
+  /** The finding that an agent sends, if that has a further problem. */
+  readonly forCluster?: Finding
 }
 
 /**
@@ -291,7 +293,14 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
       return exit(present(call, { finding }, surroundings))
     })
   const gaps: Gap[] = []
-  const noting: Probes = { ...(watch?.probes ?? probes), noteGap: gap => void gaps.push(gap) }
+  let { whyNoDoor } = probes
+  const noting: Probes = {
+    ...(watch?.probes ?? probes),
+    noteGap: gap => void gaps.push(gap),
+    noteDistrust: problem => {
+      whyNoDoor ??= problem
+    },
+  }
   let facts: unknown
   let finding: Finding
   try {
@@ -313,7 +322,10 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
   if (signal.aborted) finding = reportNoResult(call, `was stopped before it finished`, isStarved(deadline))
   // The caller may give up at the time limit, so the result must be out a second before.
   if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
-  return { finding: applyStates(call, finding), facts }
+  finding = applyStates(call, finding)
+  if (whyNoDoor === undefined) return { finding, facts }
+  const { addDoorFailure } = await import('./door/result.ts')
+  return { ...(await addDoorFailure(call, finding, whyNoDoor, probes)), facts }
 }
 
 /** Applies --state and --strict. */

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
+import { isAgentCheck } from '../../lib/core/ssh-call.ts'
 import type { Range } from './compile-ranges.ts'
 import { unreachedByWarmCalls } from './warm-calls.ts'
 
@@ -77,6 +78,7 @@ export function bundleCheck(name: string, other?: string): Promise<string> {
   const external = [
     ...lazyLibraries,
     '*/remedies.ts',
+    ...(isAgentCheck(name) ? [] : ['*/door/call.ts', '*/door/result.ts']),
     ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
   ]
   const orOther: string =

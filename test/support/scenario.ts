@@ -94,6 +94,8 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       const entries: string[] = []
       const findings: PublishedFinding[] = []
       const silent = new Set(Object.keys(check.rules))
+      // The runtime reports this rule: test/runtime/door.test.ts has its scenarios.
+      silent.delete('door-failed')
       for (const [title, scenario] of Object.entries(scenarios)) {
         const finding = await judgeOnce(scenario)
         findings.push(finding)

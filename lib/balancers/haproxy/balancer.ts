@@ -8,6 +8,8 @@ const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: 
   ready: { state: 'ready', purpose: 'bring back', edit: 'restore' },
 }
 
+const usualReload: string = 'haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy'
+
 function spellServer({ pool, server: { name } }: SwitchRequest['servers'][number]): string {
   return name.includes('/') ? name : `${pool.name}/${name}`
 }
@@ -28,7 +30,7 @@ export const haproxy: Balancer = {
   noun: 'back end',
   addHealthCheck: servers =>
     `Add the word check to ${servers ? `the server line of ${servers}` : 'its server line'}`,
-  switchServers({ to, directors, subject, servers, socket }) {
+  switchServers({ to, directors, subject, servers, socket, reload = usualReload }) {
     const { state, purpose, edit } = switches[to]
     const names = new Set(servers.map(spellServer))
     const withRole = new Set(servers.filter(isAskedForRole).map(spellServer))
@@ -40,7 +42,7 @@ export const haproxy: Balancer = {
       return fix(`On ${directors}, ${purpose} ${subject} as root`, `echo '${command}' | socat - ${socket}`)
     const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))
     const place: string = `${plural(lines.size, 'line', 'lines')} ${joinWords([...lines])}`
-    return fix(`On ${directors}, ${edit} the ${place}, then run`, 'systemctl reload haproxy')
+    return fix(`On ${directors}, ${edit} the ${place}, then run`, reload)
   },
   // ss would also list the idle connections that HAProxy keeps for later requests.
   spellCount({ servers, socket }) {

@@ -1,11 +1,11 @@
 /** Finds the state of each server of HAProxy. The first source that shows it counts: the statistics, the log, a connection. */
-import { fix } from '../../core/action.ts'
+
 import { isOfLoopback } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
-import { type Failure, failure } from '../../probe/outcome.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
@@ -19,6 +19,7 @@ import type {
   Watched,
   WatchRequest,
 } from '../proxy/proxy.ts'
+import { explainUnloaded } from '../proxy/reload.ts'
 import { failRoleless } from '../proxy/roles.ts'
 import { joinTraffic } from '../traffic/traffic.ts'
 import { listPoolNames } from '../tree.ts'
@@ -107,8 +108,7 @@ function applyStatistics(
   return request.pools.flatMap((pool): ConfiguredPool | [] => {
     const seen = (second ?? first).pools.get(pool.name)
     if (seen === undefined) {
-      const problem = failure('malformed', 'HAProxy has not loaded its present files', [fix('Reload it')])
-      noteGap(`the pool ${pool.name}`, problem, probes)
+      noteGap(`the pool ${pool.name}`, explainUnloaded(request.proxy), probes)
       return []
     }
     const listed = new Map(pool.servers.map(each => [each.name, each]))

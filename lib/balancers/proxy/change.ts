@@ -1,7 +1,6 @@
 /** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
 
 import { type Hint, look } from '../../core/action.ts'
-import { quoteWord } from '../../core/shell-word.ts'
 import { findConfigError } from '../../parsers/foreign/errors.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { noteGap } from '../../probe/gaps.ts'
@@ -12,6 +11,7 @@ import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FailedChange } from '../program.ts'
 import type { LocatedConfig, ProxyConfig, RunningProxy } from './proxy.ts'
+import { formatTest } from './reload.ts'
 import { findProxies } from './running.ts'
 
 export const mostNeeds: number = 100
@@ -63,13 +63,9 @@ export async function testChange(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FailedChange | undefined> {
-  const { paths, words, reader } = proxy
-  const { usual, own } = reader.spellTest(paths)
-  const test: string = [words[0]?.startsWith('/') ? words[0] : proxy.process, ...usual]
-    .map(quoteWord)
-    .join(' ')
+  const test: string = formatTest(proxy)
   const [found, reload] = await Promise.all([
-    runTest(proxy, [...usual, ...own], test, probes, deadline),
+    runTest(proxy, test, probes, deadline),
     findFailedReload(proxy, edited, probes, deadline),
   ])
   if (found !== undefined && usesEnvironment) {
@@ -83,8 +79,7 @@ export async function testChange(
 
 /** A file of HAProxy can run code, so the check only tests those that root has chosen. */
 async function runTest(
-  { name, process: program, words: [path = ''], isGenuine, runsCode }: RunningProxy,
-  argv: readonly string[],
+  { name, process: program, words: [path = ''], isGenuine, runsCode, reader, paths }: RunningProxy,
   test: string,
   probes: Probes,
   deadline: Deadline,
@@ -97,7 +92,12 @@ async function runTest(
   const about =
     path.startsWith('/') && !path.includes('/..') && isGenuine ? await probes.describeFile(path) : undefined
   const file: string = about?.ok && about.value.changeable.length === 0 ? path : program
-  const run = await probes.command(file, argv, withinSeconds(5, deadline))
+  const { usual, own } = reader.spellTest(paths)
+  const soon: Deadline = withinSeconds(5, deadline)
+  let run = await probes.command(file, [...usual, ...own], soon)
+  // nginx before 1.19.5 lacks -e. Without that option, its test writes to its error log, which the door prevents.
+  if (run.ok && run.value.stderr.includes('invalid option') && probes.door !== undefined)
+    run = await probes.command(file, usual, soon)
   if (run.ok && run.value.exitCode === 0) return undefined
   const output: string = run.ok ? `${run.value.stderr}\n${run.value.stdout}` : ''
   // Only the pid file has failed, which belongs to root.
@@ -107,7 +107,6 @@ async function runTest(
   const error: string | undefined = probes.door
     ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true)
     : findConfigError(output, process.getuid?.() === 0)
-  // nginx before 1.19.5 lacks -e. Without that option, its test would write to its error log.
   const reason: string = output.includes('invalid option')
     ? 'this version cannot test them without writing to its log'
     : 'its test fails for this user'

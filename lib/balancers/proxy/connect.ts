@@ -1,5 +1,5 @@
 /** One connection shows whether a server is alive, if its proxy does not. */
-import { fix } from '../../core/action.ts'
+
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { limits } from '../../core/limits.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -9,6 +9,7 @@ import type { Probes } from '../../probe/probes.ts'
 import type { Defect } from '../defect.ts'
 import { isPaused } from '../tree.ts'
 import type { ConfiguredPool, ListedServer, WatchRequest } from './proxy.ts'
+import { explainUnloaded } from './reload.ts'
 
 /** The kernel repeats a lost packet after one second. */
 const connectSeconds: number = 2.5
@@ -19,14 +20,14 @@ type Tried = Defect | 'answers' | undefined
 
 /** Connects once to each server that may be dead, and ends that as a client does. */
 export async function connectToUnknown(
-  { proxy: { name }, pools, isEdited }: WatchRequest,
+  { proxy, pools, isEdited }: WatchRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
   const asked = new Map<string, Promise<Tried>>()
   const findObstacle = ({ address, link }: ListedServer): Failure | undefined => {
     if (link.isUntestable) return failure('missing', 'the check cannot connect to them in the same way')
-    if (isEdited) return failure('malformed', `${name} has not loaded its present files`, [fix('Reload it')])
+    if (isEdited) return explainUnloaded(proxy)
     return asked.size >= limits.askedBackEnds && !asked.has(address)
       ? failure('malformed', `the check connects to at most ${limits.askedBackEnds} of them`)
       : undefined
@@ -35,7 +36,7 @@ export async function connectToUnknown(
     if (server.alive !== 'unknown' || isPaused(server)) return server
     const obstacle: Failure | undefined = findObstacle(server)
     if (obstacle !== undefined) {
-      noteGap(`some back ends of ${name}`, obstacle, probes)
+      noteGap(`some back ends of ${proxy.name}`, obstacle, probes)
       return server
     }
     return addResult(

@@ -1,4 +1,5 @@
 import { formatCount, formatSize, limits } from '../../core/limits.ts'
+import type { Distrust } from '../../probe/distrust.ts'
 import { findDistrust, limitSight } from '../../probe/distrust.ts'
 import { matches } from '../../probe/files/glob.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
@@ -18,7 +19,7 @@ export class ProxyFiles {
   readonly listed = new Set<string>()
   problem: Failure | undefined
   /** See RunningProxy. It applies to all files after the first one that another user may change. */
-  distrust: Failure | undefined
+  distrust: Distrust | undefined
   runsCode: boolean = false
   readonly #own: Probes
   readonly #texts = new Map<string, string>()

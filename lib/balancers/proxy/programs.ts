@@ -22,6 +22,7 @@ import {
   type ProxyConfig,
   recentMs,
 } from './proxy.ts'
+import { formatReload } from './reload.ts'
 import { findRivals } from './rivals.ts'
 import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
@@ -67,7 +68,7 @@ export async function gatherPrograms(
 
 /** A proxy with unreadable files may serve each port that no other program is known to have. */
 function describeUnread(
-  { name, unit, config }: FoundProxy,
+  { name, unit, config, distrust }: FoundProxy,
   ports: readonly OwnPort[],
   others: readonly ProgramFacts[],
   probes: Probes,
@@ -77,6 +78,7 @@ function describeUnread(
   )
   const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
   if (config.ok || services.length === 0) return []
+  if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
   noteGap(`the back ends of ${name}`, config, probes)
   return withoutTree({ name, services })
 }
@@ -100,7 +102,8 @@ async function gatherProxy(
   probes: Probes,
   deadline: Deadline,
 ): Promise<ProgramFacts> {
-  const { name, unit } = proxy
+  const { name, unit, distrust } = proxy
+  if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
   const entrances = new Map(ports.map(each => [each.key, listEntrances(each, config)]))
   const reached: Entrance[] = [...entrances.values()].flat()
   for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
@@ -173,6 +176,7 @@ async function gatherProxy(
       const own = each.scope === 'pool' ? [...(leading.get(each.name) ?? [])] : listServices(each.name)
       return own.length === 0 ? [] : { ...each, services: own }
     }),
+    reload: unit && formatReload(proxy),
     socket: config.statistics.find(({ isAdmin }) => isAdmin)?.address,
     isScripted: ports.some(({ isScripted }) => isScripted),
   }

@@ -5,9 +5,9 @@ import type { Gap } from '../../core/gap.ts'
 import type { Setting } from '../../core/setting.ts'
 import type { Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import type { Distrust } from '../../probe/distrust.ts'
 import type { LoggedError } from '../../probe/host/unit-log.ts'
 import type { Statistics } from '../../probe/net/statistics.ts'
-import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Traffic } from '../traffic/traffic.ts'
 import { type Access, mostPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
@@ -62,7 +62,7 @@ export interface RunningProxy {
   /** Root has started it, or it is the main process of the unit with its name. Every user can start a process with that name. */
   readonly isGenuine: boolean
   /** Another user than root may have chosen its sources, so the door does not open them. */
-  readonly distrust: Failure | undefined
+  readonly distrust: Distrust | undefined
   /** Its files load scripts, so their test would run code that the check has not read. */
   readonly runsCode: boolean
   /** The process that serves the clients, or one of them. */

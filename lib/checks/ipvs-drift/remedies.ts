@@ -1,4 +1,5 @@
 import type { Remedies } from '../../core/remedy.ts'
+import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { differenceRemedies } from './differences/remedies.ts'
 import { healthRemedies } from './health/remedies.ts'
 import { inputRemedies } from './inputs/remedies.ts'
@@ -12,4 +13,5 @@ export const driftRemedies = {
   ...differenceRemedies,
   ...shareRemedies,
   ...inputRemedies,
+  ...doorRemedies,
 } as const satisfies Remedies<typeof driftRules>

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import { doorRules } from '../../runtime/door/rules.ts'
 import { differenceRules } from './differences/rules.ts'
 import { healthRules } from './health/rules.ts'
 import { inputRules } from './inputs/rules.ts'
@@ -13,6 +14,7 @@ export const driftRules = {
   ...differenceRules,
   ...shareRules,
   ...inputRules,
+  ...doorRules,
 } as const satisfies Rules
 
 export type DriftRule = keyof typeof driftRules

@@ -1,4 +1,5 @@
 import type { Remedy } from '../../core/remedy.ts'
+import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { backupRemedies } from './backup/remedies.ts'
 import { configRemedies } from './file/remedies/remedies.ts'
 import { hostRemedies } from './host/remedies.ts'
@@ -11,4 +12,5 @@ export const remedies: Readonly<Record<string, Remedy>> = {
   ...pairRemedies,
   ...backupRemedies,
   ...testRemedies,
+  ...doorRemedies,
 }

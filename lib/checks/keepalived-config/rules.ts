@@ -1,6 +1,7 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Level } from '../../core/state.ts'
 import { parserRules } from '../../parsers/keepalived/rules.ts'
+import { doorRules } from '../../runtime/door/rules.ts'
 import { backupRules } from './backup/rules.ts'
 import { readingRules } from './file/rules.ts'
 import { hostRules } from './host/rules.ts'
@@ -8,7 +9,13 @@ import { testRules } from './keepalived-test/rules.ts'
 import { differenceRules, peerRules } from './pair/rules.ts'
 
 /** The rules that report no mistake in a configuration. */
-export const checkRules = { ...readingRules, ...peerRules, ...backupRules, ...testRules } as const
+export const checkRules = {
+  ...readingRules,
+  ...peerRules,
+  ...backupRules,
+  ...testRules,
+  ...doorRules,
+} as const
 
 export const rules = { ...checkRules, ...parserRules, ...hostRules, ...differenceRules } as const
 

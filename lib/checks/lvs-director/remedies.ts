@@ -1,4 +1,5 @@
 import type { Remedies } from '../../core/remedy.ts'
+import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { daemonRemedies } from './daemon/remedies.ts'
 import { remoteRemedies } from './from-outside/remedies.ts'
 import { ipvsRemedies } from './ipvs/remedies.ts'
@@ -16,4 +17,5 @@ export const directorRemedies = {
   ...logRemedies,
   ...filterRemedies,
   ...remoteRemedies,
+  ...doorRemedies,
 } as const satisfies Remedies<typeof directorRules>

@@ -1,4 +1,5 @@
 import type { Rules } from '../../core/rule.ts'
+import { doorRules } from '../../runtime/door/rules.ts'
 import { daemonRules } from './daemon/rules.ts'
 import { fromOutsideRules } from './from-outside/rules.ts'
 import { ipvsRules } from './ipvs/rules.ts'
@@ -15,6 +16,7 @@ export const directorRules = {
   ...pathRules,
   ...logRules,
   ...fromOutsideRules,
+  ...doorRules,
 } as const satisfies Rules
 
 export type DirectorRule = keyof typeof directorRules

@@ -1,4 +1,5 @@
 import type { Remedies } from '../../core/remedy.ts'
+import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { packetFilterRemedies } from '../packet-filter/remedies.ts'
 import { alsoDirectorRemedies } from './also-director/remedies.ts'
 import { arpRemedies } from './arp/remedies.ts'
@@ -34,4 +35,5 @@ export const realServerRemedies = {
   ...settingsRemedies,
   ...scriptRemedies,
   ...remoteRemedies,
+  ...doorRemedies,
 } as const satisfies Remedies<typeof realServerRules>

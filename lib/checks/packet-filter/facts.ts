@@ -16,10 +16,12 @@ export function isFullyRead(firewall: FirewallFacts): boolean {
 
 const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
 
+export const notAsked: Failure = failure('denied', 'only root may read the packet filter', [useFirewall])
+
 /** Why the check does not know all rules. */
 export function explainUnread(firewall: FirewallFacts): Failure {
   const problem = firewall === 'not asked' ? undefined : firewall.ok ? firewall.value.gap : firewall
-  return problem ?? failure('denied', 'only root may read the packet filter', [useFirewall])
+  return problem ?? notAsked
 }
 
 /** The first step if a rule that the check has not read may decide. */

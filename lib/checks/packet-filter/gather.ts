@@ -5,7 +5,7 @@ import { type Noting, noteGap } from '../../probe/gaps.ts'
 import type { FirewallReading } from '../../probe/host/firewall-reading.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { FirewallFacts } from './facts.ts'
+import { type FirewallFacts, notAsked } from './facts.ts'
 import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
 
 /** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
@@ -13,7 +13,11 @@ export const fewClients = 10
 
 /** Without the right to ask, sudo would log a complaint at every run. */
 export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
-  return isWanted || (await import('../../probe/host/firewall.ts')).mayAdminister(probes)
+  if (isWanted || (await (await import('../../probe/host/firewall.ts')).mayAdminister(probes))) return true
+  // If its door fails, the way out is to repair that.
+  const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
+  noteGap('the packet filter', isLost ? { ...notAsked, hint: [] } : notAsked, probes)
+  return false
 }
 
 /** @param usesIpv6 whether the check may follow a packet of IPv6 */

@@ -1,4 +1,5 @@
 import type { Remedies } from '../../core/remedy.ts'
+import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { advertRemedies } from './adverts/remedies.ts'
 import { answerRemedies } from './answers/remedies.ts'
 import { requestRemedies } from './requests/remedies.ts'
@@ -8,4 +9,5 @@ export const conflictRemedies = {
   ...answerRemedies,
   ...advertRemedies,
   ...requestRemedies,
+  ...doorRemedies,
 } as const satisfies Remedies<typeof conflictRules>

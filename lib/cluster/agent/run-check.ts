@@ -104,7 +104,11 @@ export async function runCheck(
   const isHurried = !listGiven(call).some(option => option.name === 'timeout')
   using _ = context.progress?.waitFor(subject)
   try {
-    const { finding, facts } = await examine({ ...call, values }, deadline.signal, {
+    const {
+      finding,
+      facts,
+      forCluster = finding,
+    } = await examine({ ...call, values }, deadline.signal, {
       probes,
       colour: false,
       isHurried,
@@ -112,7 +116,13 @@ export async function runCheck(
     if (facts !== undefined) context.onResult?.([name, ...words], present(call, { finding, facts }))
     const states = values.state.length === 0 ? undefined : values.state
     return {
-      report: { check: name, target, states, ...summarize(finding), ...summarizeCertificates(call, facts) },
+      report: {
+        check: name,
+        target,
+        states,
+        ...summarize(forCluster),
+        ...summarizeCertificates(call, facts),
+      },
       options: values,
       facts,
     }

@@ -1,5 +1,6 @@
 import { syncDaemonGap } from '../../checks/ipvs-drift/facts.ts'
 import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
+import { notAsked } from '../../checks/packet-filter/facts.ts'
 import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import {
@@ -27,7 +28,7 @@ export function summarize(finding: Finding): Omit<Report, 'host' | 'check' | 'ta
   const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
   const shares = statements.filter(({ rule = '', advice }) => advice && rule in shareRules)
   const stoppers = statements.filter(({ rule }) => rule === 'script-stops-keepalived')
-  const gaps = finding.unchecked?.filter(({ subject }) => subject !== syncDaemonGap) ?? []
+  const gaps = finding.unchecked?.filter(isOfCluster) ?? []
   return {
     ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
     ...(stoppers.length > 0 && { stoppers: stoppers.slice(0, 3).map(toProblem) }),
@@ -47,6 +48,11 @@ export function summarize(finding: Finding): Omit<Report, 'host' | 'check' | 'ta
 /** A problem that check_lvs_cluster itself has found. `host` is empty for the monitoring host. */
 export function toOwnReport(host: string, finding: Finding, time?: number): Report {
   return { host, check: 'check_lvs_cluster', target: '', ...summarize(finding), time }
+}
+
+/** The site file decides whether the agents read the packet filter. */
+function isOfCluster({ subject, reason }: Gap): boolean {
+  return subject !== syncDaemonGap && !(subject === 'the packet filter' && reason === notAsked.text)
 }
 
 function shortenGap({ subject, reason, actions }: Gap): Gap {

@@ -107,7 +107,7 @@ function stateOf(cause: Statement, consequences: readonly Statement[]): State {
 
 function keyOf(statement: Statement): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = statement
-  if (rule === 'agent-silent' || rule === 'not-checked' || rule === 'description-missing')
+  if (['agent-silent', 'not-checked', 'description-missing', 'door-failed'].includes(rule))
     return `${rule} ${values.reason}`
   if (isOfWebsite(statement)) return `${rule} ${variant} ${statement.host} ${values.downtime}`
   if (place === 'real server') return `${place} ${rule}`

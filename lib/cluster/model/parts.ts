@@ -138,6 +138,7 @@ export interface OwnTree extends Tree {
   readonly balancer: Balancer
   /** Where root can give it orders. */
   readonly socket?: string | undefined
+  readonly reload?: string | undefined
 }
 
 /** The part of such a tree that belongs to one service. */

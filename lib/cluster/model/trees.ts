@@ -37,8 +37,8 @@ export function listTrees(look: Look, sources: Sources): OwnTree[] {
         ...pool,
         servers: pool.servers.map(each => ({ ...each, host: findHost(each.address, director.name) })),
       }))
-      const { name, socket, traffic } = program
-      const own = { director: director.name, balancer: findBalancer(name), socket }
+      const { name, socket, reload, traffic } = program
+      const own = { director: director.name, balancer: findBalancer(name), socket, reload }
       return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed, traffic }
     })
     const ofIpvs: OwnTree[] = readIpvs(view, look, reports, director, sources)

@@ -91,6 +91,7 @@ const wholeProgram = z
     process: name.optional(),
     services: names,
     socket: name.optional(),
+    reload: name.optional(),
     lacksStatistics: flag,
     hasUnknownPools: flag,
     skippedPools: z.array(name).max(100).optional(),

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import {
   doorFolder,
@@ -13,19 +13,20 @@ import { renderLine } from '../../core/render.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { clean, quote } from '../../core/text.ts'
-import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
+import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
 import { readOutput } from '../../probe/host/program-output.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { explainSystemError } from '../../probe/system-error.ts'
+import type { Values } from '../../runtime/cli/option.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
+import { hasSystemd, nameDoor, readAllowed } from '../../runtime/door/settings.ts'
 import type { Result } from '../../runtime/run.ts'
 import { type Account, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
-import { readAllowed } from './reader.ts'
-import { findRefusal, hasSystemd, isUnitCurrent, nameDoor, tryDoor } from './state.ts'
+import { findRefusal, isUnitCurrent, tryDoor } from './state.ts'
 import { renderUnit, unitFile } from './unit.ts'
 
 const seconds: number = 60
@@ -84,16 +85,21 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   try {
     const parsed = parseOptions(doorOptions, words)
     if (!parsed.ok) throw new RangeError(parsed.problem)
-    const { open, close, user, allow } = parsed.values
+    const { open, close, user, allow, revoke } = parsed.values
     if (open === close || user === undefined)
       throw new RangeError('use either --open or --close, and --user NAME')
     if (close && allow.length > 0) throw new RangeError('--allow requires --open')
+    if (close && revoke.length > 0) throw new RangeError('--revoke requires --open')
+    const both: string | undefined = allow.find(each => revoke.includes(each))
+    if (both !== undefined) throw new RangeError(`use either --allow or --revoke for ${quote(both)}`)
     if (process.getuid?.() !== 0) throw new RangeError('only root can open or close the door')
     const account = await findAccount(user, probes, deadline)
-    if (account === undefined) throw new RangeError(`this host has no user ${quote(user)}`)
     process.umask(0o022)
-    await (open ? openDoor(account, allow, changes) : closeDoor(account, changes))
-    return end('OK', `the door for ${account.name} is ${open ? 'open' : 'closed'}`)
+    if (account !== undefined && open) await openDoor(account, parsed.values, changes)
+    else if (account !== undefined) await closeDoor(nameDoor(account), changes)
+    else if (close && listNames(doorSettings).includes(user)) await closeDoor(user, changes)
+    else throw new RangeError(`this host has no user ${quote(user)}`)
+    return end('OK', `the door for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
   } catch (error) {
     if (error instanceof RangeError) return end('UNKNOWN', error.message)
     throw error
@@ -102,7 +108,11 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   }
 }
 
-async function openDoor(account: Account, allow: readonly string[], changes: Changes): Promise<void> {
+async function openDoor(
+  account: Account,
+  { allow, revoke }: Values<typeof doorOptions>,
+  changes: Changes,
+): Promise<void> {
   const program: string = process.execPath
   const name: string = nameDoor(account)
   const refusal: string | undefined = findRefusal(program)
@@ -123,21 +133,24 @@ async function openDoor(account: Account, allow: readonly string[], changes: Cha
       readerUser,
     )
   if (!existsSync(readerStore)) await changes.run('install', '-d', '-m', '700', '-o', readerUser, readerStore)
-  const known: string[] = readAllowed(name)
-  const allowed: string[] = [...new Set([...known, ...allow])]
+  const known: string[] = readAllowed(name) ?? []
+  const allowed: string[] = [...new Set([...known, ...allow])].filter(each => !revoke.includes(each))
   const settings: string = `${doorSettings}/${name}`
-  if (allowed.length > known.length || !existsSync(settings))
+  if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
     changes.write(
       settings,
       ['# The further options that the checks behind the door may have.', ...allowed, ''].join('\n'),
     )
-  await (hasSystemd() ? startUnit(program, name, changes) : startByHand(program, account, changes))
+  // A mistyped value must not look like a removed one.
+  if (revoke.length > 0) changes.lines.push(...allowed.map(each => `still allowed: ${each}`))
+  await (hasSystemd() ? startUnit(program, account, changes) : startByHand(program, account, changes))
   await waitForAnswer(account, changes.deadline)
 }
 
-async function startUnit(program: string, name: string, changes: Changes): Promise<void> {
-  const unit: string = `lvs-checks-door@${name}.service`
-  if (!isUnitCurrent(program)) {
+async function startUnit(program: string, account: Account, changes: Changes): Promise<void> {
+  const unit: string = `lvs-checks-door@${nameDoor(account)}.service`
+  const isCurrent: boolean = isUnitCurrent(program)
+  if (!isCurrent) {
     changes.write(unitFile, renderUnit(program))
     await changes.run('systemctl', 'daemon-reload')
     await changes.run('systemctl', 'try-restart', 'lvs-checks-door@*.service')
@@ -145,11 +158,21 @@ async function startUnit(program: string, name: string, changes: Changes): Promi
   const isOn = await Promise.all(
     ['is-enabled', 'is-active'].map(verb => changes.succeeds('systemctl', verb, unit)),
   )
+  // After several failures, systemd refuses to start a unit.
+  await changes.succeeds('systemctl', 'reset-failed', unit)
   if (isOn.includes(false)) await changes.run('systemctl', 'enable', '--now', unit)
+  else if (isCurrent && !(await isWorking(account, changes))) await changes.run('systemctl', 'restart', unit)
+}
+
+/** Root can connect to each socket, so an answer alone does not show that the user gets one. */
+async function isWorking(account: Account, { deadline }: Changes): Promise<boolean> {
+  const socket = statSync(locateDoor(account.uid), { throwIfNoEntry: false })
+  const isOwn: boolean = socket?.uid === account.uid && (socket.mode & 0o200) !== 0
+  return isOwn && (await tryDoor(account, withinSeconds(20, deadline))).ok
 }
 
 async function startByHand(program: string, account: Account, changes: Changes): Promise<void> {
-  if ((await tryDoor(account, changes.deadline)).ok) return
+  if (await isWorking(account, changes)) return
   const words: string[] = ['door', '--keep', nameDoor(account)]
   spawn(program, words, { cwd: '/', env: {}, detached: true, stdio: 'ignore' }).unref()
   changes.lines.push(
@@ -160,24 +183,34 @@ async function startByHand(program: string, account: Account, changes: Changes):
 
 async function waitForAnswer(account: Account, deadline: Deadline): Promise<void> {
   const soon: Deadline = withinSeconds(20, deadline)
-  for (;;) {
-    const answer = await tryDoor(account, soon)
-    if (answer.ok) return
-    const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameDoor(account)}` : ''
-    if (answer.kind === 'denied' || soon.signal.aborted) throw new RangeError(`${answer.text}${log}`)
-    await pause(100, soon)
+  let answer = await tryDoor(account, soon)
+  while (!answer.ok && remaining(soon) > 2_000) {
+    // The keeper of a deleted user may refuse at the same socket, until the new one has started.
+    await pause(answer.kind === 'refused' ? 1_000 : 100, soon)
+    answer = await tryDoor(account, soon)
   }
+  const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameDoor(account)}` : ''
+  if (!answer.ok) throw new RangeError(`the door fails: ${answer.text}${log}`)
 }
 
-async function closeDoor(account: Account, changes: Changes): Promise<void> {
-  const name: string = nameDoor(account)
+function listNames(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder) : []
+}
+
+async function closeDoor(name: string, changes: Changes): Promise<void> {
   const hasUnit: boolean = hasSystemd() && existsSync(unitFile)
   if (hasUnit && existsSync(`${doorSettings}/${name}`))
     await changes.run('systemctl', 'disable', '--now', `lvs-checks-door@${name}.service`)
-  // Without systemd, the keeper ends when its socket is gone.
-  changes.remove(locateDoor(account.uid))
+  if (hasUnit) await changes.succeeds('systemctl', 'reset-failed', `lvs-checks-door@${name}.service`)
   changes.remove(`${doorSettings}/${name}`)
-  if (existsSync(doorSettings) && readdirSync(doorSettings).length > 0) return
+  // The number of a deleted user is unknown. Without systemd, the keeper ends when its socket is gone.
+  const others = await Promise.all(
+    listNames(doorSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
+  )
+  for (const socket of listNames(doorFolder))
+    if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
+      changes.remove(`${doorFolder}/${socket}`)
+  if (others.length > 0) return
   for (const path of [doorSettings, doorFolder, readerStore, unitFile]) changes.remove(path)
   if (hasUnit) await changes.run('systemctl', 'daemon-reload')
   if (await changes.succeeds('id', readerUser)) await changes.run('userdel', '--force', readerUser)

@@ -11,6 +11,10 @@ export const doorOptions = {
   allow: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
     help: 'With --open: also allow this option of a check, with exactly this value. For a flag, give only its name. Repeatable.',
   }),
+  revoke: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
+    help: 'With --open: remove an earlier --allow with exactly this value. Repeatable.',
+    since: '0.13.0',
+  }),
   help: flag({ short: 'h', help: 'Print this help.' }),
 } as const
 
@@ -23,7 +27,7 @@ export function doorHelp(): string {
     '      Run it as root on a director or a real server. It prints each change.',
     '      lvs-checks permissions prints this command with the options that it needs.',
     '  lvs-checks door --close --user nagios',
-    '      Undo it.',
+    '      Undo it. This also works after the user is deleted.',
     ...renderSections(doorOptions, ''),
     '',
     'Exit codes: 0 done, 3 failed.',

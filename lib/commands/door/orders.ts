@@ -21,6 +21,8 @@ export interface Reply {
 
 type Answer = Omit<Reply, 'id'>
 
+/** A reader must name its `limit` within this time. */
+const startMs: number = 60_000
 const longestOrder: number = 1_000_000
 /** Bytes. More than each limit of a reader. */
 const longestOutput: number = 33_000_000
@@ -66,10 +68,12 @@ export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: stri
  */
 export function obeyOrders(channel: Socket, kill?: () => void): void {
   const running = new Map<string, AbortController>()
+  const start: NodeJS.Timeout = setTimeout(() => kill?.(), startMs)
   let limit: NodeJS.Timeout | undefined
   const obey = async (line: string): Promise<void> => {
     const [, id = '', verb = '', subject = ''] = /^(\d{1,9}) (\w+) ?(.*)$/.exec(line) ?? []
     if (verb === 'limit') {
+      clearTimeout(start)
       limit ??= setTimeout(() => kill?.(), Number(subject) * 1000)
       return
     }
@@ -89,6 +93,7 @@ export function obeyOrders(channel: Socket, kill?: () => void): void {
   })
   channel.on('error', () => undefined)
   channel.once('close', () => {
+    clearTimeout(start)
     clearTimeout(limit)
     for (const each of running.values()) each.abort()
   })

@@ -1,13 +1,17 @@
 /** The probes of the reader. It reads files itself, and asks the keeper for all that needs more than that. */
+
 import { Socket } from 'node:net'
+import { fix } from '../../core/action.ts'
 import { findOutputLimit, formatSize, limits } from '../../core/limits.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { explainChangeable } from '../../probe/distrust.ts'
 import { explainForeignLink, followLinksOfRoot } from '../../probe/files/closed-files.ts'
 import type { Owner } from '../../probe/files/copied-include.ts'
 import { describeFile } from '../../probe/files/file-facts.ts'
-import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { askFairly, doubts } from '../../probe/overload.ts'
 import type { Probes } from '../../probe/probes.ts'
 import {
@@ -18,7 +22,7 @@ import {
 } from '../../probe/programs/command.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { explainSystemError } from '../../probe/system-error.ts'
-import { spareSeconds } from '../../runtime/ask-door.ts'
+import { spareSeconds } from '../../runtime/door/ask.ts'
 import { findRights } from './fixed-commands.ts'
 import type { Reply } from './orders.ts'
 
@@ -26,8 +30,8 @@ import type { Reply } from './orders.ts'
 type Ask = (order: string, signal?: Signal) => Promise<Reply>
 
 /** @param decline ends this process, so that the caller checks with its own rights */
-export function makeReaderProbes(own: Probes, decline: (reason: string) => never): Probes {
-  const ask: Ask = connectToKeeper(() => decline('its keeper has ended'))
+export function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Probes {
+  const ask: Ask = connectToKeeper(() => process.exit(3))
   const command: Probes['command'] = async (program, argv, deadline) => {
     if (program === 'sudo') return failure('denied', 'the door does not use sudo')
     const words: string[] = [program, ...argv]
@@ -39,8 +43,14 @@ export function makeReaderProbes(own: Probes, decline: (reason: string) => never
   const demandRoot = (path: string): void => {
     if (ofRoot.has(path)) return
     const about = describeFile(path)
-    const [changeable] = about.ok ? about.value.changeable : decline(`the owner of ${path} is unknown`)
-    if (changeable !== undefined) decline(`another user than root may change ${changeable.path}`)
+    const [changeable] = about.ok
+      ? about.value.changeable
+      : decline(
+          failure('refused', `the owner of ${path} is unknown`, [
+            fix('Check that it belongs to root', `namei -l ${quoteWord(path)}`),
+          ]),
+        )
+    if (changeable !== undefined) decline(explainChangeable(changeable.path))
     ofRoot.add(path)
   }
   return {

@@ -1,12 +1,15 @@
 /** The reader runs one check for a caller of the door. It allows the same calls as the restricted key for ssh. */
-import { readFileSync, readSync } from 'node:fs'
-import { type DoorRequest, doorService, doorSettings } from '../../core/door.ts'
-import { renderLine } from '../../core/render.ts'
+import { readSync, writeSync } from 'node:fs'
+import type { Action } from '../../core/action.ts'
+import { doorRefusal, doorSettings, progress } from '../../core/door.ts'
 import { exitCodes } from '../../core/state.ts'
+import { clean, shorten } from '../../core/text.ts'
 import { guardClosedFiles } from '../../probe/files/closed-files.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
-import { identifyNetwork } from '../../runtime/ask-door.ts'
+import { type DoorRequest, identifyNetwork } from '../../runtime/door/ask.ts'
+import { readAllowed } from '../../runtime/door/settings.ts'
 import { type Result, run, type Surroundings } from '../../runtime/run.ts'
 import { admitCall, type Loaders } from '../ssh/allowed.ts'
 import { makeReaderProbes } from './probes.ts'
@@ -22,13 +25,15 @@ export async function runReader(
   checks: Loaders,
 ): Promise<Result> {
   guardClosedFiles()
-  const decline = (reason: string): never => (surroundings.exit ?? (() => process.exit(3)))(refuse(reason))
+  const decline = ({ text, hint }: Failure): never =>
+    (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
   const probes: Probes = makeReaderProbes(surroundings.probes, decline)
   try {
-    const { words, colour, isTerminal, isNrpe, network, keyAllows } = readRequest()
+    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = readRequest()
+    if (readsProgress) greetCaller()
     if (network !== undefined && network !== identifyNetwork())
-      return refuse('its caller is in another network namespace')
-    const byRoot: string[] = readAllowed(user)
+      return refuse('the door is in another network namespace')
+    const byRoot: string[] = readAllowed(user) ?? []
     if (byRoot.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await admitCall(words, allowed, 'the door', checks, probes)
@@ -40,12 +45,12 @@ export async function runReader(
   }
 }
 
-/** The options beside the usual ones that root has allowed for this user. */
-export function readAllowed(user: string): string[] {
+/** Ends this process if the caller has left the queue. */
+function greetCaller(): void {
   try {
-    return readFileSync(`${doorSettings}/${user}`, 'utf8').match(/^[^#\n].*/gm) ?? []
+    writeSync(1, progress.begun)
   } catch {
-    return []
+    process.exit(exitCodes.UNKNOWN)
   }
 }
 
@@ -61,7 +66,7 @@ function readRequest(): DoorRequest {
 /** @throws RangeError if it is invalid */
 export function parseRequest(text: string): DoorRequest {
   try {
-    const { words, colour, isTerminal, isNrpe, network, keyAllows } = JSON.parse(text)
+    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = JSON.parse(text)
     if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
       return {
         words,
@@ -70,6 +75,7 @@ export function parseRequest(text: string): DoorRequest {
         isNrpe: isNrpe === true,
         network,
         keyAllows,
+        readsProgress: readsProgress === true,
       }
   } catch {
     // The message would quote the request.
@@ -81,6 +87,8 @@ function isWords(value: unknown): value is string[] {
   return Array.isArray(value) && value.every(word => typeof word === 'string')
 }
 
-function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(doorService, 'UNKNOWN', text) }
+/** @param action the fix, if the door itself is at fault */
+function refuse(text: string, action?: Action): Result {
+  const lines: string[] = [shorten(text, 1_000), action?.text ?? [], action?.command ?? []].flat()
+  return { exitCode: exitCodes.UNKNOWN, stdout: `${doorRefusal}${lines.map(clean).join('\n')}\n` }
 }

@@ -3,20 +3,12 @@ import { existsSync, readFileSync } from 'node:fs'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Outcome } from '../../probe/outcome.ts'
-import { askDoor } from '../../runtime/ask-door.ts'
+import { askOnce } from '../../runtime/door/ask.ts'
+import { hasSystemd } from '../../runtime/door/settings.ts'
 import type { Result } from '../../runtime/run.ts'
 import type { Account } from '../permissions/account.ts'
 import { findChangeable } from './ownership.ts'
 import { renderUnit, unitFile } from './unit.ts'
-
-/** The instance of the unit, and the name of the file with the options. A directory server may have any name for a user. */
-export function nameDoor({ name, uid }: Account): string {
-  return /^[a-z_][\w.-]*$/i.test(name) ? name : `${uid}`
-}
-
-export function hasSystemd(): boolean {
-  return existsSync('/run/systemd/system')
-}
 
 /** Why root must not start this program, as a sentence. */
 export function findRefusal(program: string): string | undefined {
@@ -33,6 +25,10 @@ export function isUnitCurrent(program: string): boolean {
 }
 
 /** A whole call through the door, which checks nothing. */
-export function tryDoor({ uid }: Account, deadline: Deadline): Promise<Outcome<Result>> {
-  return askDoor(uid, { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false }, deadline)
+export function tryDoor(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
+  return askOnce(
+    account,
+    { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false },
+    deadline,
+  )
 }

@@ -9,6 +9,7 @@ export function renderUnit(program: string): string {
 [Unit]
 Description=Door of the LVS checks for the user %i
 Documentation=man:lvs-checks(1)
+After=nss-user-lookup.target
 ConditionPathExists=${program}
 
 [Service]
@@ -17,6 +18,9 @@ ExecStart=/usr/bin/env ${program} door --keep %i
 Restart=always
 RestartSec=1
 RestartPreventExitStatus=3
+# The keeper starts the watchdog of systemd, which restarts it if it is frozen.
+NotifyAccess=main
+TimeoutStopSec=10
 RuntimeDirectory=${basename(doorFolder)}
 RuntimeDirectoryPreserve=yes
 MemoryMax=2G

@@ -5,10 +5,10 @@ import { locateConfig } from '../../probe/host/keepalived-config.ts'
 import { readLog } from '../../probe/host/log.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { askDoor } from '../../runtime/ask-door.ts'
+import { askDoor } from '../../runtime/door/ask.ts'
+import { nameDoor, readAllowed } from '../../runtime/door/settings.ts'
 import { findChangeable } from '../door/ownership.ts'
-import { readAllowed } from '../door/reader.ts'
-import { findRefusal, isUnitCurrent, nameDoor, tryDoor } from '../door/state.ts'
+import { findRefusal, isUnitCurrent, tryDoor } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
 import type { Account } from './account.ts'
 import { type Barrier, hasAccess, listBarriers, needed } from './barrier.ts'
@@ -68,7 +68,7 @@ export async function testDoor(
   const isOpen: boolean = (await tryDoor(account, deadline)).ok
   const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
   if (refusal !== undefined) return { refusals: [refusal] }
-  const allowed: string[] = readAllowed(nameDoor(account))
+  const allowed: string[] = readAllowed(nameDoor(account)) ?? []
   const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
     each => !allowed.includes(each),
   )
@@ -76,7 +76,7 @@ export async function testDoor(
     return { door: { program, allow }, refusals: [] }
   const answers = await Promise.all(
     calls.map(({ check, argv }) =>
-      askDoor(account.uid, { words: [check.name, ...argv], colour: false, isNrpe: false }, deadline),
+      askDoor(account, { words: [check.name, ...argv], colour: false, isNrpe: false }, deadline),
     ),
   )
   const reasons: string[] = [

@@ -1,11 +1,13 @@
 /** Which calls the restricted key and the door allow. */
+
 import { type Call, readCall, wordsOf } from '../../cluster/site/options/call.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
-import { type AgentCheck, isAgentCheck } from '../../core/ssh-call.ts'
+import { isAgentCheck } from '../../core/ssh-call.ts'
 import { quote } from '../../core/text.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
+import { listRiskyOptions } from '../../runtime/door/options.ts'
 
 export type Loaders = Readonly<Record<string, () => Promise<Check>>>
 
@@ -15,51 +17,6 @@ export interface AgentCall {
   readonly argv: readonly string[]
   /** Those that need `--allow`, also in the calls that it contains. */
   readonly risky: readonly string[]
-}
-
-const common: readonly string[] = [
-  'timeout',
-  'use-ipv4',
-  'use-ipv6',
-  'state',
-  'strict',
-  'output',
-  'verbose',
-  'version',
-  'config-id',
-]
-const limits = (...kinds: readonly string[]): string[] =>
-  kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
-
-/**
- * The options that may have any value. None of them names a file, a program
- * or a host to ask. A new option is refused until it is listed here.
- */
-const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
-  check_lvs_cluster: ['agent', 'describe', 'boot', 'since', 'call', 'with'],
-  check_lvs_director: [
-    'role',
-    'firewall',
-    'no-ping',
-    'since',
-    'loaded-within',
-    'no-log',
-    ...limits('errors-', 'transitions-', 'conntrack-'),
-  ],
-  check_ipvs_drift: ['ipvsadm', 'no-health-checks', 'virtual-server', 'ignore', 'per-service', ...limits('')],
-  check_keepalived_config: ['keepalived-version', 'copy', 'backup-age', 'peer-id'],
-  check_vip_conflict: ['interface', 'owner', 'count'],
-  check_lvs_realserver: [
-    'vip',
-    'local-service',
-    'unused-pool',
-    'port',
-    'method',
-    'gateway',
-    'interface',
-    'firewall',
-    ...limits(''),
-  ],
 }
 
 /**
@@ -117,24 +74,4 @@ export async function readAgentCall(
 /** A request to a service of this host could change something. So `--allow` names all its words. */
 export function nameRequest(argv: readonly string[]): string {
   return `request=${argv.map(quoteWord).join(' ')}`
-}
-
-/** The options of a call that need `--allow`, as `NAME=VALUE` or `NAME`. */
-export function listRiskyOptions({ check, options }: Call): string[] {
-  const free: readonly string[] = [...common, ...(isAgentCheck(check) ? harmless[check] : [])]
-  return (
-    Object.entries(options)
-      // An id replaces ${_INSTANCE}, also in the path of an include.
-      .filter(
-        ([name, given]) => !free.includes(name) || (name.endsWith('-id') && /[/*?[{$]|\.\./.test(`${given}`)),
-      )
-      .flatMap(([name, given]) => [given].flat().map(value => nameOption(check, name, value)))
-      .filter(option => option !== 'config=/etc/keepalived/keepalived.conf')
-  )
-}
-
-/** These options of check_lvs_cluster would make it ask other hosts, so a value for the other checks must not allow them. */
-function nameOption(check: string, name: string, value: string | true): string {
-  const known: string = check === 'check_lvs_cluster' ? `${check} --${name}` : name
-  return value === true ? known : `${known}=${value}`
 }

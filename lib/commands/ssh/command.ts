@@ -3,21 +3,23 @@ import { sshService, sshVariable } from '../../core/ssh-call.ts'
 import { exitCodes } from '../../core/state.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
+import type { Unanswered } from '../../runtime/door/call.ts'
 import { runWithBestSight } from '../../runtime/main.ts'
-import { type Result, run, type Surroundings } from '../../runtime/run.ts'
+import type { Result, Surroundings } from '../../runtime/run.ts'
 import { admitCall, type Loaders } from './allowed.ts'
-import { readUsualCall, splitCommand } from './forward.ts'
+import { splitCommand } from './forward.ts'
 import { sshCommandHelp, sshCommandOptions } from './options.ts'
 
 /**
  * `lvs-checks ssh-command`: the forced command of a key. It starts no shell, and never runs as root by itself.
- * Call forwardToDoor() first: this function does not ask the door again about the usual call.
+ * @param unanswered from forwardToDoor(). The door is not asked again then
  */
 export async function runSshCommand(
   argv: readonly string[],
   signal: Signal,
   surroundings: Surroundings,
   checks: Loaders,
+  unanswered?: Unanswered,
 ): Promise<Result> {
   if (asksFor(sshCommandOptions, argv, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: sshCommandHelp() }
@@ -27,8 +29,10 @@ export async function runSshCommand(
     const words: string[] = splitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '')
     const admitted = await admitCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
     process.env[sshVariable] = 'user'
-    const runAdmitted = readUsualCall(argv) === undefined ? runWithBestSight : run
-    return await runAdmitted(admitted.check, admitted.argv, signal, surroundings)
+    if (unanswered === undefined)
+      return await runWithBestSight(admitted.check, admitted.argv, signal, surroundings)
+    const { runWithoutDoor } = await import('../../runtime/door/call.ts')
+    return await runWithoutDoor(admitted.check, admitted.argv, signal, surroundings, unanswered)
   } catch (error) {
     if (error instanceof RangeError) return refuse(error.message)
     throw error

@@ -2,14 +2,14 @@
  * Each director gets one call by ssh in each minute. To load the checks only to test its options would cost as much as the
  * start of Node.js. The reader behind the door tests them anyway, so it also applies the limits of the key.
  */
-import { existsSync } from 'node:fs'
-import { type DoorRequest, doorService, locateDoor } from '../../core/door.ts'
-import { renderLine } from '../../core/render.ts'
+
 import { splitWords } from '../../core/shell-word.ts'
 import { newerOptionsVariable } from '../../core/ssh-call.ts'
-import { exitCodes } from '../../core/state.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { startDeadline } from '../../runtime/clock.ts'
+import type { DoorRequest } from '../../runtime/door/ask.ts'
+import type { Unanswered } from '../../runtime/door/call.ts'
+import { findOwnUser, hasDoor } from '../../runtime/door/settings.ts'
 import type { Result } from '../../runtime/run.ts'
 
 interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
@@ -18,25 +18,25 @@ interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
 }
 
 /**
- * Returns undefined for an unusual call, and if the door is missing, closed or refuses it. runSshCommand() must then run it.
+ * Returns undefined for an unusual call, and without a door. runSshCommand() must run each call that gets no result here.
  * @param argv the words after `ssh-command`
  */
-export async function forwardToDoor(argv: readonly string[], signal: Signal): Promise<Result | undefined> {
-  const uid: number = process.getuid?.() ?? 0
+export async function forwardToDoor(
+  argv: readonly string[],
+  signal: Signal,
+): Promise<Result | Unanswered | undefined> {
   const call: UsualCall | undefined = readUsualCall(argv)
-  if (call === undefined || !existsSync(locateDoor(uid))) return undefined
-  const { askDoor, identifyNetwork, spareSeconds } = await import('../../runtime/ask-door.ts')
+  if (call === undefined || !hasDoor()) return undefined
+  const { askDoor, identifyNetwork, spareSeconds } = await import('../../runtime/door/ask.ts')
   const { words, keyAllows, seconds } = call
   const request: DoorRequest = { words, keyAllows, colour: false, isNrpe: false, network: identifyNetwork() }
   using deadline = startDeadline(seconds + spareSeconds, signal)
-  const answer = await askDoor(uid, request, deadline)
-  if (answer.ok) return answer.value
-  if (answer.kind !== 'timeout') return undefined
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(doorService, 'UNKNOWN', answer.text) }
+  const answer = await askDoor(findOwnUser(), request, deadline)
+  return answer.ok ? answer.value : { problem: answer, seconds: deadline.elapsed() / 1000 }
 }
 
 /** The call of a look, with a key as `lvs-checks ssh-setup` writes it. Any other form needs the parser of options. */
-export function readUsualCall(argv: readonly string[]): UsualCall | undefined {
+function readUsualCall(argv: readonly string[]): UsualCall | undefined {
   const keyAllows: string[] = argv.filter((_, at) => at % 2 === 1)
   const isUsualKey: boolean =
     argv.length % 2 === 0 && argv.every((word, at) => at % 2 === 1 || word === '--allow')

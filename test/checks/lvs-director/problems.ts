@@ -19,7 +19,7 @@ export interface Problem extends Pick<Scenario, 'argv' | 'names' | 'hints'> {
   readonly also?: readonly DirectorRule[]
 }
 
-const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>> = {
+const problems: Readonly<Record<Exclude<DirectorRule, 'door-failed'>, Readonly<Record<string, Problem>>>> = {
   ...daemonProblems,
   ...rolesProblems,
   ...logProblems,

@@ -21,6 +21,7 @@ export interface Shortages {
 export interface ProgramShortages {
   readonly name: string
   readonly unit?: string | undefined
+  readonly reload?: string | undefined
   readonly about: About
   /** The resources about which it has just logged errors. */
   readonly logged: readonly Complaint['lacks'][]

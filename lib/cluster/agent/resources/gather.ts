@@ -1,5 +1,7 @@
 /** The new errors of a program point to a resource, and its present state confirms that. So the alarm ends with the repair. */
+
 import { type Complaint, type ProxyNeeds, recentMs } from '../../../balancers/proxy/proxy.ts'
+import { formatReload } from '../../../balancers/proxy/reload.ts'
 import type { FoundProxy } from '../../../balancers/proxy/running.ts'
 import type { LocalFacts } from '../../../checks/lvs-realserver/facts.ts'
 import { readOpenFiles } from '../../../checks/lvs-realserver/path/gather/open-files.ts'
@@ -82,6 +84,7 @@ async function gatherProgram(
   return {
     name,
     unit,
+    reload: proxy?.unit && formatReload(proxy),
     about: aboutTargets(targets),
     logged,
     disks: disks.filter(({ purpose }) => !isKnown || purpose !== 'unknown'),

@@ -70,8 +70,8 @@ function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: 
   })
 }
 
-function spellReload({ name, unit }: ProgramShortages): string {
-  return unit === undefined ? `${name} -s reload` : `systemctl reload ${quoteWord(unit)}`
+function spellReload({ name, reload }: ProgramShortages): string {
+  return reload ?? `${name} -t && ${name} -s reload`
 }
 
 function judgeConnections(program: ProgramShortages, describe: Describe): Finding[] {

@@ -1,23 +1,24 @@
 /** The files of HAProxy or nginx, and the addresses of the servers that they name. */
+
 import { findEdit, mostNeeds } from '../../../balancers/proxy/change.ts'
 import type { LocatedConfig } from '../../../balancers/proxy/proxy.ts'
+import { formatReload } from '../../../balancers/proxy/reload.ts'
 import type { FoundProxy } from '../../../balancers/proxy/running.ts'
 import { splitAddress } from '../../../balancers/tree.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { limits } from '../../../core/limits.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
 import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
 import type { Section } from '../../wire/settings/schema.ts'
 import { addLoaded, type Load, makeSection, nameInStore, type OwnContext } from './section.ts'
 
 /** @param name tells it from the other proxies of this host */
 export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
-  const { config, loaded: time, unit, process: program } = proxy
+  const { config, loaded: time } = proxy
   const title: string = `configuration of ${name}`
   if (!config.ok) return [makeSection(title, 'proxy', config)]
   const edit = await findEdit(proxy, config.value, context.probes)
-  const load: Load = { time, isEdited: 'unknown', reload: `systemctl reload ${quoteWord(unit ?? program)}` }
+  const load: Load = { time, isEdited: 'unknown', reload: formatReload(proxy) }
   const files: Section = makeSection(title, 'proxy', config.value.listSettings?.() ?? [])
   const sections: Section[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),

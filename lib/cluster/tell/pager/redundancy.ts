@@ -73,6 +73,7 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
   const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
     agent.or(true) || isPlanned ? [] : name,
   )
+  const withoutDoor = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const [who] = describeWho(ofClients, cluster)
   const isWell = ofClients.length === 0
   // It must not look like the cause of an outage.
@@ -95,7 +96,7 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
     ],
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
-    isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
+    isHidden: key => failure !== undefined || [...silent, ...withoutDoor].includes(hostOfFault(key)),
     describeWho([first]) {
       // "A possible cause" must follow the harm that it may explain.
       const own = ofClients.filter(({ cause }) => cause === first?.cause)

@@ -9,4 +9,7 @@ lvs_checks_agent_keys: []
 # Further options that the checks may have, such as log=/var/log/vrrp.log.
 lvs_checks_agent_allow: []
 
+# The door keeps an option that you only remove from the list above. Move it to this list instead.
+lvs_checks_agent_revoke: []
+
 lvs_checks_agent_program: /usr/bin/lvs-checks

@@ -11,6 +11,7 @@
       ansible.builtin.command:
         argv: >-
           {{ [lvs_checks_agent_program, 'door', '--open', '--user', lvs_checks_agent_user]
-             + lvs_checks_agent_allow | map('regex_replace', '^', '--allow=') | list }}
+             + lvs_checks_agent_allow | map('regex_replace', '^', '--allow=') | list
+             + lvs_checks_agent_revoke | map('regex_replace', '^', '--revoke=') | list }}
       register: lvs_checks_agent_door
       changed_when: lvs_checks_agent_door.stdout_lines | select('match', '[+] ') | list | length > 0

@@ -76,7 +76,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
 }
 
 /** A frontend without a maxconn has that of the process, so one finding stands for both. */
-function judgeHeadroom({ name, unit, pools, full = [], nearlyFull = [] }: ProgramFacts): Finding[] {
+function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: ProgramFacts): Finding[] {
   const { ofPools = [], ofProxy = [] } = Object.groupBy(nearlyFull, ({ scope }) =>
     scope === 'pool' ? 'ofPools' : 'ofProxy',
   )
@@ -102,10 +102,7 @@ function judgeHeadroom({ name, unit, pools, full = [], nearlyFull = [] }: Progra
           ]
         : [
             look('See who has the connections', `ss -Htn state established sport = :${port}`),
-            fix(
-              `If they are real clients, raise maxconn ${place}, and reload`,
-              unit && `systemctl reload ${quoteWord(unit)}`,
-            ),
+            fix(`If they are real clients, raise maxconn ${place}, and reload`, reload),
           ]
     return report('proxy-nearly-full', say`${subject}. At the limit, new clients will wait`, {
       about: describeAbout([{ services }]),

@@ -101,6 +101,7 @@ function adviseDrain(
       own ? outliers.map(({ server }) => ({ pool: own, server })) : [],
     ),
     socket: tree.socket,
+    reload: tree.reload,
   })
   const load: number = findLoad(finding)
   const more: string = load === 2 ? 'twice the load' : `${Math.round((load - 1) * 100)} % more load`

@@ -78,7 +78,8 @@ function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] 
     const [{ balancer, membership }] = same
     const servers = listServers(same)
     const directors: string = nameDirectors(same)
-    return balancer.switchServers({ to, directors, subject, servers, socket: membership?.tree.socket }) ?? []
+    const { socket, reload } = membership?.tree ?? {}
+    return balancer.switchServers({ to, directors, subject, servers, socket, reload }) ?? []
   })
 }
 
