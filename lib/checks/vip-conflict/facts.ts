@@ -47,6 +47,8 @@ export interface VipFacts {
   readonly problem?: Failure
   /** What the kernel found out instead: it looked for the VIP because of a ping. */
   readonly byKernel?: { readonly answered: boolean; readonly entry?: Neighbour }
+  /** The program is missing, because the setup could not install it. */
+  readonly isExcused?: boolean
 }
 
 /** Where the requests for a VIP leave this host. */

@@ -19,6 +19,7 @@ import type { ConflictOptions } from './options.ts'
 import { mapSideBySide, planRound } from './plan.ts'
 import { askForVip } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
+import { excuseMissingProgram } from './requests/gather/excuse.ts'
 import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
 
 /** Finds out which hosts hold each VIP. */
@@ -69,7 +70,9 @@ export async function gatherConflict(
   const directors = known.filter(({ role }) => role === 'director')
   const places = placed.map(({ place }) => place)
   const [asked, adverts] = await Promise.all([
-    mapSideBySide(placed, ({ vip, place }) => askForVip(vip, place, context, vips.length)),
+    mapSideBySide(placed, async ({ vip, place }) =>
+      excuseMissingProgram(await askForVip(vip, place, context, vips.length), context),
+    ),
     listenForVips(places, context),
     findMacs(directors, context.neighbours, context),
   ])

@@ -40,7 +40,7 @@ export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): F
   if (first !== undefined && findings.length === 1) return { ...first, metrics }
   const isFine = findings.every(each => each.state === 'OK')
   const subject = total === 1 ? `${(vips[0] ?? routed[0])?.vip}` : `${total} VIPs`
-  return group(isFine && routed.length === 0 ? describeHolders(asked) : subject, findings, { metrics })
+  return group(isFine && asked.length === total ? describeHolders(asked) : subject, findings, { metrics })
 }
 
 /** VIPs whose problems have the same facts get one finding: the first is judged again, with the names of all. */
@@ -54,7 +54,12 @@ function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
   )
   const groups = groupAlike(problems, ({ vip, finding: { rule, about, values, state } }) =>
     // The values contain only the kind of a failure, but not its message.
-    JSON.stringify([rule, about, values, state === 'UNKNOWN' && findReason(vip)?.[1].text]),
+    JSON.stringify([
+      rule,
+      about,
+      values,
+      (state === 'UNKNOWN' || vip.isExcused) && findReason(vip)?.[1].text,
+    ]),
   )
   return groups.map(same => {
     const [{ vip, finding, at }] = same

@@ -31,6 +31,17 @@ export const requestScenarios: Scenarios = {
     names: [vip, 'arping'],
     hints: ['apt-get install iputils-arping'],
   },
+  'the setup could not install arping': {
+    facts: factsOf({
+      problem: failure('missing', 'arping is not installed', [
+        fix('Install it', 'apt-get install iputils-arping'),
+      ]),
+      isExcused: true,
+    }),
+    state: 'OK',
+    rules: ['no-program'],
+    names: [vip, 'arping'],
+  },
   'arping has ended at the first answer': {
     facts: factsOf({ rounds: [{ ...answeredInTurn(lvs1), sent: 1, gap: 'first-answer' }] }),
     state: 'UNKNOWN',

@@ -15,14 +15,18 @@ export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, names: string
   const [rule, { kind, text, hint }] = reason
   const { mac, state } = vip.byKernel?.entry ?? {}
   const isDown = rule === 'no-link-to-vip' && vip.place.ok
+  const phrase: Phrase = say`the holder of ${names} is unknown: ${text}${describeEntry(vip, facts)}`
+  const more = {
+    about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
+    values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },
+    // A line for sudoers contains the VIP: that of the first one is enough.
+    actions: hint,
+  }
   return [
     ...judgeEntry(vip, facts, names),
-    report(rule, say`the holder of ${names} is unknown: ${text}${describeEntry(vip, facts)}`, {
-      about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
-      values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },
-      // A line for sudoers contains the VIP: that of the first one is enough.
-      actions: hint,
-    }),
+    rule === 'no-program' && vip.isExcused
+      ? report(rule, phrase, { ...more, case: 'if the setup could not install it' })
+      : report(rule, phrase, more),
   ]
 }
 

@@ -9,6 +9,7 @@ export const requestRules = {
   },
   'no-program': {
     state: 'UNKNOWN',
+    cases: { 'if the setup could not install it': 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },

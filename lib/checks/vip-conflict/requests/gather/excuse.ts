@@ -1,0 +1,20 @@
+import { familyOf } from '../../../../core/address.ts'
+import { missingProgramsFile } from '../../../../core/missing-programs.ts'
+import { noteGap } from '../../../../probe/gaps.ts'
+import type { VipFacts } from '../../facts.ts'
+import type { RequestContext } from '../../gather-context.ts'
+
+const fileLimit: number = 1_000
+
+/** The setup has reported each program that it could not install. An alarm would only repeat that for ever. */
+export async function excuseMissingProgram(
+  facts: VipFacts,
+  { options, probes }: RequestContext,
+): Promise<VipFacts> {
+  if (facts.problem?.kind !== 'missing') return facts
+  const program: string = familyOf(facts.vip) === 4 ? options.arping : options.ndisc6
+  const listed = await probes.readFile(missingProgramsFile, fileLimit)
+  if (!listed.ok || !listed.value.toString().split('\n').includes(program)) return facts
+  noteGap('other holders of the VIPs', facts.problem, probes)
+  return { ...facts, isExcused: true }
+}
