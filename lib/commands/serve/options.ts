@@ -57,3 +57,7 @@ export function serveHelp(): string {
     ...renderSections(serveOptions, ''),
   ].join('\n')}\n`
 }
+
+/** Icinga has this output if it cannot send a check to serve. Its own function regex reads this pattern too. */
+export const unreachableOutput: RegExp =
+  /^(Can't connect to|TLS handshake with|Certificate validation failed for) IfW API/

@@ -2,7 +2,13 @@ import type { AnyMode, Check } from '../../../runtime/check.ts'
 import { commonOptionsBeside } from '../../../runtime/cli/common.ts'
 import { helpOf } from '../../../runtime/cli/help.ts'
 import type { Option, Table } from '../../../runtime/cli/option.ts'
-import { certificateName, icingaUser, offerFolder, runFolder } from '../../serve/options.ts'
+import {
+  certificateName,
+  icingaUser,
+  offerFolder,
+  runFolder,
+  unreachableOutput,
+} from '../../serve/options.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { addressOption } from './nagios-commands.ts'
@@ -123,7 +129,8 @@ function describe(name: string, option: Option): string {
  */
 function renderServeTemplate(name: string): string {
   return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.
-template CheckCommand ${icingaString(name)} {
+var lvsServeWatch = { sent = { time = 0 }, failed = { time = 0 } }
+template CheckCommand ${icingaString(name)} use(watch = lvsServeWatch) {
   import "plugin-check-command"
 
   if (get_templates(CheckCommand).any(each => each.name == "ifw-api-check-command")) {
@@ -150,10 +157,26 @@ template CheckCommand ${icingaString(name)} {
     vars.ifw_api_username = ${icingaString(icingaUser)}
     vars.ifw_api_password = function() use(latest) { latest.offer }
 
-    var choose = function(args) use(plugin, api, checkCommand, findOffer) {
+    // SELinux or a packet filter may keep Icinga from the port. So all commands watch one result at a time.
+    // After a failed connection, they run the plugin for an hour, or until the process starts again.
+    var canSend = function(offer, result) use(watch) {
+      if (!offer) { return false }
+      var sent = watch.sent
+      var output = sent.result.output
+      if (output && regex(${icingaString(unreachableOutput.source)}, output)) {
+        watch.failed = sent
+        watch.sent = { time = 0 }
+        log(LogWarning, "lvs-checks", "The checks run without lvs-checks serve: " + output)
+      }
+      if (watch.failed.offer == offer && get_time() < watch.failed.time + 1h) { return false }
+      if (output || get_time() > sent.time + 5m) { watch.sent = { offer = offer, result = result, time = get_time() } }
+      return true
+    }
+
+    var choose = function(args) use(plugin, api, checkCommand, findOffer, canSend) {
       var at = args.len() - 2
       var isOnlyResolving = args[at] != null && !args[at + 1]
-      if (isOnlyResolving || !findOffer()) { return plugin.callv(null, args) }
+      if (isOnlyResolving || !canSend(findOffer(), args[1])) { return plugin.callv(null, args) }
       if (args[at + 1]) { args[at] = checkCommand.vars + args[at] }
       return api.callv(null, args)
     }
