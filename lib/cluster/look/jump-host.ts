@@ -14,7 +14,7 @@ export interface Jump {
 
 /** What this run adds to the keys that ssh would use for a jump host. */
 interface Credentials {
-  readonly key: string | undefined
+  readonly keys: readonly string[]
   readonly knownHosts: string | undefined
   readonly keyAgent: string | undefined
 }
@@ -44,7 +44,7 @@ export function listJumps({ ssh }: Site): Jump[] {
  */
 export async function addCredentials(
   { destination }: Jump,
-  { key, knownHosts, keyAgent }: Credentials,
+  { keys, knownHosts, keyAgent }: Credentials,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string[]> {
@@ -54,7 +54,7 @@ export async function addCredentials(
     lines.flatMap(line => (line.startsWith(`${name} `) ? line.slice(name.length + 1) : []))
   const files: string[] = listOwn('userknownhostsfile').filter(each => each !== 'none')
   return [
-    ...(key === undefined ? [] : [...listOwn('identityfile'), key].map(each => `IdentityFile="${each}"`)),
+    ...(keys.length === 0 ? [] : [...listOwn('identityfile'), ...keys].map(each => `IdentityFile="${each}"`)),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile=${[...files, `"${knownHosts}"`].join(' ')}`]),
     ...(keyAgent === undefined || listOwn('identityagent').length > 0 ? [] : [`IdentityAgent=${keyAgent}`]),
   ]

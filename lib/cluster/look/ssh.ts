@@ -5,8 +5,9 @@ import { pause, waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { CommandOutcome } from '../../probe/programs/command.ts'
 import { Turns } from '../../probe/turns.ts'
+import { listSetupKeys } from '../site/file/setup-keys.ts'
 import type { Site } from '../site/file/site.ts'
-import { acceptsSetup, findSshUser, locateHostKeys, setupKey, setupUser } from '../site/file/ssh-login.ts'
+import { acceptsSetup, findSshUser, locateHostKeys, setupUser } from '../site/file/ssh-login.ts'
 import { joinCall } from '../site/options/agent-commands.ts'
 import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
@@ -46,12 +47,11 @@ export async function chooseLogin(
   deadline: Deadline,
 ): Promise<Login> {
   const hostKeys: string = locateHostKeys(address)
-  const isSetUp =
-    acceptsSetup(site) &&
-    (await probes.describeFile(hostKeys)).ok &&
-    (await probes.readFileStart(setupKey, 1)).ok
+  const setupKeys: string[] = acceptsSetup(site) ? await listSetupKeys(address, probes) : []
+  const isSetUp: boolean = setupKeys.length > 0
   const user = isSetUp ? setupUser : findSshUser(site)
-  const key = isSetUp ? setupKey : site.ssh.key
+  const keys: string[] = site.ssh.key === undefined ? setupKeys : [site.ssh.key]
+  const [key] = keys
   const knownHosts = site.ssh['known-hosts'] ?? (isSetUp ? hostKeys : undefined)
   const socket = probes.environment('SSH_AUTH_SOCK')
   const keyAgent = socket.ok ? socket.value : undefined
@@ -62,13 +62,13 @@ export async function chooseLogin(
     site.ssh.port !== undefined && `Port=${site.ssh.port}`,
     ...(key === undefined
       ? [keyAgent !== undefined && `IdentityAgent=${keyAgent}`]
-      : [`IdentityFile="${key}"`, 'IdentitiesOnly=yes']),
+      : [...keys.map(each => `IdentityFile="${each}"`), 'IdentitiesOnly=yes']),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile="${knownHosts}"`]),
     ...(isSetUp ? ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no'] : []),
     ...unattended,
   ]
   const unreadKey = key === undefined || (await probes.readFileStart(key, 1)).ok ? undefined : key
-  const credentials = { key, knownHosts: site.ssh['known-hosts'], keyAgent }
+  const credentials = { keys, knownHosts: site.ssh['known-hosts'], keyAgent }
   const jumps = await Promise.all(
     listJumps(site).map(async jump => ({
       ...jump,

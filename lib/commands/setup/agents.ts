@@ -1,16 +1,18 @@
 /** The steps of `lvs-checks ssh-setup`, with the login of the administrator. */
 
 import { readSiteFile } from '../../cluster/site/file/read-cluster.ts'
-import { locateHostKeys, setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { setupSteps } from '../ssh/host-steps.ts'
+import { renderKeySteps } from '../ssh/own-keys.ts'
 import { locateHostList } from '../ssh/plan-undo.ts'
-import { renderKeySteps, renderSettings, type Target } from '../ssh/script.ts'
+import { renderSettings, type Target } from '../ssh/script.ts'
 import { askCluster } from '../ssh/setup.ts'
 import { undoSteps } from '../ssh/undo-steps.ts'
 import type { NamedDirector } from './directors.ts'
+import { Keys } from './keys.ts'
 import { askWithSite } from './real-servers.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
@@ -52,38 +54,32 @@ export async function findNeeded(
   }))
 }
 
-/** Lists the host for the undo, and returns the public key. */
+/** Makes the keys, and lists the host for the undo. Returns the line that sets `shared`. */
 export function prepareKey(
   session: Session,
   address: string,
   { site, owner }: AgentSettings,
 ): Promise<string> {
-  return session.runHere(`${renderKeySteps(owner, locateHostList(site.path), [address])}\necho "$key"`)
+  return new Keys(session, owner).run(
+    `${renderKeySteps(locateHostList(site.path), [address])}\nprint_shared "$list"`,
+  )
 }
 
-/** The host sends its keys through the connection of the administrator, which ssh has verified. */
+/** @throws Refusal */
 export async function setUpAgent(
   session: Session,
   machine: Machine,
   target: Target,
   settings: AgentSettings,
 ): Promise<void> {
-  const key: string = await prepareKey(session, target.address, settings)
-  const script = `user=${setupUser} key=${quoteWord(key)}\n${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
-  const { stdout, stderr } = await session.runScript(machine, script)
-  // These comments of `lvs-checks permissions` name what the agent does not see.
-  const remarks: string[] = stderr.match(/(?<=^# ).*/gm) ?? []
-  if (!remarks[0]?.includes(' OK - ')) session.report(...remarks)
-  const hostKeys: string[] = (stdout.match(/(?<=^host key: ).+/gm) ?? []).map(each => `* ${each}`)
-  if (hostKeys.length === 0) throw new Refusal(`${machine.name} has sent no host key`)
-  await session.runHere(
-    `write ${quoteWord(locateHostKeys(target.address))} ${quoteWord(hostKeys.join('\n'))}`,
-  )
+  const shared: string = await prepareKey(session, target.address, settings)
+  const steps = `${shared} ${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
+  await new Keys(session, settings.owner).give(machine, target, steps)
 }
 
-/** @param key empty leaves every key there */
-export async function undoAgent(session: Session, machine: Machine, key: string): Promise<void> {
-  const script = `user=${setupUser} key=${quoteWord(key)}\n${undoSteps}`
+/** @param keys the public keys to remove, one a line */
+export async function undoAgent(session: Session, machine: Machine, keys: string): Promise<void> {
+  const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
   const { stderr } = await session.runScript(machine, script)
   session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))
 }

@@ -7,10 +7,13 @@ import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import type { Result } from '../../runtime/run.ts'
 import { ownWords } from '../serve/self.ts'
 import { quoteWords } from '../ssh/script.ts'
+import { nameWork } from '../ssh/setup.ts'
 import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
 import { type Plan, planSetup } from './plan.ts'
+import { prove } from './proof/prove.ts'
+import { planNewKey } from './replace-key.ts'
 import { type Program, Session } from './session.ts'
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
@@ -26,6 +29,11 @@ export async function runSetup(
 ): Promise<Result> {
   if (words.length === 0 || asksFor(setupOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
+  if (words[0] === '--prove' && words[1]?.startsWith('{'))
+    return {
+      exitCode: exitCodes.OK,
+      stdout: JSON.stringify(await prove(JSON.parse(words[1]), program.probes, signal)),
+    }
   const terminal: Terminal = openTerminal()
   try {
     const parsed = parseOptions(setupOptions, words, 'director')
@@ -43,10 +51,11 @@ export async function runSetup(
 /** @throws Refusal before the first change */
 async function converse(session: Session, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
+  const work: string = nameWork(options)
   const directors = await readDirectors(session, options.director)
   const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
   refuseOtherDirectors(site, directors)
-  const plan: Plan = await (options.undo ? planSetupUndo : planSetup)(session, options, site, directors)
+  const plan: Plan = await choosePlanner(options)(session, options, site, directors)
   terminal.print(`The plan to ${plan.title}:`)
   for (const [at, { title, details = [] }] of plan.steps.entries()) {
     terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
@@ -60,8 +69,8 @@ async function converse(session: Session, options: SetupOptions): Promise<ExitCo
   terminal.print('')
   const failures: unknown[] = await runSteps(session, plan)
   terminal.print('')
-  const work: string = options.undo ? 'undo' : 'setup'
   if (failures.length > 0) {
+    for (const line of session.notes) terminal.print(`Note: ${line}`)
     for (const each of failures) printFailure(terminal, each)
     terminal.print(
       `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
@@ -73,8 +82,13 @@ async function converse(session: Session, options: SetupOptions): Promise<ExitCo
       ? `The ${work} is complete.`
       : `The ${work} was complete already, so nothing has changed.`,
   )
-  for (const line of plan.listAdvice()) terminal.print(`Note: ${line}`)
+  for (const line of [...session.notes, ...(await plan.listAdvice())]) terminal.print(`Note: ${line}`)
   return plan.statusUser === undefined ? exitCodes.OK : showStatus(session, site, plan.statusUser)
+}
+
+function choosePlanner(options: SetupOptions): typeof planSetup {
+  if (options.undo) return planSetupUndo
+  return options['replace-key'] ? planNewKey : planSetup
 }
 
 async function confirm(terminal: Terminal): Promise<void> {

@@ -18,6 +18,8 @@ export interface Monitoring {
   readonly title: string
   readonly unit: string
   readonly user: string
+  /** Its main file. */
+  readonly main: string
   /** For the objects. */
   readonly folder: string
   /** The command that verifies its whole configuration. */
@@ -30,6 +32,8 @@ export interface Monitoring {
 }
 
 export const icingaData: string = '/var/lib/icinga2'
+/** It only exists while the setup waits for results. */
+export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enabled/lvs-checks-setup.conf`
 
 /**
  * Finds the monitoring system. If this host has both, the one that runs counts.
@@ -96,6 +100,7 @@ async function findNagios(): Promise<Monitoring | undefined> {
     format: 'nagios',
     title: 'Nagios',
     unit,
+    main,
     user: readVariable(text, 'nagios_user') ?? 'nagios',
     folder,
     verify: `${program} -v ${main}`,
@@ -113,6 +118,7 @@ async function findIcinga(): Promise<Monitoring | undefined> {
     format: 'icinga2',
     title: 'Icinga 2',
     unit: 'icinga2',
+    main: usualIcingaMain,
     user: /^user (\S+)$/m.exec(answer)?.[1] ?? 'icinga',
     folder: `${dirname(usualIcingaMain)}/conf.d`,
     verify: 'icinga2 daemon -C',

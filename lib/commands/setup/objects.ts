@@ -4,7 +4,7 @@ import { fix, type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { formats } from '../objects/files.ts'
 import { quoteWords } from '../ssh/script.ts'
-import type { Monitoring } from './monitoring.ts'
+import { icingaListener, type Monitoring } from './monitoring.ts'
 import { locateRecords, type Start } from './record.ts'
 import type { Session, Step } from './session.ts'
 import type { SiteFile } from './site.ts'
@@ -15,6 +15,7 @@ export function planObjects(session: Session, monitoring: Monitoring, { cluster,
   const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
   return {
     title: `Write the objects to ${folder}. If they are new and valid, ${isRunning ? 'reload' : 'start'} ${title}`,
+    details: [`The files are ${files.join(' and ')}.`],
     async run() {
       await session.runCommand(['objects', format, '--site', path, '-o', folder, '--verify'])
       // An earlier run may have ended between the files and the reload.
@@ -23,7 +24,8 @@ export function planObjects(session: Session, monitoring: Monitoring, { cluster,
   ${renderVerification(monitoring)}
   run systemctl reload-or-restart ${unit}
   touch ${stamp}
-fi`,
+fi
+systemctl -q is-active ${unit} || run systemctl start ${unit}`,
         adviseReload(monitoring),
       )
     },
@@ -40,6 +42,7 @@ export function planObjectsUndo(
   return {
     title: `Remove the objects from ${folder}${monitoring === undefined ? '' : `, and reload ${monitoring.title}`}`,
     async run() {
+      await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
       if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) === '') return
       await session.runCommand(['objects', format, '--remove', '--cluster', cluster, '-o', folder])
       if (!monitoring?.isRunning) return
@@ -68,7 +71,7 @@ ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
 }
 
 /** Nagios ends if it reloads a broken configuration. Somebody else may have changed its files. */
-function renderVerification({ verify }: Monitoring): string {
+export function renderVerification({ verify }: Monitoring): string {
   return `step=${quoteWord(verify)}; ${verify} >&2`
 }
 

@@ -60,6 +60,11 @@ export const setupOptions = {
   'no-serve': flag({ help: 'Do not switch lvs-checks serve on.', section: 'Monitoring system' }),
   'dry-run': flag({ help: 'Show the plan, and change nothing.', section: 'Common' }),
   yes: flag({ short: 'y', help: 'Do not ask before the changes.', section: 'Common' }),
+  'replace-key': flag({
+    help: 'Only replace the key, on all hosts that have it. That includes the other clusters of this host.',
+    section: 'Common',
+    since: '0.13.0',
+  }),
   undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.', section: 'Common' }),
   help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
 } as const
@@ -77,6 +82,8 @@ export function setupHelp(): string {
     '      Show the plan, and ask. Then set up the agents, and Nagios or Icinga 2.',
     '  lvs-checks setup lvs1 lvs2 --real-servers --package FILE',
     '      Include the real servers of IPVS, and install this package where needed.',
+    '  lvs-checks setup lvs1 lvs2 --replace-key',
+    '      Replace the key. The checks keep working meanwhile.',
     '  lvs-checks setup lvs1 lvs2 --undo',
     '      Remove what the setup has made.',
     ...renderSections(setupOptions, ''),

@@ -6,7 +6,8 @@ import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { systems } from '../../core/systems.ts'
 import { version } from '../../runtime/version.ts'
-import { grantFunctions, hostStart } from '../ssh/host-steps.ts'
+import { hostStart } from '../ssh/host-start.ts'
+import { grantFunctions } from '../ssh/host-steps.ts'
 import { runAsAdmin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
@@ -32,6 +33,15 @@ export interface PackageFile {
 const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
 /** The words for each processor in the names of packages. */
 const processors: Readonly<Record<string, RegExp>> = { x86_64: /amd64|x86_64/, aarch64: /arm64|aarch64/ }
+
+/** A host without a package mirror can still install the file itself. */
+const withoutMirror = {
+  deb: '--no-install-recommends',
+  rpm: "--setopt=install_weak_deps=False '--disablerepo=*'",
+} as const
+/** The words of dnf, rpm and dpkg about our file. grep reads this pattern too. */
+const unsigned: RegExp =
+  /lvs\.rpm is not (signed|installed|trusted)|nagios-plugins-lvs.* does not verify: .*signature|verification on package .*lvs\.deb failed/i
 
 /** A profile of the shell may print other lines. */
 const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
@@ -98,16 +108,39 @@ export async function installPackage(session: Session, machine: Machine, file: P
     throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
   const { installer, file: own } =
     file.format === systems.debian.file.format ? systems.debian : systems.redhat
-  const script = `user=${setupUser} key= folder=${quoteWord(folder)}
+  const script = `user=${setupUser} folder=${quoteWord(folder)}
 {
 ${hostStart}
 ${grantFunctions}
   start_record
   step=${quoteWord(`install ${basename(file.path)}`)}
-  note_packages ${installer} ${own.install} "$folder/lvs.${file.format}" || { rm -r "$folder"; exit 1; }
+  install_file() { note_packages ${installer} ${own.install} "$@" "$folder/lvs.${file.format}"; }
+  if ! install_file; then
+    cp $record/log "$folder/log"
+    step="$step, without optional packages"
+    if grep -qiE ${quoteWord(unsigned.source)} $record/log || ! install_file ${withoutMirror[file.format]}; then
+      step=${quoteWord(`install ${basename(file.path)}`)}
+      cat "$folder/log" >&2; rm -r "$folder"; exit 1
+    fi
+  fi
   rm -r "$folder"
 } </dev/null`
-  await session.runScript(machine, script, [
-    fix('Correct that on this host, or install the package there yourself'),
-  ])
+  await session
+    .runScript(machine, script, [fix('Correct that on this host, or install the package there yourself')])
+    .catch(error => {
+      throw (
+        (error instanceof Refusal && explainUnsigned(machine.name, file.path, error.details ?? [])) || error
+      )
+    })
+}
+
+/** @param lines the last ones of the installer */
+export function explainUnsigned(host: string, path: string, lines: readonly string[]): Refusal | undefined {
+  const reasons: string[] = lines.filter(line => unsigned.test(line))
+  if (reasons.length === 0) return undefined
+  return new Refusal(
+    `${host} refuses ${basename(path)}, because it is not signed with a key that this host trusts`,
+    [fix('Sign the package with your key, or install it from your own signed repository')],
+    reasons,
+  )
 }

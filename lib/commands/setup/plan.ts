@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
-import { locateHostKeys, setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { locateHostKeys } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import { findProgram } from '../../probe/programs/command.ts'
+import { listHostChanges, ownChanges } from '../ssh/changes.ts'
 import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
 import type { NamedDirector } from './directors.ts'
+import { Keys } from './keys.ts'
 import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
 import { planSite } from './new-site.ts'
 import { hasObjects, planObjects } from './objects.ts'
@@ -20,6 +22,7 @@ import {
   readFacts,
   readPackage,
 } from './package.ts'
+import { planProof } from './proof/step.ts'
 import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
 import { locateRecords, readStart, recordFolder, type Start, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
@@ -35,7 +38,7 @@ export interface Plan {
   /** The user as whom `status` runs at the end. */
   readonly statusUser?: string
   /** What the administrator still has to do. It is complete after the steps. */
-  listAdvice(): string[]
+  listAdvice(): string[] | Promise<string[]>
 }
 
 /**
@@ -82,6 +85,7 @@ export async function planSetup(
       ...servers.map(each => agents.planServer(each, files)),
       planObjects(session, monitoring, site),
       ...serve,
+      planProof(session, monitoring, site, agents.ready),
     ],
     async begin() {
       const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
@@ -97,7 +101,8 @@ write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Obj
 ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
     },
     statusUser: monitoring.user,
-    listAdvice: () => [
+    listAdvice: async () => [
+      ...((await new Keys(session, monitoring.user).run('end_replacement')).match(/.+/g) ?? []),
       ...agents.adviseRest(servers, options),
       ...adviseMonitoring(monitoring, site, options),
     ],
@@ -129,6 +134,9 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
   return [
     {
       title: `Install ${basename(file.path)} on ${machine.name}`,
+      details: [
+        'That includes the packages that it needs or recommends, such as libatomic1, iputils-arping and ndisc6.',
+      ],
       run: () => installPackage(session, machine, file),
     },
   ]
@@ -136,6 +144,8 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
 
 /** The steps for the agents. The first one asks the directors what each host needs. */
 class Agents {
+  /** The hosts that this run has set up so far. */
+  readonly ready: Needed[] = []
   readonly #session: Session
   readonly #directors: readonly NamedDirector[]
   readonly #settings: AgentSettings
@@ -150,10 +160,10 @@ class Agents {
   planDirector(director: NamedDirector): Step {
     const { machine } = director
     const details: string[] = [
-      `An agent is the user ${setupUser}, with a key that can only run the checks. It gets missing programs, such as arping.`,
-      this.#settings.opensDoor
-        ? 'A service of systemd, the door, lets it see what root sees. It can change nothing.'
-        : 'It only sees what every user sees, unless you have opened the door for it.',
+      'Each host with an agent gets:',
+      ...listHostChanges(this.#settings.opensDoor),
+      ownChanges,
+      `It keeps a record for the undo in ${recordFolder}, and the history in /var/cache/lvs-checks.`,
     ]
     return {
       title: `Set up the agent on ${machine.name}`,
@@ -165,6 +175,7 @@ class Agents {
             fix('Give this director its name from the command line there'),
           ])
         await setUpAgent(this.#session, machine, target, this.#settings)
+        this.ready.push(target)
       },
     }
   }
@@ -185,6 +196,7 @@ class Agents {
         if (file !== undefined) await installPackage(session, machine, file)
         await setUpAgent(session, machine, target, this.#settings)
         await noteAgent(session, this.#settings.site, target.name)
+        this.ready.push(target)
       },
     }
   }

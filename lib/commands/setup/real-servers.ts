@@ -72,15 +72,22 @@ export function readAddresses(facts: readonly HostFacts[], directors: readonly N
   return [...addresses].filter(each => !isOfLoopback(each) && findDirector(directors, each) === undefined)
 }
 
+/** The user and the port, each only if all directors have the same. */
+export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login, 'host'> {
+  const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
+  return {
+    user: findCommon(directors.map(({ login }) => login.user)),
+    port: findCommon(directors.map(({ login }) => login.port)),
+  }
+}
+
 /** Chooses for each address the name by which the administrator logs in. They get the user and the port of the directors. */
 export function listServers(
   session: Session,
   addresses: readonly string[],
   directors: readonly NamedDirector[],
 ): Promise<ListedServer[]> {
-  const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
-  const user = findCommon(directors.map(({ login }) => login.user))
-  const port = findCommon(directors.map(({ login }) => login.port))
+  const { user, port } = findCommonLogin(directors)
   return session.ask(
     () => undefined,
     async context => {

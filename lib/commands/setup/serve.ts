@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { defaultsOf } from '../../runtime/cli/parse.ts'
-import { serveOptions } from '../serve/options.ts'
+import { runFolder, serveOptions } from '../serve/options.ts'
 import { ownWords } from '../serve/self.ts'
 import { quoteWords } from '../ssh/script.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
@@ -32,6 +32,13 @@ elif [ ! -e ${authority}/ca.key ] && [ ! -e ${defaultsOf(serveOptions).cert} ]; 
   echo 'It stays off, because this host lacks the CA of Icinga 2. See: lvs-checks docs serve'; exit
 fi`
 
+const disableServe: string = `[ ! -e ${sharedRecords.serve} ] || run systemctl disable --now "$(cat ${sharedRecords.serve})"`
+
+const aboutIcinga: readonly string[] = [
+  `If Icinga 2 has no CA, make one in ${authority} and ${certificates}.`,
+  `serve listens on 127.0.0.1:${defaultsOf(serveOptions).port}. If Icinga 2 cannot connect there, disable it again.`,
+]
+
 /** Nothing if serve cannot work here, if it is on, or if the user has switched it off after an earlier setup. */
 export async function planServe(
   session: Session,
@@ -40,30 +47,52 @@ export async function planServe(
   const unit: string = quoteWord(`lvs-checks@${user}`)
   const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
   if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serveSettled)) return []
-  const status: string = quoteWords([...ownWords, 'serve', '--status'])
   const script = `user=${quoteWord(user)}
 ${format === 'icinga2' ? makeAuthority : ''}
 echo ${unit} >${sharedRecords.serve}
 run systemctl enable --now ${unit} || { systemctl disable --now ${unit}; rm ${sharedRecords.serve}; false; }
 touch ${sharedRecords.serveSettled}
-for second in $(seq 20); do answer=$(runuser -u "$user" -- ${status}) && exit; sleep 1; done
-printf '%s\\n' "$answer"`
+${renderServeWait(user)}`
   const hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
   return [
     {
       title: 'Enable the service lvs-checks serve, which runs all checks in one process',
-      details: format === 'icinga2' ? ['If Icinga 2 has no CA, make one for it. That opens no port.'] : [],
+      details: [
+        `Its unit is lvs-checks@${user}.service, and its folder is ${runFolder}.`,
+        ...(format === 'icinga2' ? aboutIcinga : []),
+      ],
       mayFail: true,
       run: async () => session.report(...(await session.runHere(script, hint)).split('\n')),
     },
   ]
 }
 
+/** One command. If serve runs, it waits until serve works for the monitoring system, or prints why it does not. */
+export function renderServeWait(user: string): string {
+  const status: string = quoteWords(['runuser', '-u', user, '--', ...ownWords, 'serve', '--status'])
+  return `if systemctl -q is-active ${quoteWord(`lvs-checks@${user}`)}; then
+  for second in $(seq 20); do
+    answer=$(${status}) && break
+    [ $second != 20 ] || printf '%s\\n' "$answer"
+    sleep 1
+  done
+fi`
+}
+
+/** Switches serve off if the setup has switched it on. Otherwise the CheckCommands avoid it by themselves. */
+export async function giveUpServe(session: Session, output: string): Promise<void> {
+  session.report(output)
+  await session.runHere(`${disableServe}\nrm -f ${sharedRecords.serve}`)
+  session.notes.push(
+    'Icinga 2 cannot reach lvs-checks serve, so the checks run without it. See: lvs-checks docs serve',
+  )
+}
+
 /** Nothing while another cluster has a setup. */
 export function planServeUndo(session: Session, cluster: string): Step[] {
   const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
   if (!isMade || hasOtherCluster(cluster)) return []
-  const script = `[ ! -e ${sharedRecords.serve} ] || run systemctl disable --now "$(cat ${sharedRecords.serve})"
+  const script = `${disableServe}
 if [ -e ${sharedRecords.authority} ]; then
   if [ -e /etc/icinga2/features-enabled/api.conf ]; then echo 'The CA stays, because the API of Icinga 2 uses it.'
   else run rm -rf ${authority} ${certificates}; fi

@@ -46,6 +46,8 @@ export class Session implements Disposable {
   readonly terminal: Terminal
   readonly program: Program
   readonly signal: AbortSignal
+  /** For the end of the output. */
+  readonly notes: string[] = []
   hasChanged: boolean = false
   readonly #passwords: Passwords
 
@@ -153,7 +155,9 @@ export class Session implements Disposable {
         const machine: Machine | undefined = find(address)
         if (machine === undefined) return failure('denied', 'it is not on the command line')
         try {
-          return success(await this.runAsRoot(machine, { line, signal: ended.signal }))
+          // A question must leave no file there.
+          const withoutStore = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
+          return success(await this.runAsRoot(machine, { line: withoutStore, signal: ended.signal }))
         } catch (error) {
           if (error instanceof Refusal) return failure('denied', error.message, error.hint)
           throw error

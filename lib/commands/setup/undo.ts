@@ -3,8 +3,9 @@ import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
+import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
 import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
-import { keyReading, renderKeyRemoval, type UndoneHost } from '../ssh/script.ts'
+import type { UndoneHost } from '../ssh/script.ts'
 import { askCluster } from '../ssh/setup.ts'
 import { undoAgent } from './agents.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
@@ -99,6 +100,7 @@ async function planAgentsUndo(
         probes,
       ),
   )
+  const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
   const undone = new Set<ListedServer>()
   const planHost = (host: ListedServer): Step => {
     const { neededBy }: Partial<UndoneHost> = hosts.find(({ address }) => address === host.address) ?? {}
@@ -110,12 +112,12 @@ async function planAgentsUndo(
       mayFail: true,
       async run() {
         // If the setup has ended before this host, its key belongs to another cluster.
-        const key: string = listed.includes(host.address)
-          ? await session.runHere(`${keyReading}\necho "$key"`)
-          : ''
-        if (neededBy === undefined) await undoAgent(session, host.machine, key)
+        const keys: string = listed.includes(host.address) ? await runWithKeys('list_our_keys') : ''
+        if (neededBy === undefined) await undoAgent(session, host.machine, keys)
         if (neededBy?.address !== host.address)
-          await session.runHere(`rm -f ${quoteWord(locateHostKeys(host.address))}`)
+          await runWithKeys(
+            `rm -f ${quoteWord(locateHostKeys(host.address))}; settle_host ${quoteWord(host.address)}`,
+          )
         undone.add(host)
       },
     }
@@ -128,7 +130,7 @@ async function planAgentsUndo(
           fix(`If that host is gone, remove it from ${path} and ${locateHostList(path)}`),
           fix(`Then remove its file in ${setupFolder}`),
         ])
-      session.report(await session.runHere(renderKeyRemoval(locateHostList(path))))
+      session.report(...(await runWithKeys(renderKeyRemoval(locateHostList(path)))).split('\n'))
     },
   }
   return [...all.map(planHost), removeKey]
@@ -143,7 +145,7 @@ rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
 rmdir ${recordFolder} 2>/dev/null || true`
   return {
     title: 'Remove the records of the setup',
-    details: site === undefined ? [] : [site.title],
+    details: [...(site === undefined ? [] : [site.title]), 'The history in /var/cache/lvs-checks stays.'],
     run: async () => void (await session.runHere(script)),
   }
 }

@@ -19,6 +19,10 @@ export const sshSetupOptions = {
     help: 'Undo the setup on all hosts of the cluster, and on this host. Keep what another cluster needs.',
     since: '0.11.0',
   }),
+  'replace-key': flag({
+    help: 'Only replace the key, on all hosts that have it. That includes the other clusters of this host.',
+    since: '0.13.0',
+  }),
   'no-door': flag({
     help: 'Do not open the door. Without it, the agent only sees what every user sees.',
     since: '0.12.0',
@@ -49,6 +53,8 @@ export function sshSetupHelp(): string {
     '      Print a shell script for all directors and real servers. Change nothing.',
     '  lvs-checks ssh-setup --site FILE --run',
     '      Run it, as root on the monitoring host. It logs in with your own ssh.',
+    '  lvs-checks ssh-setup --site FILE --replace-key --run',
+    '      Replace the key. The checks keep working meanwhile.',
     '  lvs-checks ssh-setup --site FILE --undo --run',
     '      Undo it. Without --run, print that script.',
     ...renderSections(sshSetupOptions, ''),

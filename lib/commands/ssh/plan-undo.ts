@@ -62,7 +62,7 @@ export async function planUndo(
 }
 
 /** Before version 0.11.0, the setup wrote no lists. So this also looks for site files in their usual places. */
-async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
+export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
   const list = async (folder: string): Promise<readonly string[]> => {
     const names = await probes.listFolder(folder, nameLimit)
     return names.ok ? names.value : []

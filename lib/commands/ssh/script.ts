@@ -1,6 +1,11 @@
-import { locateHostKeys, setupFolder, setupKey, setupUser } from '../../cluster/site/file/ssh-login.ts'
+import { listJumps } from '../../cluster/look/jump-host.ts'
+import { locateHostKeys, setupFolder, setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { installers, setupSteps } from './host-steps.ts'
+import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
+import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
+import { setupSteps } from './host-steps.ts'
+import { newKeyFunctions, ownKeyFunctions, renderKeyRemoval, renderKeySteps } from './own-keys.ts'
+import type { KeyHolder, Replacement } from './plan-replacement.ts'
 import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
@@ -10,6 +15,8 @@ export interface Target {
   readonly address: string
   /** Its own port of ssh. */
   readonly port?: number | undefined
+  /** The text of a site file, for one login with its key. */
+  readonly trialSite: string
   /** Values for --allow of `lvs-checks ssh-command`. */
   readonly allowed: readonly string[]
   /** The command lines of its checks. */
@@ -47,26 +54,53 @@ export interface UndoneHost {
 /** A shell script for the monitoring host. It can run again at any time. */
 export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, hostList }: Setup): string {
   return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
-# On this host, it writes a key, the host keys and a list of hosts to ${setupFolder}.
-# It logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:
-# - It creates the user ${setupUser}, in which the key can only run the agent.
-# - It installs missing packages with ${installers.join(' or ')}, such as arping. install_packages lists them all.
-# - It ${opensDoor ? 'opens the door, through which this user sees what root sees' : 'does not open the door'}. grant lists each kind of change.
-# - It keeps the systemd manager of this user running. That keeps the journal short.
-${renderStart(login, targets, setupSteps)}
+${renderComment([
+  ownChanges,
+  'The script logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:',
+  ...listHostChanges(opensDoor),
+  `Then it logs in once with the key of ${owner}, and removes the old keys of this host there.`,
+])}
+${renderStart(login, listOwnLogins(login, targets), setupSteps)}
+${renderKeyGiving(owner)}
+
 ${renderKeySteps(
-  owner,
   hostList,
   targets.map(({ address }) => address),
 )}
+shared=$(print_shared "$list")
 
-# set_up HOST SETTINGS FILE: also writes its host keys to the file.
-set_up() {
-  if run_steps "$1" "$2" '^host key: '; then write "$3" "$(printf '%s\\n' "$output" | sed -n 's/^host key: /* /p')"; fi
+${targets.map(each => renderTarget(each, renderSettings(each, opensDoor))).join('\n')}
+end_replacement
+${renderEnd('The setup is incomplete', isIncomplete)}
+}
+`
 }
 
-${targets.map(each => renderTarget(each, opensDoor)).join('\n')}
-${renderEnd('The setup is incomplete', isIncomplete)}
+/** The same for a new key on the hosts of all clusters. */
+export function renderReplacement(
+  { holders, hasBegun }: Replacement,
+  owner: string,
+  findLogin: (holder: KeyHolder) => string[],
+): string {
+  const logins = new Map(holders.map(each => [each.address, addPort(findLogin(each), each.port)]))
+  const renderHolder = (holder: KeyHolder): string =>
+    holder.isSetUp
+      ? renderTarget(holder, '')
+      : `remove_old_key ${quoteWord(holder.address)} "$(list_public_keys)"`
+  return `# Run this script as root on the monitoring host, or use --run. It replaces the key, and prints each change.
+# It logs in to each host at its end with your own ssh. All clusters of this host share the key.
+${renderComment([`${describeNewKey(hasBegun)}.`, ...keyChanges])}
+${renderStart([], logins, newKeySteps)}
+${renderKeyGiving(owner)}
+
+echo ${quoteWord(`${describeNewKey(hasBegun)}:`)}
+begin_replacement
+shared=
+${holders.map(renderHolder).join('\n')}
+rest=$(end_replacement)
+[ -z "$rest" ] || fail "$rest"
+${renderEnd('The key is not replaced everywhere', false)}
+${holders.some(({ site }) => listJumps(site).length > 0) ? `echo ${quoteWord(jumpAdvice)}` : ''}
 }
 `
 }
@@ -77,12 +111,13 @@ export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostL
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
 # On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
-${renderStart(login, targets, undoSteps)}
-${keyReading}
-
+${renderStart(login, listOwnLogins(login, targets), undoSteps)}
 # undo HOST FILE: also removes the file with its host keys.
 undo() {
-  if run_steps "$1" ${quoteSettings(`set -- ${quoteWords(folders)}`)} '^undone$'; then step="remove $2"; rm -f "$2"; fi
+  echo "$1:"
+  run_steps "$1" print_steps "ours='$(list_our_keys)'; "${quoteSettings(`set -- ${quoteWords(folders)}`)} '^undone$' || return 0
+  step="remove $2"; rm -f "$2"
+  settle_host "$1"
 }
 
 ${hosts.map(renderUndone).join('\n')}
@@ -92,37 +127,38 @@ ${renderKeyRemoval(hostList)}
 `
 }
 
-/** Makes the key if it is missing, sets `key` to its public part, and adds these addresses to the list of hosts. */
-export function renderKeySteps(owner: string, hostList: string, addresses: readonly string[]): string {
-  return `step='write the key ${setupKey}'
-install -d -m 755 ${setupFolder}
-[ ! -e ${setupKey} ] || chmod 600 ${setupKey}
-if ! ssh-keygen -y -P '' -f ${setupKey} 2>/dev/null | cmp -s - ${setupKey}.pub; then
-  echo "+ $step" >&2
-  rm -f ${setupKey} ${setupKey}.pub
-  ssh-keygen -q -t ed25519 -N '' -C '' -f ${setupKey}
-  ssh-keygen -y -f ${setupKey} >${setupKey}.pub
-fi
-chown ${quoteWord(owner)} ${setupKey}
-key=$(cat ${setupKey}.pub)
-list=${quoteWord(hostList)}
-write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\\n' ${quoteWords(addresses)}; } | sort -u)"`
+function renderComment(lines: readonly string[]): string {
+  return lines.map(line => `# ${line}`).join('\n')
 }
 
-/** Sets `key` to the public key. It is empty without a setup. */
-export const keyReading: string = `step='read the key ${setupKey}.pub'
-key=
-[ ! -e ${setupKey} ] || key=$(cat ${setupKey}.pub)`
+function renderKeyGiving(owner: string): string {
+  return `owner=${quoteWord(owner)}
+${newKeyFunctions}
 
-/** Removes the key from this host, unless another host has it. */
-export function renderKeyRemoval(hostList: string): string {
-  return `step='remove ${setupFolder}'
-left=$(ls ${setupFolder} 2>/dev/null | sed -n 's/+${setupUser}$//p')
-if [ -z "$left" ]; then rm -rf ${setupFolder}; else
-  # An empty list shows that this cluster needs no host.
-  write ${quoteWord(hostList)} ''
-  echo "${setupFolder} stays, because these hosts still have its key:" $left
-fi`
+${renderPrinter('print_removal', oldKeySteps)}
+
+# remove_old_key HOST KEPT
+remove_old_key() {
+  if run_steps "$1" print_removal "ours='$(list_our_keys)' kept='$2'" '^removed$'; then settle_host "$1"; fi
+}
+
+# set_up HOST SETTINGS FILE SITE: after a login with the key, it writes the host keys to the file.
+set_up() {
+  echo "$1:"
+  run_steps "$1" print_steps "$(print_keys "$1") $shared $2" '^host key: ' || return 0
+  try_login "$1" "$4" || { fail "On $1, this step failed: $step"; return; }
+  write "$3" "$host_keys"
+  if printf '%s\\n' "$output" | grep -qx 'old key'; then remove_old_key "$1" "$(cat $key.pub)"; else settle_host "$1"; fi
+}`
+}
+
+function renderPrinter(name: string, steps: string): string {
+  return `${name}() {
+  printf '%s\\n' user=${setupUser} "$1"
+  cat <<'STEPS'
+${steps}
+STEPS
+}`
 }
 
 export const writeFunction: string = `# write FILE TEXT: keeps the old file if it has this text, or if the disk is full.
@@ -135,44 +171,59 @@ write() {
   mv "$1.new" "$1"
 }`
 
-function renderStart(login: readonly string[], targets: readonly Target[], steps: string): string {
-  const ports: string[] = targets.flatMap(({ address, port }) =>
-    port === undefined ? [] : `$([ "$1" != ${quoteWord(address)} ] || echo -p ${port})`,
-  )
-  return `{
-set -e
-trap '[ $? = 0 ] || [ -z "$step" ] || echo "On this host, this step failed: $step" >&2' EXIT
-failures=
-
-print_steps() {
-  printf '%s\\n' user=${setupUser} "key='$key'" "$1"
-  cat <<'STEPS'
-${steps}
-STEPS
+function addPort(login: readonly string[], port: number | undefined): readonly string[] {
+  return port === undefined ? login : ['-p', `${port}`, ...login]
 }
 
-# run_steps HOST SETTINGS PATTERN: runs the steps there as root. If all succeed, they print the pattern.
+function listOwnLogins(login: readonly string[], targets: readonly Target[]): Map<string, readonly string[]> {
+  const withPort: Target[] = targets.filter(({ port }) => port !== undefined)
+  return new Map(withPort.map(({ address, port }) => [address, addPort(login, port)]))
+}
+
+/** @param ownLogins the options of ssh for the hosts that need other ones than `login` */
+function renderStart(
+  login: readonly string[],
+  ownLogins: ReadonlyMap<string, readonly string[]>,
+  steps: string,
+): string {
+  const renderCase = (pattern: string, words: readonly string[]): string =>
+    `    ${pattern}) ssh ${quoteWords(words)} -- "$@" ;;`
+  const cases: string[] = [...ownLogins].map(([address, words]) => renderCase(quoteWord(address), words))
+  return `{
+set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
+trap '[ $? = 0 ] || [ -z "$step" ] || echo "On this host, this step failed: $step" >&2' EXIT
+failures=
+fail() { failures=$(printf '%s\\n' "$failures" "$1"); }
+
+${renderPrinter('print_steps', steps)}
+
+log_in() {
+  case $1 in
+${[...cases, renderCase('*', login)].join('\n')}
+  esac
+}
+
+# run_steps HOST PRINTER SETTINGS PATTERN: runs the steps there as root. If all succeed, they print the pattern.
 run_steps() {
-  echo "$1:"
-  output=$(print_steps "$2" | ${['ssh', ...ports, quoteWords(login)].join(' ')} -- "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
-    printf '%s\\n' "$output" | grep -q "$3" && return
+  output=$("$2" "$3" | log_in "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
+    printf '%s\\n' "$output" | grep -q "$4" && return
   status=$?
   reason=$(printf '%s\\n' "$output" | sed -n 's/.*failed step: //p' | tr -d '\\000-\\011\\013-\\037')
   [ -n "$reason" ] || reason='log in. The login must be root, or have sudo without a password: see --login.'
   [ $status != 255 ] || reason="$reason
 After refused logins, OpenSSH blocks this host for up to ten minutes. Then the log of that ssh server shows a penalty."
-  failures="$failures
-On $1, this step failed: $reason"
+  fail "On $1, this step failed: $reason"
   return 1
 }
 
 ${writeFunction}
+
+${ownKeyFunctions}
 `
 }
 
 function renderEnd(result: string, isIncomplete: boolean): string {
-  const unknown = `failures="$failures
-No director has described itself, so the real servers are unknown. Run this command again."\n`
+  const unknown = `fail "No director has described itself, so the real servers are unknown. Run this command again."\n`
   return `${isIncomplete ? unknown : ''}step=
 [ -z "$failures" ] || { printf '%s\\n' "${result}. Read the messages above.$failures" >&2; exit 1; }`
 }
@@ -201,9 +252,11 @@ export function spellAllowed(allowed: readonly string[]): string {
     .replaceAll('"', '\\"')
 }
 
-function renderTarget(target: Target, opensDoor: boolean): string {
-  const { address } = target
-  return `set_up ${quoteWord(address)} ${quoteSettings(renderSettings(target, opensDoor))} ${quoteWord(locateHostKeys(address))}`
+function renderTarget(
+  { address, trialSite }: Pick<Target, 'address' | 'trialSite'>,
+  settings: string,
+): string {
+  return `set_up ${quoteWord(address)} ${quoteSettings(settings)} \\\n  ${quoteWords([locateHostKeys(address), trialSite])}`
 }
 
 /** The line before `setupSteps`. */
@@ -212,5 +265,6 @@ export function renderSettings({ address, allowed, calls }: Target, opensDoor: b
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
     )
-  return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(spellAllowed(allowed))}; set -- ${quoteWords(calls.flat())}`
+  const options: string = allowed.map(each => spellAllowed([each])).join('\n')
+  return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(options)}; set -- ${quoteWords(calls.flat())}`
 }

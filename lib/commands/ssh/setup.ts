@@ -3,7 +3,7 @@ import { findCluster } from '../../cluster/look/find-cluster.ts'
 import type { DirectorSource } from '../../cluster/site/file/directors.ts'
 import { readCluster, readSiteFile } from '../../cluster/site/file/read-cluster.ts'
 import type { Site } from '../../cluster/site/file/site.ts'
-import { acceptsSetup, findOwnPort, findSshUser } from '../../cluster/site/file/ssh-login.ts'
+import { acceptsSetup, findOwnPort, findSshUser, setupKey } from '../../cluster/site/file/ssh-login.ts'
 import { type Checks, checkOf, wordsOf } from '../../cluster/site/options/call.ts'
 import { directorsOptions } from '../../cluster/site/options/directors-options.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
@@ -26,8 +26,10 @@ import type { Result } from '../../runtime/run.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { nameRequest } from './allowed.ts'
 import { sshSetupHelp, sshSetupOptions } from './options.ts'
+import { writeTrialSite } from './own-keys.ts'
+import { planReplacement } from './plan-replacement.ts'
 import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
-import { renderSetup, renderUndo, type Target } from './script.ts'
+import { renderReplacement, renderSetup, renderUndo, type Target } from './script.ts'
 
 /** What the command needs from the program around it. */
 export interface SetupSurroundings {
@@ -49,10 +51,9 @@ export async function runSshSetup(
   try {
     const parsed = parseOptions(sshSetupOptions, words, 'site')
     if (!parsed.ok) throw new Refusal(parsed.problem)
+    const work: string = nameWork(parsed.values)
     const script: string = await writeScript(parsed.values, program, deadline)
-    return parsed.values.run
-      ? runScript(script, parsed.values.undo)
-      : { exitCode: exitCodes.OK, stdout: script }
+    return parsed.values.run ? runScript(script, work) : { exitCode: exitCodes.OK, stdout: script }
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
     const finding = state('UNKNOWN', error.message, {
@@ -71,11 +72,18 @@ export async function runSshSetup(
   }
 }
 
+/** @throws Refusal */
+export function nameWork(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
+  if (given.undo && given['replace-key']) throw new Refusal('use either --undo or --replace-key')
+  if (given.undo) return 'undo'
+  return given['replace-key'] ? 'replacement of the key' : 'setup'
+}
+
 /** ssh may ask on the terminal, so the script gets the environment of the user, and no time limit. */
-function runScript(script: string, isUndo: boolean): Result {
+function runScript(script: string, work: string): Result {
   const { status } = spawnSync('/bin/sh', { input: script, stdio: ['pipe', 'inherit', 'inherit'] })
   if (status !== 0) return { exitCode: exitCodes.UNKNOWN, stdout: '' }
-  return { exitCode: exitCodes.OK, stdout: `The ${isUndo ? 'undo' : 'setup'} has ended without an error.\n` }
+  return { exitCode: exitCodes.OK, stdout: `The ${work} has ended without an error.\n` }
 }
 
 async function writeScript(
@@ -87,6 +95,12 @@ async function writeScript(
   const probes: Probes = withoutMemory(program.probes)
   const site: Site = await readSiteFile(given.site, probes)
   if (!given.undo) refuseOwnKey(site)
+  if (given['replace-key'])
+    return renderReplacement(
+      await planReplacement(given.site, probes),
+      await chooseOwner(given.owner ?? (await findKeyOwner(probes, deadline)), probes, deadline),
+      holder => listLoginWords(holder.site, given.login),
+    )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
   const { targets, isIncomplete, files } = await ask(given.site)
@@ -147,6 +161,11 @@ function listLoginWords(site: Site, given: string | undefined): string[] {
   return ['-T', ...settings.flatMap(each => ['-o', each])]
 }
 
+async function findKeyOwner(probes: Probes, deadline: Deadline): Promise<string | undefined> {
+  const answer = await probes.command('stat', ['-c', '%U', setupKey], deadline)
+  return answer.ok && answer.value.exitCode === 0 ? answer.value.stdout.trim() : undefined
+}
+
 async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
   const names: readonly string[] = given === undefined ? usualOwners : [given]
   for (const name of names) {
@@ -173,6 +192,7 @@ export function listTargets(sources: readonly DirectorSource[], site: Site, chec
       isDirector: kind === 'director',
       address,
       port: findOwnPort(name, site),
+      trialSite: writeTrialSite(name, site),
       allowed: [...new Set(calls.flatMap(listRiskyOptions)), ...requests],
       calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
     }

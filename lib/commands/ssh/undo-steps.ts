@@ -1,4 +1,7 @@
-import { hostStart } from './host-steps.ts'
+import { doorFolder, doorSettings, readerStore, readerUser } from '../../core/door.ts'
+import { missingProgramsFile } from '../../core/missing-programs.ts'
+import { unitFile } from '../door/unit.ts'
+import { hostStart } from './host-start.ts'
 
 const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
   has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
@@ -46,7 +49,35 @@ const packages: string = String.raw`  is_sudo_used() {
     for name in $names; do ! $is_known "$name" >/dev/null 2>&1 || echo "$name stays, because another package needs it." >&2; done
   }`
 
-/** Runs as root on a director or a real server, after `user` and `key` are set. Its arguments are the folders that the checks read. */
+const leftovers: string = `  close_door() {
+    if command -v lvs-checks >/dev/null && run lvs-checks door --close --user "$user"; then return; fi
+    # The package is gone, or it has version 0.12.0 and the user is gone.
+    [ ! -e ${unitFile} ] || run systemctl disable --now "lvs-checks-door@$user.service"
+    [ -z "$uid" ] || rm -f "${doorFolder}/$uid"
+    run rm -f "${doorSettings}/$user"
+    [ -z "$(ls ${doorSettings})" ] || return 0
+    run rm -rf ${doorSettings} ${doorFolder} ${readerStore} ${unitFile}
+    [ ! -d /run/systemd/system ] || run systemctl daemon-reload
+    ! id ${readerUser} >/dev/null 2>&1 || run userdel --force ${readerUser}
+  }
+  # Somebody has deleted the user. Version 0.12.0 has not noted its home.
+  find_deleted_user() {
+    set -- $(sed -n 's/^home //p' $record/changes | tail -n 1) '' "$(useradd -D | sed -n 's/^HOME=//p')/$user"
+    uid=$1 home=$2
+    [ -n "$uid" ] || [ ! -d "$home" ] || uid=$(stat -c %u "$home")
+  }
+  # Another user may have got its number or its home.
+  remove_deleted_user() {
+    if [ -n "$uid" ] && ! getent passwd "$uid" >/dev/null; then
+      loginctl terminate-user "$uid" 2>/dev/null || true
+      remove_caches
+    fi
+    [ "$(stat -c %u "$home" 2>/dev/null)" != "$uid" ] || [ ! -d "$home/.ssh" ] ||
+      getent passwd | cut -d : -f 6 | grep -qxF "$home" || run rm -r --one-file-system "$home"
+    ! getent group "$user" | grep -q ':$' || run groupdel "$user"
+  }`
+
+/** Runs as root on a director or a real server, after `user` and `ours` are set. Its arguments are the folders that the checks read. */
 export const undoSteps: string = String.raw`{
 ${hostStart}
 
@@ -54,6 +85,9 @@ ${files}
 
 ${packages}
 
+${leftovers}
+
+  is_procview_used() { grep -qx procview $record/changes && getent group procview | grep -qv ':$'; }
   # Undoes one line of the record. Only versions before 0.12.0 have changed files, groups and capabilities.
   restore() {
     case $1 in
@@ -61,16 +95,18 @@ ${packages}
       mode) [ ! -e "$3" ] || set_group_mode "$(echo "$2" | tr s x | tr -cd rx)" "$3" ;;
       acl) [ ! -e "$3" ] || remove_acl "$3" ;;
       member) ! is_member "$2" || run gpasswd -d "$user" "$2" ;;
-      procview) if getent group procview | grep -q ':$'; then
-          run sed -i 's/,gid=procview//g' /etc/fstab; run mount -o remount,gid=0 /proc; run groupdel procview
-        fi ;;
+      fstab) is_procview_used || ! grep -qs ,gid=procview /etc/fstab || run sed -i 's/,gid=procview//g' /etc/fstab ;;
+      remount) is_procview_used || ! grep -q ' /proc proc .*gid=[1-9]' /proc/mounts || run mount -o remount,gid=0 /proc ;;
+      # Before version 0.13.0, this line stood for all three changes.
+      procview) restore fstab; restore remount
+        if is_procview_used; then echo 'The group procview stays, because it has members.' >&2
+        elif getent group procview >/dev/null; then run groupdel procview; fi ;;
       capability) [ -z "$(getcap "$3" 2>/dev/null)" ] || run setcap -r "$3" ;;
-      linger) ! has_user || run loginctl disable-linger "$user" ;;
+      linger) if has_user; then run loginctl disable-linger "$user"; else run rm -f "/var/lib/systemd/linger/$user"; fi ;;
     esac
   }
-  remove_caches() { run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -user "$user" -exec rm -r {} +; }
+  remove_caches() { run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -uid "$uid" -exec rm -r {} +; }
   remove_user() {
-    uid=$(id -u "$user")
     [ ! -e "/var/lib/systemd/linger/$user" ] || run loginctl disable-linger "$user"
     loginctl terminate-user "$user" 2>/dev/null || true
     # userdel refuses while a check still runs.
@@ -82,11 +118,10 @@ ${packages}
 
   keys=
   if has_user; then step="read ~$user/.ssh/authorized_keys"; keys=$(list_keys); fi
-  if [ -n "$key" ] && printf '%s\n' "$keys" | grep -qF "$key"; then
+  if [ -n "$ours" ] && printf '%s\n' "$keys" | grep -qF "$ours"; then
     start_record
-    step="remove the key from ~$user/.ssh/authorized_keys"; echo "+ $step" >&2
-    as_user 'cd ~/.ssh; trap "rm -f authorized_keys.new" EXIT
-      { grep -vF "$0" authorized_keys || test $? = 1; } >authorized_keys.new; mv authorized_keys.new authorized_keys'
+    step="remove the key from ~$user/.ssh/authorized_keys"
+    edit_keys "$ours"
     keys=$(list_keys)
   fi
   origin=$(sed -n 's/^user //p' $record/changes 2>/dev/null) || true
@@ -100,11 +135,14 @@ ${packages}
   while read -r kind value path <&3; do restore "$kind" "$value" "$path"; done 3<$record/reversed
   if [ -e $record/sudoers ]; then run cp -p $record/sudoers $sudoers
   elif [ -e $sudoers ]; then run rm $sudoers; fi
-  if has_user; then
-    [ "$origin" = foreign ] && ! grep -qx door $record/changes || [ ! -e "/etc/lvs-checks-door/$user" ] ||
-      run lvs-checks door --close --user "$user"
-    if [ "$origin" = foreign ]; then remove_caches; else close_files "$@"; remove_user; fi
+  if has_user; then uid=$(id -u "$user"); else find_deleted_user; fi
+  if [ "$origin" != foreign ] || grep -qx door $record/changes; then
+    [ ! -e "${doorSettings}/$user" ] || close_door
   fi
+  if [ "$origin" = foreign ]; then ! has_user || remove_caches
+  elif has_user; then close_files "$@"; remove_user
+  else remove_deleted_user; fi
+  [ ! -e ${missingProgramsFile} ] || run rm ${missingProgramsFile}
   remove_packages
   run rm -r $record
   case $origin in

@@ -34,7 +34,7 @@ test.each(['debian', 'redhat'] as const)(
     const host = { account, isRoot: true, family, missingTools: [], enforcesSelinux: false }
     const { stdout, stderr, exitCode } = await grant(planCommands(lacks, host))
     expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 })
-    expect(stdout).toMatch(/^\S+ install -y .* tcpdump$/m)
+    expect(stdout).toMatch(/^\S+ install -y tcpdump$/m)
     expect(stdout).toContain('mount -o remount,gid=procview /proc\n')
     expect(stdout).toContain("lvs-checks door --open --user lvs-checks --allow table=/run/it's here\n")
   },

@@ -194,7 +194,7 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
 }
 
 /** Many hosts have a service SSH already. */
-const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
+export const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
 
 const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
   host,

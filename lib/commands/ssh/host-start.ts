@@ -1,0 +1,38 @@
+export const hostRecord: string = '/var/lib/lvs-checks-setup'
+
+/** All scripts for a host begin like this. They report the failed step to the monitoring host. */
+export const hostStart: string = String.raw`  set -e; umask 022
+  trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
+  PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
+  run() { step=$*; printf '+ %s\n' "$step" >&2; "$@" >&2; }
+  has_user() { id "$user" >/dev/null 2>&1; }
+  is_member() { id -nG "$user" 2>/dev/null | tr ' ' '\n' | grep -qxF "$1"; }
+  # The user handles its own files, because root would follow its links.
+  as_user() { runuser -u "$user" -- sh -ec "umask 077; $1" "$2"; }
+  list_keys() { as_user '[ ! -e ~/.ssh/authorized_keys ] || cat ~/.ssh/authorized_keys'; }
+  # find_keys KEYS: prints the lines with one of these keys.
+  find_keys() { [ -n "$1" ] && list_keys | grep '^[^#]' | grep -F "$1"; }
+  # edit_keys KEYS [LINES]: replaces the lines with these keys, in one step.
+  edit_keys() {
+    echo "+ $step" >&2
+    printf '%s\n' "$2" | as_user 'cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
+      { grep -vF "$0" authorized_keys || test $? = 1; sed "/^$/d"; } >authorized_keys.new; mv authorized_keys.new authorized_keys' "$1"
+  }
+  sudoers=/etc/sudoers.d/lvs-checks-$user
+
+  # For --undo, this file lists each change before it happens.
+  record=${hostRecord}
+  note() { printf '%s\n' "$*" >>$record/changes; }
+  # Before version 0.11.0, the setup kept no record. Only its user has this password and this shell.
+  is_old_setup() {
+    list_keys | grep -q ' ssh-command' && getent shadow "$user" | grep -q '^[^:]*:\*:' && getent passwd "$user" | grep -q ':/bin/sh$'
+  }
+  start_record() {
+    step="write $record/changes"
+    [ ! -s $record/changes ] || return 0
+    install -d -m 700 $record
+    if ! has_user; then note user new; elif is_old_setup; then note user old; else
+      [ ! -e $sudoers ] || cp -p $sudoers $record/sudoers
+      note user foreign
+    fi
+  }`
