@@ -168,7 +168,7 @@ _lvs_checks_about() {
         esac
         ;;
     'setup')
-        options='--director --cluster --real-servers --package --no-door --mail --monitoring -o --out --no-serve --dry-run -y --yes --undo -h --help'
+        options='--director --cluster --real-servers --package --no-door --mail --monitoring -o --out --no-serve --dry-run -y --yes --replace-key --undo -h --help'
         valued=' --director --cluster --package --mail --monitoring -o --out '
         files=' --package -o --out '
         rules=''
@@ -223,7 +223,7 @@ _lvs_checks_about() {
         operands=
         ;;
     'ssh-setup')
-        options='--site --run --undo --no-door --login --owner -h --help'
+        options='--site --run --undo --replace-key --no-door --login --owner -h --help'
         valued=' --site --login --owner '
         files=' --site '
         rules=''
