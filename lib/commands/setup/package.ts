@@ -116,11 +116,10 @@ ${grantFunctions}
   step=${quoteWord(`install ${basename(file.path)}`)}
   install_file() { note_packages ${installer} ${own.install} "$@" "$folder/lvs.${file.format}"; }
   if ! install_file; then
-    cp $record/log "$folder/log"
     step="$step, without optional packages"
     if grep -qiE ${quoteWord(unsigned.source)} $record/log || ! install_file ${withoutMirror[file.format]}; then
       step=${quoteWord(`install ${basename(file.path)}`)}
-      cat "$folder/log" >&2; rm -r "$folder"; exit 1
+      cat $record/log >&2; rm -r "$folder"; exit 1
     fi
   fi
   rm -r "$folder"

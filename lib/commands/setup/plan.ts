@@ -22,6 +22,7 @@ import {
   readFacts,
   readPackage,
 } from './package.ts'
+import type { Agent } from './proof/prove.ts'
 import { planProof } from './proof/step.ts'
 import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
 import { locateRecords, readStart, recordFolder, type Start, sharedRecords } from './record.ts'
@@ -38,7 +39,7 @@ export interface Plan {
   /** The user as whom `status` runs at the end. */
   readonly statusUser?: string
   /** What the administrator still has to do. It is complete after the steps. */
-  listAdvice(): string[] | Promise<string[]>
+  listAdvice(): string[]
 }
 
 /**
@@ -85,7 +86,7 @@ export async function planSetup(
       ...servers.map(each => agents.planServer(each, files)),
       planObjects(session, monitoring, site),
       ...serve,
-      planProof(session, monitoring, site, agents.ready),
+      planProof(session, monitoring, site, () => agents.listReady()),
     ],
     async begin() {
       const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
@@ -101,8 +102,8 @@ write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Obj
 ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
     },
     statusUser: monitoring.user,
-    listAdvice: async () => [
-      ...((await new Keys(session, monitoring.user).run('end_replacement')).match(/.+/g) ?? []),
+    listAdvice: () => [
+      ...agents.aboutOldKey,
       ...agents.adviseRest(servers, options),
       ...adviseMonitoring(monitoring, site, options),
     ],
@@ -144,8 +145,9 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
 
 /** The steps for the agents. The first one asks the directors what each host needs. */
 class Agents {
-  /** The hosts that this run has set up so far. */
-  readonly ready: Needed[] = []
+  /** Names the hosts that this run has left with an old key. */
+  aboutOldKey: string[] = []
+  readonly #visited = new Set<Needed>()
   readonly #session: Session
   readonly #directors: readonly NamedDirector[]
   readonly #settings: AgentSettings
@@ -174,8 +176,7 @@ class Agents {
           throw new Refusal(`${this.#settings.site.path} has another address for ${machine.name}`, [
             fix('Give this director its name from the command line there'),
           ])
-        await setUpAgent(this.#session, machine, target, this.#settings)
-        this.ready.push(target)
+        await this.#setUp(machine, target)
       },
     }
   }
@@ -194,9 +195,8 @@ class Agents {
         await session.becomeRoot([machine])
         await prepareKey(session, address, this.#settings)
         if (file !== undefined) await installPackage(session, machine, file)
-        await setUpAgent(session, machine, target, this.#settings)
+        await this.#setUp(machine, target)
         await noteAgent(session, this.#settings.site, target.name)
-        this.ready.push(target)
       },
     }
   }
@@ -210,6 +210,20 @@ class Agents {
     return options['real-servers']
       ? [`${subject} The plan could not list ${joinWords(names)} yet: run this command again.`]
       : [`${subject} Run this command again with --real-servers.`]
+  }
+
+  /** The hosts that this run or an earlier one has set up. */
+  listReady(): Agent[] {
+    return (this.#needed ?? [])
+      .filter(({ address }) => existsSync(locateHostKeys(address)))
+      .map(each => ({ name: each.name, address: each.address, mayLackService: !this.#visited.has(each) }))
+  }
+
+  async #setUp(machine: Machine, target: Needed): Promise<void> {
+    await setUpAgent(this.#session, machine, target, this.#settings)
+    this.#visited.add(target)
+    const rest: string = await new Keys(this.#session, this.#settings.owner).run('end_replacement')
+    this.aboutOldKey = rest === '' ? [] : [rest]
   }
 
   async #list(): Promise<readonly Needed[]> {

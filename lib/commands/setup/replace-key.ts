@@ -14,6 +14,7 @@ import type { Login } from './machines.ts'
 import { findMonitoring, type Monitoring } from './monitoring.ts'
 import type { SetupOptions } from './options.ts'
 import type { Plan } from './plan.ts'
+import type { Agent } from './proof/prove.ts'
 import { planProof } from './proof/step.ts'
 import { findCommonLogin, listServers } from './real-servers.ts'
 import { readStart, type Start } from './record.ts'
@@ -59,10 +60,16 @@ export async function planNewKey(
       if (rest !== '') throw new Refusal('the old key is not removed everywhere', undefined, [rest])
     },
   }
-  const agents = nameDirectors((site.directors ?? []).map(undescribed), new Set())
+  const servers: KeyHolder[] = holders.filter(
+    each => each.site.cluster === cluster && !named.has(each.address),
+  )
+  const agents: Agent[] = [
+    ...nameDirectors((site.directors ?? []).map(undescribed), new Set()),
+    ...servers,
+  ].map(({ name, address }) => ({ name, address, mayLackService: !named.has(address) }))
   return {
     title: 'replace the key of this monitoring host',
-    steps: [begin, ...steps, end, planProof(session, monitoring, file, agents)],
+    steps: [begin, ...steps, end, planProof(session, monitoring, file, () => agents)],
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (holders.some(each => listJumps(each.site).length > 0) ? [jumpAdvice] : []),
   }

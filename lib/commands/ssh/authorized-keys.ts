@@ -20,18 +20,15 @@ ${obstacleFunctions}
     done | tail -n 1)
     current=$(find_keys "$key" || find_keys "$ours") || true
   }
-  # The new key joins the old one, which stays until the monitoring host has logged in.
-  write_entry() {
-    find_keys "$key" >/dev/null || name_other_keys
-    edit_keys "$key" "$1"
-  }
   name_other_keys() {
     list_keys | grep '^[^#]' | grep -vF "$ours" | sed -n 's/.* AAAA[^ ]*\([^ ]\{12\}\).*/\1/p' | while read -r end; do
       echo "Note: Another key also logs in as $user: it ends with $end. It may be that of a second monitoring host."
       echo "Note: If it is an old key, remove its line from $home/.ssh/authorized_keys."
     done >&2
   }
+  # An old key stays until the monitoring host has logged in with the new one.
   report_keys() {
+    name_other_keys
     step='read the host keys'
     echo; echo "our key: $key"
     ! { list_keys; cat $(list_key_files) 2>/dev/null; } | grep -F "$ours" | grep -qvF "$key" || echo 'old key'
@@ -56,7 +53,7 @@ $allow
 OPTIONS
     entry=$(printf 'restrict,command="%s ssh-command%s" %s' "$program" "$options" "$key")
     [ "$(printf '%s\n' "$current" | sed 's/from="[^"]*",//; s/,from="[^"]*"//')" = "$entry" ] ||
-      write_entry "${'$'}{from:+$from,}$entry"
+      edit_keys "$key" "${'$'}{from:+$from,}$entry"
   }`
 
 /** Gives the new key all options of the old one. It needs no program of ours. */
@@ -71,7 +68,7 @@ ${keyFunctions}
     step='find the old key'
     echo 'This host has no key that the monitoring host knows. Run the setup of its cluster without --replace-key.' >&2; exit 1
   fi
-  find_keys "$key" >/dev/null || write_entry "$(printf '%s\n' "$current" | sed -E "s#(ssh|ecdsa)-[^ ]+ AAAA[^ ]+#$key#" | uniq)"
+  find_keys "$key" >/dev/null || edit_keys "$key" "$(printf '%s\n' "$current" | sed -E "s#(ssh|ecdsa)-[^ ]+ AAAA[^ ]+#$key#" | uniq)"
   report_keys
 } </dev/null`
 

@@ -25,7 +25,7 @@ export function listHostChanges(opensDoor: boolean): string[] {
       : ['- No door: the agent only sees what every user sees, unless you have opened one.']),
     `- Those of these packages that the checks miss: ${packages.join(', ')}.`,
     `  If one cannot be installed, ${missingProgramsFile} names its program.`,
-    `- A record for the undo in ${hostRecord}. The checks may keep files in /var/tmp/lvs-checks-UID.`,
+    `- A record for the undo in ${hostRecord}. The checks may keep files in /var/cache/lvs-checks and /var/tmp/lvs-checks-UID.`,
   ]
 }
 

@@ -96,7 +96,7 @@ ${entryFunction}
   tried=
   for round in 1 2 last; do
     step='lvs-checks permissions'
-    report=$(lvs-checks permissions --user "$user" "$@") || [ $? = 1 ] || { printf '%s\n' "$report" >&2; exit 1; }
+    report=$(LVS_CHECKS_CACHE=/dev/null lvs-checks permissions --user "$user" "$@") || [ $? = 1 ] || { printf '%s\n' "$report" >&2; exit 1; }
     [ $door = yes ] || report=$(printf '%s\n' "$report" | sed '\|^/.* door --open |d; /procview/d')
     printf '%s\n' "$report" | grep -q '^[^#]' || break
     if [ $round = last ]; then

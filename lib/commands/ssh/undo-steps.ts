@@ -144,6 +144,7 @@ ${leftovers}
   else remove_deleted_user; fi
   [ ! -e ${missingProgramsFile} ] || run rm ${missingProgramsFile}
   remove_packages
+  [ ! -d /var/cache/lvs-checks ] || echo '/var/cache/lvs-checks stays, because all checks on this host share it.' >&2
   run rm -r $record
   case $origin in
     foreign) finish "The user $user stays, because it existed before." ;;

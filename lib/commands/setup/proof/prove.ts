@@ -7,7 +7,10 @@ import type { Target } from '../../ssh/script.ts'
 import type { Monitoring } from '../monitoring.ts'
 import { type LastResult, openIcinga, openNagios, type Results } from './results.ts'
 
-export type Agent = Pick<Target, 'name' | 'address'>
+export interface Agent extends Pick<Target, 'name' | 'address'> {
+  /** It has the key from an earlier run, but may have left the objects since. */
+  readonly mayLackService: boolean
+}
 
 export interface ProofOrder extends Pick<Monitoring, 'format'> {
   /** nagios.cfg, or the socket of Icinga 2. */
@@ -18,6 +21,7 @@ export interface ProofOrder extends Pick<Monitoring, 'format'> {
 }
 
 export interface Proof {
+  readonly hosts: readonly string[]
   /** One line for each agent without a good new result. */
   readonly failures: readonly string[]
   /** The output of a check that Icinga could not send to serve. */
@@ -34,14 +38,13 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
   for (const { address } of agents)
     await probes.store.write(findOutputs({ site, 'ssh-option': [] }, address).name, '')
   const results: Results = format === 'nagios' ? openNagios(source) : openIcinga(source)
-  const hosts: string[] = agents.map(({ name }) => name)
-  return awaitResults(results, hosts, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
+  return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
 }
 
 /** Forces the service Agent of these hosts. If the system takes no commands, its next regular check counts. */
 export async function awaitResults(
   results: Results,
-  hosts: readonly string[],
+  agents: readonly Agent[],
   signal: AbortSignal,
 ): Promise<Proof> {
   // The time of a result has whole seconds.
@@ -55,9 +58,12 @@ export async function awaitResults(
       absence = `cannot read the results: ${error.message}`
       return []
     })
-    const ofAgents = hosts.map(name =>
-      all.find(({ host, service }) => host === name && service === agentServices.ssh),
+    const find = (name: string): LastResult | undefined =>
+      all.find(({ host, service }) => host === name && service === agentServices.ssh)
+    const hosts: string[] = agents.flatMap(({ name, mayLackService }) =>
+      mayLackService && !find(name) ? [] : name,
     )
+    const ofAgents: (LastResult | undefined)[] = hosts.map(find)
     const unserved: LastResult[] = all.filter(({ output }) => unreachableOutput.test(output))
     firstUnserved ??= unserved[0]?.output
     const outdated: LastResult[] = [...ofAgents, ...unserved].flatMap(each =>
@@ -68,7 +74,7 @@ export async function awaitResults(
         const problem: string | undefined = each === undefined ? absence : findProblem(each, since)
         return problem === undefined ? [] : `${hosts[at]}: ${problem}`
       })
-      return { failures, unserved: firstUnserved }
+      return { hosts, failures, unserved: firstUnserved }
     }
     for (const each of outdated) await forceCheck(results, each, forced)
   }

@@ -18,12 +18,11 @@ const socket: string = '/run/icinga2/cmd/livestatus'
 /** For a reload, the check and the status file. */
 const spareSeconds: number = 120
 
-/** @param agents the earlier steps may still add some */
 export function planProof(
   session: Session,
   monitoring: Monitoring,
   { path, site }: SiteFile,
-  agents: readonly Agent[],
+  listAgents: () => readonly Agent[],
 ): Step {
   const { format, title, unit, main } = monitoring
   const hint: Hint = [look('Read its log', `sudo journalctl -u ${unit} -n 30`)]
@@ -32,7 +31,7 @@ export function planProof(
       format,
       source: format === 'nagios' ? main : socket,
       site: path,
-      agents: agents.map(({ name, address }) => ({ name, address })),
+      agents: listAgents(),
       seconds: (site ?? emptySite).check.interval + spareSeconds,
     }
     return JSON.parse(await session.runHere(renderProof(monitoring, order), hint))
@@ -52,7 +51,7 @@ export function planProof(
       }
       if (proof.failures.length > 0)
         throw new Refusal(`${title} does not get a result from each agent`, hint, proof.failures)
-      session.report(`${title} has got a result from ${joinWords(agents.map(({ name }) => name))}.`)
+      session.report(`${title} has got a result from ${joinWords(proof.hosts)}.`)
     },
   }
 }
