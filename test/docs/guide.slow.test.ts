@@ -89,16 +89,19 @@ async function untilAnswers(monitor: BootedHost, vip: string): Promise<void> {
 
 const addVip = `sed -i '/virtual_router_id/a virtual_ipaddress_excluded {\\n192.0.2.11/24\\n}' /etc/keepalived/conf.d/shop.conf`
 
-/** ssh-setup fails if it cannot install arping, and names the host and the step. Returns how the directors were before. */
-async function failToSetUpSsh(cluster: StockCluster): Promise<string[]> {
+/** An arping that ssh-setup cannot install is named, but causes no alarm. Returns how the directors were before. */
+async function setUpWithoutArping(cluster: StockCluster): Promise<string[]> {
   const { monitor, directors } = cluster
   await monitor.shell(byHand(2, 'icinga2'), stepSeconds)
   await monitor.shell(icinga.connect)
   await directors[1]?.shell(`dpkg --purge iputils-arping
       echo 'DPkg::Pre-Invoke { "false"; };' >${failingInstaller}`)
   const beforeSetup: string[] = await describeDirectors(cluster)
-  await expect(monitor.shell(byHand(3, 'ssh-setup'), stepSeconds)).rejects.toThrow(
-    /messages above\.\nOn lvs2, this step failed: apt-get install -y iputils-arping\n\(exit 3\)$/,
+  expect(await monitor.shell(`exec 2>&1\n${byHand(3, 'ssh-setup')}`, stepSeconds)).toMatch(
+    /^lvs2:$.*^Note: arping is not installed\. Without this, /ms,
+  )
+  expect(await monitor.shell('runuser -u nagios -- lvs-checks status')).toMatch(
+    /^shop is OK.*arping is not installed/s,
   )
   await directors[1]?.shell(`rm ${failingInstaller}`)
   return beforeSetup
@@ -296,7 +299,7 @@ need(...bootNeeds, 'debian13')(
       test('with Icinga 2 and ssh', async () => {
         await using cluster = await makeStockCluster(system)
         await installPackage(cluster)
-        const beforeSetup: string[] = await failToSetUpSsh(cluster)
+        const beforeSetup: string[] = await setUpWithoutArping(cluster)
         await connectBySsh(cluster)
         await rebootWithIcinga(cluster)
         await alarmInIcinga(cluster)

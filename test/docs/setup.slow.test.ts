@@ -18,7 +18,7 @@ import {
   stepSeconds,
   typeStep,
 } from './guide.ts'
-import { icinga, type MonitoringSystem, nagios } from './monitoring-system.ts'
+import { checkOnce, icinga, type MonitoringSystem, nagios } from './monitoring-system.ts'
 import { makeStockCluster, type StockCluster } from './stock-cluster.ts'
 
 const setUp = (more = ''): string => `${step(3, 'setup').trimEnd()} ${more}`
@@ -93,6 +93,22 @@ async function repeatAfterEdits(cluster: StockCluster, { unit }: MonitoringSyste
   expect(await type(cluster, script, 0, [[/assword.*: $/, '']])).toContain('nothing has changed')
 }
 
+/** The key works for its owner, but not inside serve. The look of a moment ago must not hide that. */
+async function failWithoutResults(cluster: StockCluster, system: MonitoringSystem): Promise<void> {
+  const { monitor } = cluster
+  const folder = '/run/systemd/system/lvs-checks@nagios.service.d'
+  const restart = 'systemctl daemon-reload; systemctl restart lvs-checks@nagios'
+  await checkOnce(monitor, system, 'shop-cluster!Clients')
+  await monitor.shell(
+    `mkdir ${folder}; printf '[Service]\\nInaccessiblePaths=/usr/bin/ssh\\n' >${folder}/ssh.conf; ${restart}`,
+  )
+  expect(await type(cluster, setUp(), 3)).toMatch(/does not get a result from each agent\n +lvs1: .*UNKNOWN/)
+  await monitor.shell(`rm -r ${folder}; ${restart}`)
+  expect(await type(cluster, byHand('Replace the key', 'setup'), 0)).toContain(
+    'has got a result from lvs1 and lvs2',
+  )
+}
+
 async function expectPasswordNowhere({ monitor, directors }: StockCluster): Promise<void> {
   const search = `{ journalctl -o export | grep -aF 'ecret'; grep -rlsF -e '$ecret' -e another-secret /etc /home /root /tmp /var/{cache/lvs*,lib/lvs*,log,tmp}; } || true`
   for (const host of [monitor, ...directors]) expect(await host.shell(search), host.name).toBe('')
@@ -150,8 +166,23 @@ need(...bootNeeds, 'debian13')('lvs-checks setup, without a login for root', () 
     expect(await monitor.shell('ss -Hltn')).not.toContain(':5665')
     await repeatAfterEdits(cluster, system)
     await expectAlarmAndRecovery(monitor, system, 'admin')
+    await failWithoutResults(cluster, system)
     await expectPasswordNowhere(cluster)
     await undo(cluster, system, before)
+  })
+
+  test('is complete although Icinga cannot reach serve, and the cluster has a fault', {
+    timeout,
+  }, async () => {
+    await using cluster = await makeStockCluster('debian-13', false)
+    const { monitor } = cluster
+    await installAsAdmin(cluster, { ...icinga, connect: '' })
+    await monitor.shell('iptables -A OUTPUT -p tcp --dport 5668 -j REJECT; systemctl stop nginx')
+    const listFeatures = (): Promise<string> => monitor.shell('ls /etc/icinga2/features-enabled')
+    const features: string = await listFeatures()
+    expect(await type(cluster, setUp(), 2)).toMatch(/^The setup is complete\.\nNote: Icinga 2 cannot reach/m)
+    expect(await monitor.shell('systemctl is-enabled lvs-checks@nagios || true')).toBe('disabled\n')
+    expect(await listFeatures()).toBe(features)
   })
 
   test('uses the configuration of ssh, and logs in to no host that only a director names', {

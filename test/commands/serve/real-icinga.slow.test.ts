@@ -142,6 +142,15 @@ need(...bootNeeds, 'debian13')('Icinga 2.14 on Debian 13', () => {
       systemctl stop lvs-checks@nagios
       systemctl start icinga2`)
       await expectChecks(host)
+
+      await host.shell('iptables -A OUTPUT -p tcp --dport 5668 -j REJECT; systemctl start lvs-checks@nagios')
+      const hasRecovered = async (): Promise<true | undefined> => {
+        const rows: unknown[][] =
+          (await askLivestatus(host, 'services', 'last_time_ok last_time_unknown')) ?? []
+        const failed: number = Math.max(0, ...rows.map(([, unknown]) => Number(unknown)))
+        return (failed > 0 && rows.every(([ok]) => Number(ok) > failed + 3)) || undefined
+      }
+      await until('the checks to avoid a port that Icinga cannot reach', hasRecovered, patience)
     },
   )
 

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest'
-import { choosePackage, type HostFacts, readPackage } from '../../../lib/commands/setup/package.ts'
+import {
+  choosePackage,
+  explainUnsigned,
+  type HostFacts,
+  readPackage,
+} from '../../../lib/commands/setup/package.ts'
 import { version } from '../../../lib/runtime/version.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -33,4 +38,12 @@ test('only an older version is replaced', () => {
 test('another file is refused before it is copied', () => {
   using folder = makeFolder()
   expect(() => readPackage(folder.write('x.deb', '<html>'))).toThrow('is neither a .deb nor an .rpm')
+})
+
+test('only the signature of our own file is blamed on it', () => {
+  const explain = (file: string) =>
+    explainUnsigned('lvs1', '/root/x.rpm', [`Package ${file} is not signed`, 'Error: GPG check FAILED'])
+      ?.message
+  expect(explain('lvs.rpm')).toContain('lvs1 refuses x.rpm, because it is not signed')
+  expect(explain('ndisc6.rpm')).toBeUndefined()
 })

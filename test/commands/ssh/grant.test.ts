@@ -7,12 +7,12 @@ import { type Run, runProgram } from '../../support/binary.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
 /** Gives these lines to the script of ssh-setup, which only prints its changes here. */
-async function grant(lines: readonly string[]): Promise<Run> {
+async function grant(lines: readonly string[], failing: string = ''): Promise<Run> {
   using folder = makeFolder()
   const script = `set -e; user=lvs-checks record=${folder.path}
 ${grantFunctions}
 run() { echo "$*"; }
-note() { :; }; note_packages() { echo "$*"; }
+note() { :; }; note_packages() { echo "$*"; echo no mirror >$record/log; [ "$4" != "${failing}" ]; }
 ${lines.map(line => `grant ${quoteWord(line)}`).join('\n')}`
   return await runProgram(['sh', '-c', script])
 }
@@ -49,5 +49,14 @@ test.each([
     exitCode: 1,
     stdout: '',
     stderr: expect.stringContaining('does not show this change'),
+  })
+})
+
+test('a package that fails is tried once, and does not cost the others', async () => {
+  const lines: string[] = ['dnf install -y ndisc6 tcpdump </dev/null', 'dnf install -y ndisc6 </dev/null']
+  expect(await grant(lines, 'ndisc6')).toMatchObject({
+    exitCode: 0,
+    stdout: 'dnf install -y ndisc6\ndnf install -y tcpdump\n',
+    stderr: 'Note: dnf install -y ndisc6 has failed: no mirror\n',
   })
 })

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { type Agent, awaitResults } from '../../../lib/commands/setup/proof/prove.ts'
+import type { LastResult } from '../../../lib/commands/setup/proof/results.ts'
+
+test('only a new OK proves an agent', async () => {
+  const now: number = Math.floor(Date.now() / 1000)
+  const good: LastResult = { host: 'good', service: 'Agent', state: 0, time: now + 100, output: 'OK' }
+  const all: LastResult[] = [
+    good,
+    { ...good, service: 'Director', state: 2 },
+    { ...good, host: 'old', time: now - 1 },
+    { ...good, host: 'silent', state: 3, output: 'no answer' },
+  ]
+  const agents: Agent[] = ['good', 'old', 'silent', 'lost', 'former'].map(name => ({
+    name,
+    address: name,
+    mayLackService: name === 'former' || name === 'silent',
+  }))
+  const { failures } = await awaitResults(
+    { read: async () => all, send: async () => undefined },
+    agents,
+    AbortSignal.abort(),
+  )
+  expect(failures).toEqual([
+    'old: its service Agent was not checked in time',
+    'silent: no answer',
+    'lost: its service Agent is missing',
+  ])
+})
