@@ -325,7 +325,13 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
   finding = applyStates(call, finding)
   if (whyNoDoor === undefined) return { finding, facts }
   const { addDoorFailure } = await import('./door/result.ts')
-  return { ...(await addDoorFailure(call, finding, whyNoDoor, probes)), facts }
+  const checked = {
+    check: call.check,
+    isAboutItsHost: mode.isAboutItsHost?.(values) === true,
+    given: listGiven({ ...call, fileWords: [] }),
+    applyStates: (door: Finding) => applyStates(call, door),
+  }
+  return { ...(await addDoorFailure(checked, finding, whyNoDoor, probes)), facts }
 }
 
 /** Applies --state and --strict. */

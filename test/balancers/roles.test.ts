@@ -10,7 +10,15 @@ import { within } from '../support/deadline.ts'
 import { probesThatAnswer } from '../support/probes.ts'
 import { follower, makePool } from './trees.ts'
 
-const proxy = { name: 'HAProxy', words: [], loaded: 0, worker: 9 } as unknown as RunningProxy
+const proxy = {
+  name: 'HAProxy',
+  process: 'haproxy',
+  reader,
+  paths: [],
+  words: [],
+  loaded: 0,
+  worker: 9,
+} as unknown as RunningProxy
 const patroni = ['option httpchk /primary', 'option httpchk /replica', 'check port 8008'] as const
 const redis = ['tcp-check expect string role:master', 'tcp-check expect string role:slave', 'check'] as const
 const [up, timeout, rejected] = ['UP,,', 'DOWN,Layer7 timeout,', 'DOWN,Layer7 wrong status,503']

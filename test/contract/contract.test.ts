@@ -62,6 +62,7 @@ const shared = [
   'config-unreadable',
   'conntrack-drops',
   'conntrack-full',
+  'door-failed',
   'firewall',
   'firewall-limit',
   'firewall-refuses',

@@ -35,7 +35,9 @@ need(
   ...sshNeeds,
   'ansible',
 )('the role for Ansible', () => {
-  test('sets up the restricted agent, and its second run changes nothing', { timeout: 600_000 }, async () => {
+  test('sets up the restricted agent, changes nothing in a second run, and revokes an option', {
+    timeout: 600_000,
+  }, async () => {
     await using lan = await makeLan()
     const { m, d1 } = lan
     await Promise.all([m, d1].map(prepareForSsh))
@@ -59,6 +61,10 @@ need(
     expect(await ask('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     expect(await ask(`check_lvs_director --log ${JSON.stringify(log)}`)).toMatch(/^LVS DIRECTOR (?!UNKNOWN)/)
     expect(await ask('id')).toContain('this key only runs the agent')
+    await d1.shell('sed -i s/agent_allow/agent_revoke/ /run/play.yml')
+    expect(await runAnsible('ansible-playbook', 'play.yml')).toMatch(/ changed=2 /)
+    expect(await ask(`check_lvs_director --log ${JSON.stringify(log)}`)).toContain('does not allow')
+    expect(await d1.shell('cat /etc/lvs-checks-door/lvs-checks')).not.toContain('log=')
     await d1.shell(`cp -r ${roles} /run/roles`)
     await runAnsible('ansible-lint', '--offline', '--strict', 'roles/lvs_checks_agent')
   })

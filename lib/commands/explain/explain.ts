@@ -4,6 +4,7 @@ import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Check } from '../../runtime/check.ts'
 import { wrap } from '../../runtime/cli/help.ts'
+import { doorRules } from '../../runtime/door/rules.ts'
 import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { ordersOfWork } from './order-of-work.ts'
 import { renderOrder, renderRemedy, stateOf } from './render.ts'
@@ -23,7 +24,12 @@ export async function explain(words: readonly string[], checks: readonly Check[]
   if (check !== undefined) return succeed(listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
-  const explanations = await Promise.all(having.map(each => describe(each, first)))
+  // All checks share the rules of the door.
+  const explanations = Object.hasOwn(doorRules, first)
+    ? await Promise.all(
+        having.slice(0, 1).map(each => describe({ ...each, name: 'the checks of a host' }, first)),
+      )
+    : await Promise.all(having.map(each => describe(each, first)))
   return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 

@@ -9,7 +9,16 @@ import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
 import type { Check } from '../check.ts'
 import { startDeadline } from '../clock.ts'
-import { loadCall, present, type Result, readCall, run, runCall, type Surroundings } from '../run.ts'
+import {
+  listGiven,
+  loadCall,
+  present,
+  type Result,
+  readCall,
+  run,
+  runCall,
+  type Surroundings,
+} from '../run.ts'
 import { askDoor, type DoorRequest, identifyNetwork, spareSeconds } from './ask.ts'
 import { listUnallowed } from './options.ts'
 import { reportDoor } from './result.ts'
@@ -37,7 +46,9 @@ export async function runBehindDoor(
   if ('exitCode' in call || (check.name === 'check_lvs_cluster' && !argv.includes('--agent')))
     return run(check, argv, signal, surroundings)
   // The door also allows the file of the running keepalived, which this user may not see.
-  const refused: string | undefined = listUnallowed(call).find(option => !option.startsWith('config='))
+  const refused: string | undefined = listUnallowed(check.name, listGiven(call)).find(
+    option => !option.startsWith('config='),
+  )
   if (refused !== undefined) {
     const problem: Failure = failure(
       'denied',

@@ -1,6 +1,6 @@
 /** The options that the door and the restricted key only accept with `--allow`. */
 import { type AgentCheck, isAgentCheck } from '../../core/ssh-call.ts'
-import { type Call, listGiven } from '../run.ts'
+import type { GivenOption } from '../cli/parse.ts'
 import { findOwnUser, nameDoor, readAllowed } from './settings.ts'
 
 interface WrittenCall {
@@ -74,9 +74,9 @@ function nameOption(check: string, name: string, value: string | true): string {
 }
 
 /** The options on a command line that root has not allowed for the door of this user. None if that is unknown. */
-export function listUnallowed(call: Call): string[] {
-  const risky: string[] = listGiven({ ...call, fileWords: [] }).flatMap(({ name, value }) =>
-    listRiskyOptions({ check: call.check.name, options: { [name]: value ?? true } }),
+export function listUnallowed(check: string, given: readonly GivenOption[]): string[] {
+  const risky: string[] = given.flatMap(({ name, value }) =>
+    listRiskyOptions({ check, options: { [name]: value ?? true } }),
   )
   const allowed: string[] = (risky.length > 0 && readAllowed(nameDoor(findOwnUser()))) || risky
   return risky.filter(option => !allowed.includes(option))

@@ -1,12 +1,23 @@
 /** What the result of a check says about a door that has not helped it. */
+
 import { type Finding, group, makeReporter, statementsOf } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
+import { worst } from '../../core/state.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { applyStates, type Call, type Examined } from '../run.ts'
+import type { Check } from '../check.ts'
+import type { GivenOption } from '../cli/parse.ts'
 import { listUnallowed } from './options.ts'
 import { doorRules, lackingRights } from './rules.ts'
+
+interface CheckedCall {
+  readonly check: Check
+  readonly isAboutItsHost: boolean
+  /** The options on its command line. */
+  readonly given: readonly GivenOption[]
+  applyStates(finding: Finding): Finding
+}
 
 const report = makeReporter(doorRules)
 
@@ -23,26 +34,19 @@ export function reportDoor({ text, hint }: Failure): Finding {
 
 /** Adds the failure of the door to the result of a check that needs it. */
 export async function addDoorFailure(
-  call: Call,
+  call: CheckedCall,
   finding: Finding,
   problem: Failure,
   probes: Probes,
-): Promise<Omit<Examined, 'facts'>> {
+): Promise<{ readonly finding: Finding; readonly forCluster?: Finding }> {
   if (!needsDoor(call, finding)) return { finding }
   if (problem.kind === 'denied') {
     const note: string = `the check has only the rights of its user, because ${problem.text}`
     return { finding: { ...finding, notes: [...(finding.notes ?? []), note] } }
   }
   if (probes.door === undefined && !(await isAllowed(call, probes))) return { finding }
-  const door: Finding = applyStates(call, reportDoor(problem))
-  const parts: readonly Finding[] =
-    finding.kind === 'group' ? finding.children : [{ ...finding, unchecked: undefined, notes: undefined }]
-  const { text, unchecked = [], notes } = finding
-  const joined: Finding = group(text, [door, ...parts])
-  const complete: Finding =
-    finding.kind === 'group'
-      ? { ...finding, state: joined.state, children: joined.children }
-      : { ...joined, unchecked: finding.unchecked, notes }
+  const door: Finding = call.applyStates(reportDoor(problem))
+  const complete: Finding = putFirst(door, finding)
   // UNKNOWN would replace the state of a WARNING that the check has still found.
   if (finding.state !== 'WARNING' || door.state !== 'UNKNOWN') return { finding: complete }
   const gap = {
@@ -50,18 +54,26 @@ export async function addDoorFailure(
     reason: `the door fails: ${problem.text}`,
     actions: door.actions ?? [],
   }
-  return { finding: { ...finding, unchecked: [gap, ...unchecked] }, forCluster: complete }
+  return { finding: { ...finding, unchecked: [gap, ...(finding.unchecked ?? [])] }, forCluster: complete }
 }
 
-function needsDoor({ check, mode, values }: Call, finding: Finding): boolean {
+function putFirst(door: Finding, { unchecked, notes, ...root }: Finding): Finding {
+  const joined: Finding =
+    root.kind === 'group'
+      ? { ...root, state: worst([door.state, root.state]), children: [door, ...root.children] }
+      : group(root.text, [door, root])
+  return { ...joined, unchecked, notes }
+}
+
+function needsDoor({ check, isAboutItsHost }: CheckedCall, finding: Finding): boolean {
   if (!Object.hasOwn(check.rules, 'door-failed')) return false
-  if (alwaysNeedDoor.includes(check.name) && mode.isAboutItsHost?.(values)) return true
+  if (alwaysNeedDoor.includes(check.name) && isAboutItsHost) return true
   return statementsOf(finding).some(({ rule = '' }) => lackingRights.includes(rule))
 }
 
 /** Whether a working door would run this call. */
-async function isAllowed(call: Call, probes: Probes): Promise<boolean> {
-  const options: string[] = listUnallowed(call)
+async function isAllowed({ check, given }: CheckedCall, probes: Probes): Promise<boolean> {
+  const options: string[] = listUnallowed(check.name, given)
   const used = options.length === 0 ? undefined : await locateConfig({}, probes)
   return options.every(option => used?.ok && option === `config=${used.value.path}`)
 }

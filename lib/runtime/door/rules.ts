@@ -23,6 +23,7 @@ export const doorRules = {
     state: 'UNKNOWN',
     when: 'the check needs its door, but the door is stopped, frozen or busy, or it distrusts a file',
     traits: ['hides configuration'],
+    reads: [],
     breaks: [],
     explains: lackingRights,
   },

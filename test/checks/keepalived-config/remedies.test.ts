@@ -20,7 +20,7 @@ test('no two rules have the same remedy', () => {
 
 test('a fix only needs commands that every director has', () => {
   const known =
-    /^(?:check_\w+|systemctl (?:reload|restart) keepalived|iconv|cp|sed -i|chmod|chown|lvs-checks permissions|useradd --system|(?:apt-get|dnf) install|openssl rand)(?: |$)/
+    /^(?:check_\w+|lvs-checks door|systemctl (?:reload|restart) keepalived|iconv|cp|sed -i|chmod|chown|lvs-checks permissions|useradd --system|(?:apt-get|dnf) install|openssl rand)(?: |$)/
   const commands = remedies.flatMap(([, { fix }]) => fix.flatMap(({ run }) => run ?? []))
   expect(commands.filter(command => !known.test(command))).toEqual([])
 })

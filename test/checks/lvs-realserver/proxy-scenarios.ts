@@ -21,7 +21,15 @@ function proxy(
     routes: [{ pool: name }],
   }))
   const programs = [
-    { name: 'HAProxy', unit: 'haproxy.service', services, websites, pools: pools.map(publishPool), ...facts },
+    {
+      name: 'HAProxy',
+      unit: 'haproxy.service',
+      reload: 'haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy.service',
+      services,
+      websites,
+      pools: pools.map(publishPool),
+      ...facts,
+    },
   ]
   return director(role, listenOn('0.0.0.0'), replace({ programs }))
 }

@@ -105,14 +105,15 @@ need(...pairNeeds, 'backEnds')('the door', () => {
 
     test('a look needs the permission of both the key and the door for a further option', async () => {
       const option = 'log=/var/log/vrrp.log'
-      const settings = '/etc/lvs-checks-door/lvs-checks'
+      const open = 'lvs-checks door --open --user lvs-checks'
       const look = `check_lvs_cluster --agent -t 60 --call "check_lvs_director --${option}" --call check_keepalived_config`
       const logIn = (allow: string) =>
         agent(`env SSH_ORIGINAL_COMMAND='${look}' lvs-checks ssh-command ${allow}`)
       const onlyKey: string = await logIn(`--allow ${option}`)
-      await d1.shell(`echo ${option} >>${settings}`)
+      await d1.shell(`${open} --allow ${option}`)
       const [onlyDoor, both] = [await logIn(''), await logIn(`--allow ${option}`)]
-      await d1.shell(`sed -i '$d' ${settings}`)
+      await d1.shell(`${open} --revoke ${option}`)
+      expect(await logIn(`--allow ${option}`)).toMatch(/^\{.*permission denied/)
       expect(onlyDoor).toMatch(/^LVS SSH UNKNOWN - this key does not allow the option/)
       expect(onlyKey).toMatch(/^\{.*permission denied/)
       expect(both).toMatch(/^\{(?!.*permission denied)/)
@@ -177,6 +178,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(output).toMatch(
         /not checked: [\s\S]*another user than root may change \/etc\/haproxy\/haproxy.cfg/,
       )
+      expect(output).toMatch(/^LVS REALSERVER UNKNOWN - the door .* may change \/etc\/haproxy/)
       expect(output).toMatch(/not checked: .*the changed files of HAProxy/)
       expect(report).toMatch(/WARNING - the door stays closed for HAProxy/)
     })
@@ -186,10 +188,23 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       const output: string = await agent('check_keepalived_config')
       const report: string = await d1.shell('lvs-checks permissions --ssh || true')
       await d1.shell(`chown root ${keepalivedFile}`)
-      expect(output).toMatch(/UNKNOWN - .* as user lvs-checks: permission denied/)
+      expect(output).toMatch(
+        /^KEEPALIVED CONFIG UNKNOWN - the door .* may change \/etc\/keepalived\/keepalived.conf/,
+      )
+      expect(output).toContain('as user lvs-checks: permission denied')
       expect(report).toContain(
         `WARNING - the door stays closed, because another user than root may change ${keepalivedFile}`,
       )
+    })
+
+    test('a stopped door is one fault of the cluster, and its hint ends it', async () => {
+      await d1.shell('systemctl stop lvs-checks-door@lvs-checks')
+      const { stdout, exitCode } = await pair.runStatus([])
+      await d1.shell(/lvs-checks door --open .*/.exec(stdout)?.[0] ?? 'false')
+      expect(stdout).toMatch(/^shop is UNKNOWN: .*The door on d1 fails: it is not running/)
+      expect(stdout).not.toContain('fault 2')
+      expect(exitCode).toBe(3)
+      expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     })
 
     test('the keeper follows an upgrade of the program', async () => {
@@ -208,7 +223,7 @@ need(...pairNeeds, 'backEnds')('the door', () => {
         exitCode: 3,
         stdout: expect.stringMatching(/refused, .* \/usr\/lib\/nagios\n$/),
       })
-      expect(output).toContain('permission denied')
+      expect(output).toMatch(/UNKNOWN - the door .* may change \/usr\/lib\/nagios [\s\S]*permission denied/)
       await d1.shell('lvs-checks door --open --user lvs-checks')
       expect(await agent('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     })

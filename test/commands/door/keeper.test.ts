@@ -26,7 +26,7 @@ test('root runs five short files and its entry, and docs/security.md names them'
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
   expect(files).toHaveLength(5)
   expect(files.filter(each => !read('docs/security.md').includes(each))).toEqual([])
-  expect(files.map(read).join('').split('\n').length).toBeLessThan(350)
+  expect(files.map(read).join('').trimEnd().split('\n').length).toBeLessThan(350)
 })
 
 describe('the fixed commands', () => {

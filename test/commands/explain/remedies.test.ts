@@ -71,7 +71,7 @@ describe('a command that confirms an alarm', () => {
     /^(haproxy -c -f \S+|nginx -t)$/,
     /^conntrack -[LCS]/,
     /^sudo -n -l/,
-    /^lvs-checks what-if /,
+    /^lvs-checks (what-if|permissions) /,
     /^(runuser -u nagios -- )?lvs-checks status( --site FILE| -v)*$/,
   ]
   const changingCalls = /^journalctl .*--(vacuum|rotate|flush)|^find .*-(delete|exec)|^ss .*(-K|--kill)/

@@ -45,6 +45,7 @@ const examples: Readonly<Record<string, string>> = {
   RIP: '192.0.2.21',
   SCHEDULER: 'wrr',
   SERVICE: 'nginx',
+  USER: 'nagios',
   VIP: '192.0.2.10',
   VRF: 'blue',
   WEIGHT: '1',

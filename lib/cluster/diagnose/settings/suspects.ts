@@ -43,11 +43,11 @@ const handicaps: Readonly<Record<Suspect['found'], number>> = {
   differs: 7,
 }
 
-/** undefined for planned work, and if no host has sent its settings. */
+/** undefined for planned work, for a door, and if no host has sent its settings. */
 export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const { alike, hurting, hurtsUsers } = fault
   const known: string[] = cluster.settings.listHosts()
-  if (known.length === 0 || fault.isPlanned) return undefined
+  if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
   const seen: Statement[] = hurting.filter(({ place }) => place === 'service')
   const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
   const way: Way = findWay(fault, good, cluster)

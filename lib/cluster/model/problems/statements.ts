@@ -24,11 +24,11 @@ export function listStatements(
     ...layout.realServers.map(({ name }) => [name, 'real server'] as const),
     ...layout.directors.map(({ name }) => [name, 'director'] as const),
   ])
-  const placeOf = ({ host, check }: Report, { state, values }: SentProblem): Place => {
+  const placeOf = ({ host, check }: Report, { rule, state, values }: SentProblem): Place => {
     if (check === 'check_vip_service') return 'service'
     if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
     // A director that serves a VIP itself reports its role.
-    return check === 'check_lvs_realserver' && values?.role === undefined
+    return check === 'check_lvs_realserver' && values?.role === undefined && rule !== 'door-failed'
       ? 'real server'
       : (kinds.get(host) ?? 'monitoring host')
   }
