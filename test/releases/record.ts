@@ -16,6 +16,7 @@ import { stayOffline } from '../support/offline.ts'
 import { writeAnswers } from './answers.ts'
 import { recordCorpus } from './corpus/record.ts'
 import { clusters, fixtures, siteOf } from './fixtures.ts'
+import { recordHosts } from './hosts/record.ts'
 import { recordStored } from './stored/record.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -31,6 +32,7 @@ if (existsSync(folder)) {
 // First, because only these steps need root.
 await recordCorpus(version, join(root, 'dist/lvs-checks'))
 await recordStored(version, join(root, 'dist/lvs-checks'))
+await recordHosts()
 mkdirSync(sites)
 try {
   cpSync(dirname(siteOf('shop')), sites, { recursive: true })

@@ -21,6 +21,8 @@ import { until } from '../../support/until.ts'
 
 export const { cluster, vip } = makePair(0)
 export const site: string = `/etc/lvs-checks/${cluster}.yaml`
+/** On the monitoring host, after `prepareSetup`. */
+export const packageFile: string = '/root/nagios-plugins-lvs.deb'
 
 /** `lvs-checks objects nagios` advises this change, so that a mail has all lines. */
 const mailAllLines: string = String.raw`sed -i '/CONTACTEMAIL/s/\$SERVICEOUTPUT\$/&\\n$LONGSERVICEOUTPUT$/' /etc/nagios4/objects/commands.cfg`
@@ -63,8 +65,51 @@ export class WatchedPair extends Hosts {
     this.system = system
   }
 
-  /** Boots the hosts, and sets up the monitoring with this package. */
+  /** Boots the hosts, and sets up the monitoring with this package, by hand. */
   async setUp(deb: string): Promise<void> {
+    await this.install(deb)
+    const { monitor, system } = this
+    await followSetup(this, system)
+    await monitor.shell(`systemctl restart ${system.unit}`)
+    await startServe(monitor)
+  }
+
+  /**
+   * Boots the hosts for `lvs-checks setup`. The master hides its processes, and lacks the package, so that its record gets each kind of line.
+   * The standby has the package already, so no purge can finish the work of an undo there.
+   */
+  async prepareSetup(deb: string): Promise<void> {
+    await this.install(deb)
+    // With hidepid, the tracked script only finds HAProxy as root.
+    for (const host of this.directors)
+      await host.shell(`sed -i 's/script_user nobody/script_user root/' /etc/keepalived/keepalived.conf
+        systemctl reload keepalived`)
+    await this.master.shell(`dpkg --purge nagios-plugins-lvs
+      echo 'proc /proc proc defaults,hidepid=2 0 0' >>/etc/fstab; mount -o remount,hidepid=2 /proc`)
+    copyFileSync(deb, this.monitor.path(packageFile))
+    // The setup makes the CA of Icinga 2 itself.
+    await this.monitor.shell(`rm -rf /etc/icinga2/features-enabled/api.conf /var/lib/icinga2/{ca,certs}
+      systemctl restart ${this.system.unit}`)
+  }
+
+  /** Returns the output of `lvs-checks setup`. It must succeed. */
+  runSetup(options: string = ''): Promise<string> {
+    const names: string = this.directors.map(({ name }) => name).join(' ')
+    return this.monitor.shell(
+      `lvs-checks setup ${names} --cluster ${cluster} --yes ${options} </dev/null 2>&1`,
+      900,
+    )
+  }
+
+  get master(): BootedHost {
+    return this.directors[0] as BootedHost
+  }
+
+  get standby(): BootedHost {
+    return this.directors[1] as BootedHost
+  }
+
+  private async install(deb: string): Promise<void> {
     await this.boot(this.system.debian)
     const { monitor, directors, system } = this
     await settleAll(
@@ -77,9 +122,6 @@ export class WatchedPair extends Hosts {
     await system.install(monitor)
     await monitor.shell(`install -o nagios /dev/null ${mailbox}; rm -f /usr/bin/mail\n${system.connect}`)
     writeFileSync(monitor.path('/usr/bin/mail'), mailProgram, { mode: 0o755 })
-    await followSetup(this, system)
-    await monitor.shell(`systemctl restart ${system.unit}`)
-    await startServe(monitor)
   }
 
   /** Returns when the monitoring system has loaded the new objects. */

@@ -1,0 +1,45 @@
+/** A cluster with IPVS and an old NRPE, in which one real server is slow. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { readerStore } from '../../../lib/core/door.ts'
+import { systemFolder } from '../../../lib/probe/files/store.ts'
+import { type Cluster, perform, pluginFolder, startCluster } from '../../gallery/cluster.ts'
+import { saveLook, setUpMonitoring } from '../../gallery/monitoring.ts'
+import { write } from '../../lab/cluster.ts'
+import { bootGuest } from '../../lab/machine/guest.ts'
+import { scenesOfShapes } from '../../lab/traffic/scenes.ts'
+import { until } from '../../support/until.ts'
+import { siteFile } from '../stored/scene.ts'
+import { copyFiles } from './copy-files.ts'
+
+const shape: string = 'dr-handbook'
+
+/** Debian only has NRPE 4. With NRPE 3, check_nrpe gets a whole answer with -3, and one of version 2 without it. */
+const checkNrpe: string = `#!/bin/bash
+if [ "\${!#}" = -3 ]; then set -- "\${@:1:$#-1}"; else set -- "$@" -2; fi
+exec /run/check_nrpe "$@"
+`
+
+export async function recordIpvs(folder: string): Promise<void> {
+  await using guest = await bootGuest()
+  const cluster: Cluster = await startCluster(guest, shape)
+  const { host } = cluster
+  await setUpMonitoring(cluster)
+  await host('monitor').shell(`cp ${pluginFolder}/check_nrpe /run
+${write('/run/older', checkNrpe)}chmod +x /run/older
+mount --bind /run/older ${pluginFolder}/check_nrpe`)
+  await saveLook(cluster, 'nrpe')
+  const slowPages = scenesOfShapes[shape]?.find(({ name }) => name === 'slow pages')
+  for (const step of slowPages?.steps ?? []) await perform(cluster, step)
+  const findSlow = async (): Promise<string | undefined> => {
+    const text: string = await saveLook(cluster, 'nrpe')
+    const counted: string = await host('lvs1').shell(`cat ${readerStore}/*/traffic-ipvs-[0-9]* || true`)
+    const hasLearnt: boolean = counted.match(/"usual"/g)?.length === 2
+    return hasLearnt && text.includes('"lifetimes"') ? text : undefined
+  }
+  const look: string = await until('the slow server', findSlow, 300)
+  await copyFiles(host('monitor'), [siteFile, systemFolder], join(folder, 'ipvs-monitor'))
+  writeFileSync(join(folder, 'ipvs-monitor/look.json'), look)
+  await copyFiles(host('lvs1'), [readerStore], join(folder, 'ipvs-director'))
+  await copyFiles(host('web2'), [readerStore], join(folder, 'real-server'))
+}

@@ -1,0 +1,100 @@
+/** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
+import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { doorSettings, readerStore } from '../../../lib/core/door.ts'
+import { systemFolder } from '../../../lib/probe/files/store.ts'
+import { backEndFolder } from '../../support/back-end-files.ts'
+import { makeHostPackage } from '../../support/host-package.ts'
+import type { BootedHost } from '../../support/hosts/systemd.ts'
+import { until } from '../../support/until.ts'
+import { listChanges, takeInventory } from '../running/inventory.ts'
+import { packageFile, site, systems, vip, WatchedPair } from '../running/watched-pair.ts'
+import { copyFiles } from './copy-files.ts'
+import { allowedOption, ownUnit } from './scene.ts'
+
+const ofMonitor: readonly string[] = [
+  '/etc/lvs-checks',
+  '/var/lib/lvs-checks-monitoring',
+  // A private key does not belong in a repository.
+  '/var/lib/lvs-checks-ssh/{*.pub,*+*,hosts-of-*}',
+  '/usr/lib/systemd/system/lvs-checks*',
+]
+const ofDirector: readonly string[] = [
+  doorSettings,
+  '/etc/fstab',
+  '/etc/systemd/system/lvs-checks*',
+  '/home/lvs-checks/.ssh/authorized_keys',
+  '/var/lib/lvs-checks-setup',
+]
+
+export async function recordSetup(folder: string): Promise<void> {
+  await using pair = new WatchedPair(systems['Icinga 2'])
+  await pair.prepareSetup((await makeHostPackage()).deb)
+  const { monitor, master } = pair
+  const [monitorFolder, directorFolder] = [join(folder, 'monitor'), join(folder, 'director')]
+  const before = { monitor: await takeInventory(monitor), master: await takeInventory(master) }
+  await pair.runSetup(`--package ${packageFile}`)
+  await master.shell(`lvs-checks door --open --user lvs-checks --allow ${allowedOption}`)
+  await copyFiles(monitor, ofMonitor, monitorFolder)
+  await copyFiles(master, ofDirector, directorFolder)
+  await writeChanges(monitor, before.monitor, monitorFolder)
+  await writeChanges(master, before.master, directorFolder)
+
+  await addServices(pair)
+  await takeLook(pair)
+  await master.shell(`sed -i '/^defaults/a option log-separate-errors' /etc/haproxy/haproxy.cfg
+    systemctl restart haproxy`)
+  await takeLook(pair)
+  copyFileSync(monitor.path('/run/look.json'), join(monitorFolder, 'look.json'))
+  await runWithSudo(master)
+  await copyFiles(monitor, [systemFolder], monitorFolder)
+  await copyFiles(master, [readerStore, '/var/tmp/lvs-checks-*'], directorFolder)
+}
+
+/** Git keeps no owners and modes. This list has them, and also the users, links, mounts and units. */
+async function writeChanges(host: BootedHost, before: ReadonlySet<string>, folder: string): Promise<void> {
+  writeFileSync(join(folder, 'changes.txt'), `${(await listChanges(host, before)).join('\n')}\n`)
+}
+
+/** HAProxy without HTTP, nginx, and a Redis that has lost its primary. keepalived gets a unit of its own. */
+async function addServices(pair: WatchedPair): Promise<void> {
+  const { monitor, master, web, directors } = pair
+  for (const host of directors) {
+    appendFileSync(
+      host.path('/etc/haproxy/haproxy.cfg'),
+      `listen plain\n  mode tcp\n  option tcplog\n  bind :8090\n  server web1 ${web.address}:8081 check\n`,
+    )
+    writeFileSync(
+      host.path('/etc/nginx/sites-available/default'),
+      `upstream app { server ${web.address}:8081; }\nserver { listen 8000; location / { proxy_pass http://app; } }\n`,
+    )
+    copyFileSync(join(backEndFolder, 'usr/bin/redis-server'), host.path('/usr/bin/redis-server'))
+    for (const library of globSync('/usr/lib/*/lib{jemalloc,lzf,atomic}.so.?'))
+      if (!existsSync(host.path(library))) copyFileSync(library, host.path(library))
+    await host.shell(`systemctl restart haproxy nginx
+      systemd-run -p Type=notify redis-server --supervised systemd --protected-mode no --replicaof 127.0.0.1 1`)
+  }
+  await master.shell(`cp /lib/systemd/system/keepalived.service /etc/systemd/system/${ownUnit}
+    systemctl stop keepalived; systemctl start ${ownUnit}`)
+  const services: string = `services:
+  "${vip}:6379": { check: redis, options: { read-only: yes } }
+  "${vip}:8000": { check: http }
+  "${vip}:8090": { check: http }`
+  const path: string = monitor.path(site)
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^services:.*/m, services))
+  await monitor.shell(`lvs-checks ssh-setup --site ${site} --run`)
+}
+
+/** A client asks each proxy of the master first. */
+async function takeLook(pair: WatchedPair): Promise<void> {
+  const { master, web } = pair
+  await until('the VIP', async () => (await master.shell(`ip -o address show to ${vip}`)) || undefined, 60)
+  await web.shell(`for url in http://${vip}:{80,8000,8090}/cart?{1..20}; do busybox wget -qO- "$url"; done`)
+  await pair.ask('status --save /run/look.json')
+}
+
+/** A user without a door has its store in /var/tmp, and remembers the answers of sudo. */
+async function runWithSudo(host: BootedHost): Promise<void> {
+  await host.shell(`echo 'nobody ALL=NOPASSWD: ALL' >/etc/sudoers.d/nobody; mount -o remount,hidepid=0 /proc`)
+  await host.check('check_lvs_director', ['--firewall'])
+}

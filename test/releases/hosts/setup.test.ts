@@ -1,0 +1,74 @@
+/** Today's code reads what the setup of a release has left. Only root runs the record of an agent and the units: see setup-upgrade.slow.test.ts. */
+import { existsSync, readFileSync } from 'node:fs'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { locateRecords, readStart, sharedRecords } from '../../../lib/commands/setup/record.ts'
+import { planServeUndo } from '../../../lib/commands/setup/serve.ts'
+import type { Session } from '../../../lib/commands/setup/session.ts'
+import { planSiteUndo } from '../../../lib/commands/setup/site.ts'
+import { planUndo } from '../../../lib/commands/ssh/plan-undo.ts'
+import { readAllowed } from '../../../lib/runtime/door/settings.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+import { askKey } from '../../support/restricted-key.ts'
+import { allowedOption, locateHosts, releasesWithHosts } from './scene.ts'
+
+const host = vi.hoisted(() => ({ root: '' }))
+
+// Our paths are fixed, so the functions that read them get those of the fixture.
+vi.mock('node:fs', async original => {
+  const real: Record<string, (...values: unknown[]) => unknown> = await original()
+  const move = (path: unknown): unknown =>
+    /^\/(?:etc|var\/lib)\/lvs-checks/.test(`${path}`) ? host.root + path : path
+  const readers = ['existsSync', 'openSync', 'opendirSync', 'readdirSync', 'readFileSync', 'statSync'].map(
+    name => [name, (path: unknown, ...rest: unknown[]) => real[name]?.(move(path), ...rest)],
+  )
+  return { ...real, ...Object.fromEntries(readers) }
+})
+
+const cluster: string = 'shop0'
+const site: string = `/etc/lvs-checks/${cluster}.yaml`
+const session = { readText: async (path: string) => readFileSync(path, 'utf8') } as Session
+
+describe.each(releasesWithHosts)('after the setup of %s', release => {
+  beforeEach(() => {
+    host.root = locateHosts(release, 'monitor')
+  })
+
+  test('a second setup knows the choices of the first one', () => {
+    expect(readStart(cluster)).toMatchObject({
+      format: 'icinga2',
+      folder: '/etc/icinga2/conf.d',
+      opensDoor: true,
+      hadObjects: false,
+      hadAgents: false,
+    })
+    for (const path of [locateRecords(cluster).reload, sharedRecords.serveSettled])
+      expect(existsSync(path), path).toBe(true)
+  })
+
+  test('the undo finds serve and the CA', () => {
+    expect(planServeUndo(session, cluster)[0]?.details).toContainEqual(
+      expect.stringContaining('Remove the CA'),
+    )
+    expect(readFileSync(sharedRecords.serve, 'utf8')).toBe('lvs-checks@nagios\n')
+  })
+
+  test('the undo knows that nobody has changed the site file', async () => {
+    const step = await planSiteUndo(session, { path: site, cluster, site: undefined })
+    expect(step?.title).toBe(`Remove ${site}.`)
+  })
+
+  test('the undo finds each host, although no director answers', async () => {
+    const silent = { targets: [], isIncomplete: true, files: [] }
+    expect(await planUndo(site, silent, async () => silent, world)).toMatchObject({
+      hosts: [{ address: 'shop0-lvs1' }, { address: 'shop0-lvs2' }],
+      isIncomplete: false,
+    })
+  })
+
+  test('the door still allows its further option', async () => {
+    host.root = locateHosts(release, 'director')
+    const call: string = `check_lvs_director --${allowedOption}`
+    await expect(askKey(call)).rejects.toThrow('does not allow')
+    await askKey(call, ...(readAllowed('lvs-checks') ?? []))
+  })
+})
