@@ -9,7 +9,7 @@ const readers: Readonly<Record<Format, (text: string) => string[]>> = {
       return type === 'servicedependency' ? [] : `${type} ${read(`${type}_name`)}`
     }),
   icinga2: text => [
-    ...[...text.matchAll(/^(object|template) (\w+) "(.*)" \{\n((?: .*\n)*)/gm)].map(
+    ...[...text.matchAll(/^(object|template) (\w+) "(.*)"(?: use\(.*\))? \{\n((?: .*\n)*)/gm)].map(
       ([, keyword, type, name, body = '']) => {
         const owners = [
           ...body.matchAll(/^ +(?:child_host_name|child_service_name|host_name|service_name) = "(.*)"/gm),
