@@ -12,20 +12,7 @@ import { defaultsOf } from '../../runtime/cli/parse.ts'
 import { listFolder, readText } from '../objects/publish/survey.ts'
 import { pendingHosts, writeTrialSite } from './own-keys.ts'
 import { listOtherSites, readHostList } from './plan-undo.ts'
-import type { Target } from './script.ts'
-
-/** A host that may have the old key. */
-export interface KeyHolder extends Pick<Target, 'name' | 'address' | 'port' | 'trialSite'> {
-  readonly site: Site
-  /** Otherwise its setup has failed halfway, and it needs no new key. */
-  readonly isSetUp: boolean
-}
-
-export interface Replacement {
-  readonly holders: readonly KeyHolder[]
-  /** An earlier run has made the new key. */
-  readonly hasBegun: boolean
-}
+import type { KeyHolder, Replacement } from './script.ts'
 
 /**
  * All clusters of this host share the key. Only the lists of root name their hosts: no director is asked.

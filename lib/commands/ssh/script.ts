@@ -1,11 +1,11 @@
 import { listJumps } from '../../cluster/look/jump-host.ts'
+import type { Site } from '../../cluster/site/file/site.ts'
 import { locateHostKeys, setupFolder, setupUser } from '../../cluster/site/file/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
 import { setupSteps } from './host-steps.ts'
 import { newKeyFunctions, ownKeyFunctions, renderKeyRemoval, renderKeySteps } from './own-keys.ts'
-import type { KeyHolder, Replacement } from './plan-replacement.ts'
 import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
@@ -49,6 +49,19 @@ export interface UndoneHost {
   readonly address: string
   /** The site file of another cluster that needs this host, and the address that it uses. */
   readonly neededBy?: { readonly site: string; readonly address: string } | undefined
+}
+
+/** A host that may have the old key. */
+export interface KeyHolder extends Pick<Target, 'name' | 'address' | 'port' | 'trialSite'> {
+  readonly site: Site
+  /** Otherwise its setup has failed halfway, and it needs no new key. */
+  readonly isSetUp: boolean
+}
+
+export interface Replacement {
+  readonly holders: readonly KeyHolder[]
+  /** An earlier run has made the new key. */
+  readonly hasBegun: boolean
 }
 
 /** A shell script for the monitoring host. It can run again at any time. */

@@ -129,8 +129,8 @@ function describe(name: string, option: Option): string {
  */
 function renderServeTemplate(name: string): string {
   return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.
-var lvsServeWatch = { sent = { time = 0 }, failed = { time = 0 } }
-template CheckCommand ${icingaString(name)} use(watch = lvsServeWatch) {
+globals.LvsServeWatch = { sent = { time = 0 }, failed = { time = 0 } }
+template CheckCommand ${icingaString(name)} {
   import "plugin-check-command"
 
   if (get_templates(CheckCommand).any(each => each.name == "ifw-api-check-command")) {
@@ -159,8 +159,9 @@ template CheckCommand ${icingaString(name)} use(watch = lvsServeWatch) {
 
     // SELinux or a packet filter may keep Icinga from the port. So all commands watch one result at a time.
     // After a failed connection, they run the plugin for an hour, or until the process starts again.
-    var canSend = function(offer, result) use(watch) {
+    var canSend = function(offer, result) {
       if (!offer) { return false }
+      var watch = globals.LvsServeWatch
       var sent = watch.sent
       var output = sent.result.output
       if (output && regex(${icingaString(unreachableOutput.source)}, output)) {
