@@ -1,13 +1,12 @@
 /** Follows docs/upgrade.md on booted hosts that run the package of an earlier release. */
 import { expect, test } from 'vitest'
-import { settleAll } from '../../scripts/bench/footprint/hosts.ts'
 import { release } from '../../scripts/bench/footprint/release.ts'
-import { makeHostPackage } from '../support/host-package.ts'
-import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
+import { bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 import { makeReleasePackage } from './running/package.ts'
-import { installPackage, site, systems, vip, WatchedPair } from './running/watched-pair.ts'
+import { expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
+import { site, systems, vip, WatchedPair } from './running/watched-pair.ts'
 
 type Outage = (pair: WatchedPair, isBroken: boolean) => Promise<unknown>
 
@@ -37,18 +36,6 @@ const ignoreArp: Outage = async ({ monitor, web, directors: [master, ...others] 
   await monitor.shell(`ip neigh flush to ${vip}`)
 }
 
-/** Lets the states become HARD, and returns the only new mail. */
-async function expectMail(pair: WatchedPair, subject: RegExp): Promise<string> {
-  await pair.settle()
-  const mails: string[] = await until(
-    `the mail ${subject}`,
-    () => [pair.takeMails()].find(all => all.length > 0),
-    60,
-  )
-  expect(mails).toEqual([expect.stringMatching(subject)])
-  return mails.join()
-}
-
 /** Returns the mail about the problem, and the output of `status` meanwhile. */
 async function playOutage(pair: WatchedPair, outage: Outage): Promise<{ mail: string; status: string }> {
   await outage(pair, true)
@@ -59,45 +46,10 @@ async function playOutage(pair: WatchedPair, outage: Outage): Promise<{ mail: st
   return { mail, status }
 }
 
-/** @param alarm the service whose alarm has been open since before the upgrade */
-async function expectQuiet(pair: WatchedPair, step: string, alarm?: string): Promise<void> {
-  const problems: string[] = await pair.settle()
-  expect(
-    problems.filter(each => !each.startsWith(`${alarm}:`)),
-    step,
-  ).toEqual([])
-  if (alarm === undefined) await pair.expectGreen()
-  expect(pair.takeMails(), step).toEqual([])
-}
-
-/** The checks continue while apt runs. */
-async function upgrade(pair: WatchedPair, host: BootedHost): Promise<void> {
-  let isInstalling: boolean = true
-  const check = async () => {
-    while (isInstalling) await pair.checkAlarms()
-  }
-  const { deb } = await makeHostPackage()
-  await settleAll([check(), installPackage(host, deb).finally(() => (isInstalling = false))])
-}
-
-async function upgradeMonitor(pair: WatchedPair, alarm?: string): Promise<void> {
-  const { monitor, system } = pair
-  const findProcess = (unit: string) => monitor.shell(`systemctl show --value -p MainPID ${unit}`)
-  const [serve, daemon] = await Promise.all(['lvs-checks@nagios', system.unit].map(findProcess))
-  await upgrade(pair, monitor)
-  const isNew = async () => ![serve, '0\n'].includes(await findProcess('lvs-checks@nagios')) || undefined
-  await until('serve to restart by itself', isNew, 120)
-  await expectQuiet(pair, 'the new package on the monitoring host', alarm)
-  expect(await findProcess(system.unit)).toBe(daemon)
+async function upgradeWithObjects(pair: WatchedPair, alarm?: string): Promise<void> {
+  await upgradeMonitor(pair, alarm)
   await pair.generateObjects()
   await expectQuiet(pair, 'the new objects', alarm)
-}
-
-async function upgradeDirectors(pair: WatchedPair, alarm?: string): Promise<void> {
-  for (const host of pair.directors) {
-    await upgrade(pair, host)
-    await expectQuiet(pair, `the new package on ${host.name}`, alarm)
-  }
 }
 
 async function openDoors(pair: WatchedPair, alarm?: string): Promise<void> {
@@ -118,14 +70,14 @@ need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, ()
   const timeout: number = 1_800_000
 
   test.concurrent.for([
-    ['Nagios', 'directors', upgradeDirectors, upgradeMonitor],
-    ['Icinga 2', 'monitoring host', upgradeMonitor, upgradeDirectors],
+    ['Nagios', 'directors', upgradeDirectors, upgradeWithObjects],
+    ['Icinga 2', 'monitoring host', upgradeWithObjects, upgradeDirectors],
   ] as const)(
     'sends no mail and loses nothing: %s, %s first',
     { timeout },
     async ([name, , first, second]) => {
       await using pair = new WatchedPair(systems[name])
-      await pair.setUp(await makeReleasePackage())
+      await pair.setUp(await makeReleasePackage(release.commit))
       await pair.expectGreen()
       const services: string[] = await pair.listServices()
       await playOutage(pair, stopBackEnds)
@@ -154,11 +106,11 @@ need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, ()
 
   test.concurrent('neither repeats nor ends an open alarm', { timeout }, async () => {
     await using pair = new WatchedPair(systems.Nagios)
-    await pair.setUp(await makeReleasePackage())
+    await pair.setUp(await makeReleasePackage(release.commit))
     await pair.expectGreen()
     await keepBackEnds(pair, 1)
     await expectMail(pair, /^.*PROBLEM.*Redundancy/)
-    for (const step of [upgradeMonitor, upgradeDirectors, openDoors]) await step(pair, 'Redundancy')
+    for (const step of [upgradeWithObjects, upgradeDirectors, openDoors]) await step(pair, 'Redundancy')
     await keepBackEnds(pair, 2)
     await expectMail(pair, /^.*RECOVERY.*Redundancy/)
     expect((await readHistory(pair)).incidents).toHaveLength(1)
