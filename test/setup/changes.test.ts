@@ -19,7 +19,7 @@ test('the plan of 0.12.0 lacks the changes for hidepid', () => {
     'file /etc/fstab': 'new',
     'mount /proc': 'new',
     'user lvs-checks': 'new',
-    'file /home/lvs-checks/.ssh': 'new',
+    'group lvs-checks': 'new',
   })
   expect(listChanges(before, after, plan)).toEqual(['changed file /etc/fstab', 'changed mount /proc'])
   expect(listChanges(before, after, `${plan} Remount /proc, and edit /etc/fstab.`)).toEqual([])

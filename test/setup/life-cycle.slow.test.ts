@@ -158,7 +158,7 @@ const keyFolder: string = '/var/lib/lvs-checks-ssh'
 
 /** Calls a check on lvs1 and lvs2 with plain ssh, and offers each private key of the folder. */
 function tryKeys(monitor: BootedHost, folder: string = keyFolder): Promise<string[]> {
-  const ssh: string = `ssh -n -o BatchMode=yes -o UpdateHostKeys=no -o UserKnownHostsFile=/home/admin/.ssh/known_hosts \
+  const ssh: string = `ssh -n -o BatchMode=yes -o UpdateHostKeys=no -o UserKnownHostsFile=~admin/.ssh/known_hosts \
     $(grep -rl 'PRIVATE KEY' ${folder} | sed 's/^/-i /')`
   const call = async (name: string): Promise<string> => {
     const output: string = await monitor.shell(`${ssh} lvs-checks@${name} check_lvs_director 2>&1 || true`)

@@ -47,7 +47,8 @@ export async function makeSite(deb: string): Promise<Site> {
   await Promise.all([installMonitoring(monitor1, nagios), installMonitoring(monitor2, icinga)])
   await monitor1.shell(`${nagios.connect}\nsystemctl restart nagios4`)
   for (const monitor of [monitor1, monitor2]) {
-    copyFileSync(deb, monitor.path(`/home/admin/${basename(deb)}`))
+    copyFileSync(deb, monitor.path(`/root/${basename(deb)}`))
+    await monitor.shell('mv /root/*.deb ~admin')
     await allowAdmin(monitor, [lvs1, lvs2])
   }
   const askVip = () => monitor1.shell(`busybox wget -qO- http://${vip}/`).catch(() => undefined)
