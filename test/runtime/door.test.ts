@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runCheck } from '../../lib/cluster/agent/run-check.ts'
+import { readMemory } from '../../lib/cluster/wire/memory.ts'
 import { fix } from '../../lib/core/action.ts'
 import { type Finding, state } from '../../lib/core/finding.ts'
 import { type Failure, failure } from '../../lib/probe/outcome.ts'
@@ -68,6 +69,7 @@ describe('a check whose door fails', () => {
     const mails: string[] = monitor.settle(withReports(healthy, { ...report, host: 'd2' }))
     expect(mails.join()).toContain('The door on d2 fails')
     expect(mails.join()).not.toMatch(/RECOVERY|has ended/)
-    expect(monitor.services[0]?.state).toBe('WARNING')
+    const { told = [] } = readMemory(monitor.services[0]?.output ?? '') ?? {}
+    expect(told.flatMap(each => [...each.keys()])).toContain('d2\tfirewall-refuses')
   })
 })
