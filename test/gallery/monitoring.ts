@@ -82,7 +82,8 @@ lvs-checks door --open --user nagios
 ${write('/run/nrpe.cfg', settings)}nrpe -c /run/nrpe.cfg -f >/var/log/nrpe.log 2>&1 &
 until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
   }
-  await Promise.all(agents.map(startAgent))
+  // The hosts share /etc, so two of them must not write the file of the door at the same time.
+  for (const name of agents) await startAgent(name)
   return written
 }
 
