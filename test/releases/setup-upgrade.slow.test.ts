@@ -1,6 +1,7 @@
 /** Booted hosts that `lvs-checks setup` of a release has set up get today's package. Then today's program undoes that setup. */
 import { expect, test } from 'vitest'
 import { setupKey } from '../../lib/cluster/site/file/ssh-login.ts'
+import { renderUnit, unitFile } from '../../lib/commands/door/unit.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
@@ -94,6 +95,8 @@ need(...bootNeeds, 'debian13')(`hosts that ${release.version} has set up`, () =>
 
     expect(await pair.runSetup()).toContain('The setup is complete.')
     await expectQuiet(pair, 'the second setup')
+    for (const host of pair.directors)
+      expect(await host.shell(`cat ${unitFile}`)).toBe(renderUnit('/usr/lib/nagios/plugins/lvs-checks'))
     await expectUpgraded(pair)
 
     await checkDuring(pair, pair.runSetup('--replace-key'))

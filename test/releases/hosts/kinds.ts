@@ -1,6 +1,6 @@
 import { readFiles } from '../fixtures.ts'
 
-/** The end of the path of each kind of file that we leave on a host. A new kind needs a line here, and a scene that records it. */
+/** The path of each kind of file that we leave on a host. A new kind needs a line here, and a scene that records it. */
 const kinds: Readonly<Record<string, RegExp>> = {
   // The store of the monitoring host
   description: /\/(?:[\d.]+|(?:shop0-)?lvs\d)-\w+$/,
@@ -46,7 +46,8 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'enabled unit of serve': /-monitoring\/serve$/,
   'decision about serve': /-monitoring\/serve-settled$/,
   'own CA': /-monitoring\/authority$/,
-  'public key': /-ssh\/key\.pub$/,
+  'public key': /-ssh\/key(?:-ecdsa)?\.pub$/,
+  'list of public keys': /-ssh\/public-keys$/,
   'host keys': /-ssh\/.+\+lvs-checks$/,
   'list of hosts': /-ssh\/hosts-of-/,
   'record of an agent': /-setup\/changes$/,

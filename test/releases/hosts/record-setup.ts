@@ -16,7 +16,7 @@ const ofMonitor: readonly string[] = [
   '/etc/lvs-checks',
   '/var/lib/lvs-checks-monitoring',
   // A private key does not belong in a repository.
-  '/var/lib/lvs-checks-ssh/{*.pub,*+*,hosts-of-*}',
+  "$(grep -rL 'PRIVATE KEY' /var/lib/lvs-checks-ssh)",
   '/usr/lib/systemd/system/lvs-checks*',
 ]
 const ofDirector: readonly string[] = [

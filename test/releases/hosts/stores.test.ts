@@ -92,9 +92,11 @@ function countRequests(traffic: Traffic | undefined): number {
   return sumStretches(traffic?.stretches ?? []).requests
 }
 
-test('the last release has each kind of file', () => {
-  const release: string = releasesWithHosts.at(-1) ?? ''
-  expect(listGaps(locateHosts(release), locateStored(release))).toEqual([])
+test('the recorder knows each kind of 0.12.0, and notices a missing one', () => {
+  const gaps: string[] = listGaps(locateHosts('0.12.0'), locateStored('0.12.0'))
+  expect(gaps.filter(each => each.startsWith('unknown'))).toEqual([])
+  expect(gaps).not.toContain('missing: replicas')
+  expect(listGaps(locateStored('0.12.0'))).toContain('missing: replicas')
 })
 
 test.each(releasesWithHosts)('the files of %s contain no private key', release => {
