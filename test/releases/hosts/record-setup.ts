@@ -23,7 +23,7 @@ const ofDirector: readonly string[] = [
   doorSettings,
   '/etc/fstab',
   '/etc/systemd/system/lvs-checks*',
-  '/home/lvs-checks/.ssh/authorized_keys',
+  '~lvs-checks/.ssh/authorized_keys',
   '/var/lib/lvs-checks-setup',
 ]
 
@@ -53,7 +53,10 @@ export async function recordSetup(folder: string): Promise<void> {
 
 /** Git keeps no owners and modes. This list has them, and also the users, links, mounts and units. */
 async function writeChanges(host: BootedHost, before: ReadonlySet<string>, folder: string): Promise<void> {
-  writeFileSync(join(folder, 'changes.txt'), `${(await listChanges(host, before)).join('\n')}\n`)
+  const lines: string[] = (await listChanges(host, before)).map(line =>
+    line.replace(' file /home/', ' file ~'),
+  )
+  writeFileSync(join(folder, 'changes.txt'), `${lines.join('\n')}\n`)
 }
 
 /** HAProxy without HTTP, nginx, and a Redis that has lost its primary. keepalived gets a unit of its own. */
