@@ -4,6 +4,7 @@ import { locateHostKeys } from '../../cluster/site/file/ssh-login.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { systems } from '../../core/systems.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import { findProgram } from '../../probe/programs/command.ts'
 import { listHostChanges, ownChanges } from '../ssh/changes.ts'
@@ -136,7 +137,7 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
     {
       title: `Install ${basename(file.path)} on ${machine.name}`,
       details: [
-        'That includes the packages that it needs or recommends, such as libatomic1, iputils-arping and ndisc6.',
+        `That includes the packages that it needs or recommends. On Debian, these may be libatomic1, ${systems.debian.packages.arping} and ndisc6.`,
       ],
       run: () => installPackage(session, machine, file),
     },
