@@ -36,7 +36,7 @@ export function makeReaderProbes(own: Probes, decline: (problem: Failure) => nev
     if (program === 'sudo') return failure('denied', 'the door does not use sudo')
     const words: string[] = [program, ...argv]
     const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
-    return isFixed ? runFixed(words, ask, deadline) : own.command(program, argv, deadline)
+    return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)
   }
   // Only root can give such a file away, and several checks read the same one.
   const ofRoot = new Set<string>()
@@ -128,7 +128,12 @@ function connectToKeeper(onEnd: () => void): Ask {
   }
 }
 
-async function runFixed(words: readonly string[], ask: Ask, deadline: Deadline): Promise<CommandOutcome> {
+async function runFixed(
+  words: readonly string[],
+  ask: Ask,
+  demandRoot: (path: string) => void,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
   const [program = ''] = words
   const path = locateProgram(program)
   if (!path.ok) return path
@@ -136,6 +141,8 @@ async function runFixed(words: readonly string[], ask: Ask, deadline: Deadline):
   const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
   if (code === 'ABORT_ERR')
     return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
+  // The keeper runs no program that another user may change.
+  if (code === 'EPERM') demandRoot(path.value)
   if (typeof code === 'string' && stdout === '')
     return explainSystemError(`cannot run ${program}`, toError(code))
   const limit: number = findOutputLimit(words.join(' '))

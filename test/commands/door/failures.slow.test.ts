@@ -65,6 +65,13 @@ need(...bootNeeds, 'debian11')('a port that the packet filter blocks', () => {
       expect(await ask()).toMatch(blocked)
     })
 
+    test('a program that a user may change is UNKNOWN', async () => {
+      await host.shell('chown daemon /usr/sbin/nft')
+      const output = await ask()
+      await host.shell('chown root /usr/sbin/nft')
+      expect(output).toMatch(lost('another user than root may change /usr/sbin/nft'))
+    })
+
     test('a frozen door is UNKNOWN, and recovers by itself', async () => {
       await host.shell(`systemctl kill -s STOP ${unit}`)
       expect(await ask()).toMatch(lost('it has not reacted'))
