@@ -24,8 +24,11 @@ export interface Balancer {
   readonly name: string
   /** What its manual calls a server. */
   readonly noun: 'real server' | 'back end'
-  /** The change that gives a health check to these servers, or else to "it". Absent if the balancer has none. */
-  readonly addHealthCheck?: (servers?: string) => string
+  /**
+   * The change that gives a health check to these servers, or else to "it". Absent if the balancer has none.
+   * @param services as formatService() writes them
+   */
+  readonly addHealthCheck?: (servers?: string, services?: readonly string[]) => string
   /** undefined if it does not know this state. */
   switchServers(request: SwitchRequest): Action | undefined
   /** The command that lists those of these servers that have clients. Without it, `ss` lists the connections. */

@@ -1,4 +1,14 @@
-import { type Action, type DaemonStep, elsewhere, intent, look, type Verb } from '../core/action.ts'
+import {
+  type Action,
+  addWarning,
+  type DaemonStep,
+  daemon,
+  elsewhere,
+  intent,
+  look,
+  type Steps,
+  type Verb,
+} from '../core/action.ts'
 import type { Finding } from '../core/finding.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { joinWords } from '../core/text.ts'
@@ -34,30 +44,42 @@ export function runInside(pid: number | string, command: string): string {
 }
 
 function fitAction(action: Action, manager: Manager | undefined): Action {
-  const { steps, lead } = action[intent] ?? {}
+  const { steps, lead, text = '' } = action[intent] ?? {}
   if (steps === undefined || manager === undefined || action.isElsewhere) return action
   const wanted = steps.map(step => (typeof step === 'string' ? undefined : step.wants))
   if (wanted[0] === 'files' && manager.isContainer && manager.pid === undefined)
     return { ...action, text: `${action.text}, in the container` }
   if (wanted[0] === 'start' && manager.engine === 'cri' && action.isSelfEvident)
     return look('Find out why the kubelet does not start it', listContainers)
-  const commands = steps.map(step => (typeof step === 'string' ? step : writeCommand(step, manager)))
+  const commands = steps.map(step => writeCommand(step, manager))
+  const isRestart: boolean = wanted.includes('reload') && !canReload(manager)
+  const done: Steps = isRestart ? [daemon.restart, ...steps] : steps
   const missing = commands.indexOf(undefined)
-  if (missing < 0) return { ...action, command: commands.join('; ') }
-  const words = inWords[wanted[missing] as keyof typeof inWords]
+  if (missing < 0) {
+    const warned = isRestart && { text: addWarning(text, done), isSelfEvident: undefined }
+    return { ...action, ...warned, command: commands.join('; ') }
+  }
+  const words = addWarning(inWords[wanted[missing] as keyof typeof inWords], done)
   const before = commands.slice(0, missing).join('; ')
   if (missing > 0) return { kind: action.kind, text: `Run this, then ${words}`, command: before }
   return { kind: action.kind, text: lead ? lead + words : words.charAt(0).toUpperCase() + words.slice(1) }
 }
 
-function writeCommand(step: DaemonStep, manager: Manager): string | undefined {
-  const { isContainer, isCopied, pid, config, folder } = manager
+/** Otherwise only a restart loads the file. */
+function canReload({ isContainer, isCopied, unit, pid }: Manager): boolean {
+  return !isCopied && (pid !== undefined || (!isContainer && unit !== undefined))
+}
+
+function writeCommand(step: Steps[number], manager: Manager): string | undefined {
+  if (typeof step === 'string') return step
+  if (step.wants === undefined) return step.usual
+  const { isContainer, pid, config, folder } = manager
   if (step.wants === 'log') return showLog(step, manager)
   if (step.wants === 'search') return folder === undefined ? step.usual : `${step.grep} ${quoteWord(folder)}`
   if (step.wants === 'lint') return config === undefined ? step.usual : `${step.usual} ${quoteWord(config)}`
   if (step.wants === 'files')
     return isContainer && pid !== undefined ? runInside(pid, step.usual) : step.usual
-  return control(step.wants === 'reload' && isCopied ? 'restart' : step.wants, manager)
+  return control(step.wants === 'reload' && !canReload(manager) ? 'restart' : step.wants, manager)
 }
 
 /** For a container whose engine is unknown. */
@@ -74,11 +96,10 @@ const inWords = {
 const listContainers = 'crictl ps -a --name keepalived'
 
 function control(
-  verb: Verb,
+  step: Verb,
   { isContainer, unit, engine, id, pid, words, unstarted }: Manager,
 ): string | undefined {
-  if (verb === 'reload' && pid !== undefined && (isContainer || unit === undefined)) return `kill -HUP ${pid}`
-  const step = verb === 'reload' && (isContainer || unit === undefined) ? 'restart' : verb
+  if (step === 'reload' && pid !== undefined && (isContainer || unit === undefined)) return `kill -HUP ${pid}`
   const isLook = step === 'status' || step === 'cat'
   if (unit !== undefined && step === 'start') return commandToStart(unit.replace(/\.service$/, ''), unstarted)
   if (unit !== undefined) return `systemctl ${step} ${nameUnit(unit)}`

@@ -1,10 +1,13 @@
 /** The commands of ipvsadm that hints print. They name every setting, because ipvsadm resets the others to its defaults. */
 
+import { type CuttingStep, cutting } from '../core/action.ts'
 import { formatEndpoint } from '../core/endpoint.ts'
-import type { Service } from '../core/service.ts'
+import { formatService, type Service } from '../core/service.ts'
 import { quoteWord } from '../core/shell-word.ts'
+import { count } from '../core/text.ts'
 import { formatMask } from '../parsers/ipvs/field.ts'
 import { type Timeouts, timeoutNames } from '../parsers/ipvs/limits.ts'
+import type { TableServer, TableService } from '../parsers/ipvs/table.ts'
 import type { RealServer, SyncDaemon, VirtualServer } from '../parsers/keepalived/model.ts'
 import { granularityOf } from '../parsers/keepalived/services.ts'
 
@@ -29,8 +32,14 @@ export function editService(service: Service, block: VirtualServer): string {
   return words.join(' ')
 }
 
-export function removeService(service: Service): string {
-  return `ipvsadm -D ${nameTarget(service)}`
+export function removeService({ service, servers }: TableService): CuttingStep {
+  return cutting(`ipvsadm -D ${nameTarget(service)}`, addConnections(formatService(service), servers))
+}
+
+/** A count of 0 does not show that nobody needs it: a standby has no connections, and IPVS counts UDP as inactive. */
+function addConnections(name: string, servers: readonly TableServer[]): string {
+  const open: number = servers.reduce((sum, { active = 0 }) => sum + active, 0)
+  return open === 0 ? name : `${name} with ${count(open, 'connection')}`
 }
 
 /**
@@ -54,8 +63,10 @@ export function putServer(
   return words.join(' ')
 }
 
-export function removeServer(service: Service, name: string): string {
-  return `ipvsadm -d ${nameTarget(service)} -r ${name}`
+export function removeServer(service: Service, server: TableServer): CuttingStep {
+  const name: string = formatEndpoint(server.address, server.port)
+  const shown: string = addConnections(server.port === 0 ? server.address : name, [server])
+  return cutting(`ipvsadm -d ${nameTarget(service)} -r ${name}`, shown)
 }
 
 /** 0 leaves a timeout as it is. */

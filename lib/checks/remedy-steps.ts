@@ -39,7 +39,7 @@ export const lintFirst: Step = {
 
 export const reload: Step = {
   run: 'systemctl reload keepalived',
-  text: 'keepalived loads the file. VIPs and connections are kept.',
+  text: 'keepalived loads the file. This only cuts off the clients of VIPs and servers that you have removed from it.',
 }
 
 export const restart: Step = {

@@ -1,3 +1,5 @@
+import { joinWords } from './text.ts'
+
 /** One thing to do about a problem. */
 export interface Action {
   /** `look` changes nothing: it finds out more. */
@@ -19,7 +21,7 @@ export interface Action {
   /** addLastingSteps() lists these after all other actions. */
   readonly [lasting]?: Hint
   /** From this, fit-hints.ts writes the command for a container or another unit. Without one, words follow `lead`. */
-  readonly [intent]?: { readonly steps: Steps; readonly lead: string }
+  readonly [intent]?: { readonly steps: Steps; readonly lead: string; readonly text: string }
 }
 
 /** A symbol, so that no JSON contains it. */
@@ -30,23 +32,38 @@ const lasting: unique symbol = Symbol('lasting')
 export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
 /** What a command wants from keepalived. `usual` is the command for keepalived.service. */
-export type DaemonStep = { readonly usual: string } & (
-  | { readonly wants: Verb | 'lint' | 'files' }
-  | { readonly wants: 'log'; readonly options: string }
-  | { readonly wants: 'search'; readonly grep: string }
-)
+export type DaemonStep = Omit<CuttingStep, 'wants'> &
+  (
+    | { readonly wants: Verb | 'lint' | 'files' }
+    | { readonly wants: 'log'; readonly options: string }
+    | { readonly wants: 'search'; readonly grep: string }
+  )
+
+/** A command that deletes or stops something which clients may use. */
+export interface CuttingStep {
+  readonly wants?: undefined
+  readonly usual: string
+  /** Each action with this step warns that it "cuts off the clients of" these: `192.0.2.13:80 with 450 connections`. */
+  readonly cutsOff?: readonly string[]
+}
 
 /** They run one after the other. */
-export type Steps = readonly (string | DaemonStep)[]
-export type Command = string | DaemonStep | Steps
+export type Steps = readonly (string | DaemonStep | CuttingStep)[]
+export type Command = Steps[number] | Steps
+
+export function cutting(usual: string, cutsOff: string): CuttingStep {
+  return { usual, cutsOff: [cutsOff] }
+}
 
 const control = (wants: Verb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
 
 /** The commands about keepalived. */
 export const daemon = {
   start: control('start'),
-  stop: control('stop'),
-  restart: control('restart'),
+  stop: { ...control('stop'), cutsOff: ['the director until another one takes over'] },
+  restart: { ...control('restart'), cutsOff: ['the director for a moment'] },
+  /** For a step of what-if: its verdict already shows what clients notice. */
+  planned: (verb: 'stop' | 'restart'): DaemonStep => control(verb),
   reload: control('reload'),
   status: control('status'),
   cat: control('cat'),
@@ -67,7 +84,20 @@ export function fix(text: string, command?: Command, lead = `${text}: `): Action
   if (typeof command !== 'object') return { kind: 'fix', text, command }
   const steps = [command].flat()
   const usual = steps.map(step => (typeof step === 'string' ? step : step.usual))
-  return { kind: 'fix', text, command: usual.join('; '), [intent]: { steps, lead } }
+  const action: Action = { kind: 'fix', text: addWarning(text, steps), command: usual.join('; ') }
+  return 'usual' in command && !command.wants ? action : { ...action, [intent]: { steps, lead, text } }
+}
+
+export function listCutOff(steps: Steps): string[] {
+  return [...new Set(steps.flatMap(step => (typeof step === 'string' ? [] : (step.cutsOff ?? []))))]
+}
+
+/** Ends the words before these commands with the clients that they cut off. */
+export function addWarning(text: string, steps: Steps): string {
+  const names: string[] = listCutOff(steps)
+  if (names.length === 0) return text
+  const warning = `cuts off the clients of ${joinWords(names, 3)}`
+  return /\brun$/i.test(text) ? `${text} this, which ${warning}` : `${text} (this ${warning})`
 }
 
 export function look(text: string, command?: Command, lead?: string): Action {
@@ -79,9 +109,10 @@ export function runAfter(lead: string, command: Command, kind: Action['kind'] = 
   return { ...fix(`${lead} run`, command, `${lead} `), kind }
 }
 
-/** A fix whose command needs no words. */
+/** A fix whose command needs no words, unless it cuts off clients. */
 export function runCommand(command: Command, text = 'Run'): Action {
-  return { ...fix(text, command, ''), isSelfEvident: true }
+  const action: Action = fix(text, command, '')
+  return action.text === text ? { ...action, isSelfEvident: true } : action
 }
 
 export function orElse(action: Action): Action {

@@ -16,3 +16,23 @@ export interface Step {
 }
 /** The remedy of each rule in a table. A missing one does not compile. */
 export type Remedies<R> = Readonly<Record<keyof R & string, Remedy>>
+
+/** Commands that delete or stop something which clients may use, and whom they cut off. */
+const cutOff: readonly (readonly [command: RegExp, clients: string])[] = [
+  [/^systemctl restart keepalived$/, 'the clients of the director for a moment'],
+  [/^(?:systemctl stop keepalived|kill PID)$/, 'the clients of the director until another one takes over'],
+  [/^systemctl restart (?:haproxy|SERVICE)$/, 'the clients that are connected to this service'],
+  [/^ip address del VIP/, 'the clients that reach the VIP on this host'],
+  [/^ip route del /, 'the clients that need this route'],
+  [/ nomaster$/, 'the clients of the services in this VRF'],
+  [/^ipvsadm -D /, 'all clients of this virtual server'],
+  [/^ipvsadm -d /, 'the clients that are connected to this real server'],
+]
+
+/** The steps that fix it, as people read them: each names the clients that its command cuts off. */
+export function listFixes({ fix }: Remedy): Step[] {
+  return fix.map(step => {
+    const [, clients] = cutOff.find(([command]) => command.test(step.run ?? '')) ?? []
+    return clients === undefined ? step : { ...step, text: `${step.text} This cuts off ${clients}.` }
+  })
+}

@@ -1,6 +1,6 @@
 import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
-import type { Remedy, Step } from '../../lib/core/remedy.ts'
+import { listFixes, type Remedy, type Step } from '../../lib/core/remedy.ts'
 import type { Rule } from '../../lib/core/rule.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 
@@ -115,7 +115,8 @@ function renderEntry({ check, rule, remedy }: Entry): string[] {
     ...(rule.state === 'advice' ? [aboutAdvice.replace('--strict', '`--strict`'), ''] : []),
   ]
   if (remedy === undefined) return head
-  const { means, confirm, fix, never } = remedy
+  const { means, confirm, never } = remedy
+  const fix: Step[] = listFixes(remedy)
   return [
     ...head,
     escapeText(means),

@@ -5,11 +5,13 @@ import { state } from '../../lib/core/finding.ts'
 import type { Manager } from '../../lib/probe/host/keepalived-manager.ts'
 
 const docker: Manager = { isContainer: true, engine: 'docker', id: 'ab'.repeat(32), pid: 7 }
+const warning = 'cuts off the clients of the director for a moment'
 
 test.each<[Command, Manager, string]>([
+  [daemon.reload, { isContainer: true }, `Restart the container of keepalived (this ${warning})`],
   [daemon.start, docker, 'Run: docker start abababababab'],
   [daemon.reload, docker, 'Run: kill -HUP 7'],
-  [daemon.reload, { ...docker, isCopied: true }, 'Run: docker restart abababababab'],
+  [daemon.reload, { ...docker, isCopied: true }, `Run this, which ${warning}: docker restart abababababab`],
   [daemon.log('-n 20', 'Removing'), docker, 'Run: docker logs --tail 100 abababababab'],
   [
     daemon.start,
@@ -21,13 +23,13 @@ test.each<[Command, Manager, string]>([
     { unit: 'lb.service', unstarted: 'masked' },
     'Run: systemctl unmask lb && systemctl enable --now lb',
   ],
-  [daemon.restart, { ...docker, engine: 'cri' }, 'Run: crictl stop abababababab'],
+  [daemon.restart, { ...docker, engine: 'cri' }, `Run this, which ${warning}: crictl stop abababababab`],
   [daemon.start, { ...docker, unit: 'ceph.service' }, 'Run: systemctl start ceph'],
   [daemon.start, { isContainer: true }, 'Start the container of keepalived'],
   [
     ['modprobe ip_vs', daemon.restart],
     { isContainer: true },
-    'Run this, then restart the container of keepalived: modprobe ip_vs',
+    `Run this, then restart the container of keepalived (this ${warning}): modprobe ip_vs`,
   ],
   [daemon.start, { words: ['keepalived', '-f', '/a b'] }, "Run: keepalived -f '/a b'"],
   [daemon.status, docker, 'Run: docker ps -a --filter id=abababababab'],

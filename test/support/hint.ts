@@ -31,13 +31,36 @@ const restoredAtStart: readonly string[] = [
   ],
 ]
 
-/** Why the commands of a problem would not work as printed, or not last. */
+/** Commands that delete or stop something. Those for neighbour entries, queues and sync daemons end no connection. */
+const removes =
+  /\b(?:ipvsadm -[DdC]\b|systemctl (?:stop|restart|kill|disable --now) (?!systemd-journald|rsyslog|nrpe|nagios-nrpe)|(?:docker|podman|crictl) (?:stop|restart|rm)|p?kill(?:all)? (?!-CONT|-HUP)|ip (?:-6 )?(?:addr|address|route|rule|link) (?:del|flush)|ip link set \S+ (?:down|nomaster)|ip6?tables (?:-t \w+ )?-[DF]|nft (?:delete|flush)|conntrack -[DF]|rmmod|modprobe -r|reboot$)/
+/** It adds the address again at once. */
+const movesAddress = /ip address (?:del .* && ip address (?:add|replace)|add .* && ip address del) /
+/** These rules have seen that the thing which they remove serves nobody. */
+const removesObstacle: readonly string[] = [
+  // An address that the kernel has disabled.
+  ...['duplicate-on-holder', 'vip-duplicate', 'address-twice'],
+  // A route on which packets get lost.
+  ...['real-server-unroutable', 'no-route-back'],
+  // A route of the monitoring host.
+  'own-network',
+]
+
+/** The command deletes or stops something that clients may use, but its words do not name them. */
+export function hidesHarm(rule: string, command: string, words: string): boolean {
+  if (!removes.test(command) || movesAddress.test(command) || removesObstacle.includes(rule)) return false
+  // No client needs a rule that drops its packets.
+  return !/ -j (?:DROP|REJECT)|nft delete/.test(command) && !/ cuts off (?:the|all) clients /.test(words)
+}
+
+/** Why the commands of a problem would not work as printed, not last, or cut off clients without a warning. */
 export function listFlaws({ rule = '', actions = [] }: { rule?: string; actions?: Hint }): string[] {
   const isLasting: boolean = restoredAtStart.includes(rule) || actions.some(each => each.isLasting)
-  return actions.flatMap(({ command = '', isAlternative }) => {
+  return actions.flatMap(({ text, command = '', isAlternative }) => {
     const flaws = {
       'has a placeholder': placeholder.test(command.replace(unknowable, '')),
       'is changed or cut in the output': cleanCommand(command) !== command || /[|…]/.test(command),
+      'does not say whom it cuts off': hidesHarm(rule, command, text),
       'does not last': !isLasting && !isAlternative && changesKernel.test(command),
     }
     return Object.entries(flaws).flatMap(([flaw, isFound]) => (isFound ? `${rule}: ${command} ${flaw}` : []))

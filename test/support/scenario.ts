@@ -66,7 +66,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       if (finding.state !== 'OK') expect(lines[0]?.length).toBeLessThanOrEqual(160)
     })
 
-    test('each command works as printed, and its fix lasts', async () => {
+    test('each command works as printed, names the clients that it cuts off, and its fix lasts', async () => {
       const findings = await Promise.all(Object.values(scenarios).map(judgeOnce))
       expect([...new Set(findings.flatMap(remarksOf).flatMap(listFlaws))]).toEqual([])
     })

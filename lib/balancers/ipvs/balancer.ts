@@ -1,10 +1,11 @@
 import { fix } from '../../core/action.ts'
+import { suggestCheck } from '../../parsers/keepalived/virtual-server/suggest-check.ts'
 import type { Balancer } from '../balancer.ts'
 
 export const ipvs: Balancer = {
   name: 'IPVS',
   noun: 'real server',
-  addHealthCheck: () => 'Add a health check such as TCP_CHECK to its real_server',
+  addHealthCheck: (_, services = []) => `Add ${suggestCheck(services)} to its real_server`,
   switchServers({ to, directors, subject }) {
     if (to === 'maintenance') return undefined
     if (to === 'ready') return fix(`Give ${subject} its weight back`)

@@ -128,7 +128,7 @@ function judgeTable(
     ...judgeSettings(services, canRepair),
     ...judgeSorryServers(services, canRepair),
     ...judgeStrayServers(services, canRepair),
-    ...judgeStrays(strays, config, canRepair, hasErrors),
+    ...judgeStrays(strays, config, canRepair, hasErrors, services),
     ...judgeTimeouts(inconsistentTimeouts, config),
   ]
   const rules = Object.keys(driftRules)

@@ -17,7 +17,7 @@ export const showFileTimes = {
 
 export const reloadIfChanged = {
   run: 'systemctl reload keepalived',
-  text: 'Do this if a file has changed since keepalived loaded it.',
+  text: 'Do this if a file has changed since keepalived loaded it. This cuts off the clients of anything that the change removes.',
 } as const
 
 export const loadScheduler = {

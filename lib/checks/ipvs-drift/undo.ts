@@ -1,29 +1,47 @@
-import { type Action, daemon, fix, type Hint, runAfter, type Steps } from '../../core/action.ts'
+import {
+  type Action,
+  cutting,
+  daemon,
+  fix,
+  type Hint,
+  listCutOff,
+  runAfter,
+  type Steps,
+} from '../../core/action.ts'
 import type { Finding } from '../../core/finding.ts'
+import { formatService } from '../../core/service.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { putServer, removeServer } from '../ipvs-commands.ts'
 import { hasQuorum, nameOf, type ServerInService, type ServiceDrift } from './compare/compare.ts'
 
 /** The commands that give a real server all that keepalived has set. */
-export function restoreServer({ drift, pair: { expected, found, status } }: ServerInService): string[] {
+export function restoreServer({ drift, pair: { expected, found, status } }: ServerInService): Steps {
   const { service } = drift.expected
   const { name, real } = expected
   if (found === undefined) return [putServer('-a', service, name, real)]
   // The command must not overrule a health check.
   const keepsWeight = status === 'inhibited' || (real.dynamicWeight && status === 'up')
   const settings = keepsWeight ? { ...real, weight: found.weight } : real
-  if (found.port === expected.port) return [putServer('-e', service, name, settings)]
-  return [putServer('-a', service, name, settings), removeServer(service, nameOf(found))]
+  if (found.port !== expected.port)
+    return [putServer('-a', service, name, settings), removeServer(service, found)]
+  const edit: string = putServer('-e', service, name, settings)
+  const drainsLast: boolean = settings.weight === 0 && found.weight > 0 && !keepsServer(drift)
+  return [drainsLast ? cutting(edit, formatService(service)) : edit]
+}
+
+/** A real server that has a weight is configured with one. */
+function keepsServer({ pairs }: ServiceDrift): boolean {
+  return pairs.some(({ expected, status }) => status === 'up' && expected.real.weight > 0)
 }
 
 /** The commands that give a sorry server all that keepalived has set. */
-export function restoreSorry(drift: ServiceDrift): string[] {
+export function restoreSorry(drift: ServiceDrift): Steps {
   const { service, sorry: expected } = drift.expected
   const { sorry: found } = drift
   if (expected === undefined) return []
   const name = found === undefined ? expected.name : nameOf(found)
   const isNeeded = (found?.weight ?? 0) > 0 && !hasQuorum(drift)
-  if (!isNeeded && !expected.real.inhibitOnFailure) return [removeServer(service, name)]
+  if (found && !isNeeded && !expected.real.inhibitOnFailure) return [removeServer(service, found)]
   const settings = { ...expected.real, weight: isNeeded ? 1 : 0 }
   return [putServer(found === undefined ? '-a' : '-e', service, name, settings)]
 }
@@ -31,17 +49,24 @@ export function restoreSorry(drift: ServiceDrift): string[] {
 /** If more commands than these undo a change, a restart is shorter. */
 export const commandLimit = 3
 
-export const reloadIfChanged = runAfter('If keepalived.conf has changed,', daemon.reload)
+export const reloadIfChanged: Action = adviseReload([])
+
+/** If the file has changed, a reload does the same as these commands, and cuts off the same clients. */
+export function adviseReload(commands: Steps, lead = 'If keepalived.conf has changed,'): Action {
+  const cutsOff: string[] = listCutOff(commands.filter(each => each !== daemon.restart))
+  return runAfter(lead, { ...daemon.reload, cutsOff })
+}
 
 /** A reload does not undo what somebody did with ipvsadm. */
 export function undo(commands: Steps): Action {
-  const all = commands.length > commandLimit ? daemon.restart : commands
+  const cutsOff: string[] = listCutOff([daemon.restart, ...commands])
+  const all = commands.length > commandLimit ? { ...daemon.restart, cutsOff } : commands
   return fix('If somebody used ipvsadm, undo it', all)
 }
 
 /** For a difference between keepalived.conf and the table of this host. */
 export function adviseUndo(...commands: Steps): Hint {
-  return [reloadIfChanged, undo(commands)]
+  return [adviseReload(commands), undo(commands)]
 }
 
 /** ipvsadm only changes the table of its own network namespace. */

@@ -1,4 +1,4 @@
-import { type Command, daemon, joinCommands, repeatFor } from '../../core/action.ts'
+import { type Command, cutting, daemon, joinCommands, repeatFor } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { groupAlike } from '../../core/group-alike.ts'
@@ -53,11 +53,12 @@ export function describeLocation({ vip, holding }: VipLocation): string {
 }
 
 /** `ip addr del 192.0.2.10/24 dev eth0; ip addr del 2001:db8::10/128 dev eth0` */
-export function removalCommand(held: readonly HeldVip[]): string {
+export function removalCommand(held: readonly HeldVip[]): Command {
   // In another network namespace, the interface is unknown.
-  return repeatForVips(held, ({ interface: device }, vip) =>
+  const command: string = repeatForVips(held, ({ interface: device }, vip) =>
     device === undefined ? `ip addr flush to ${vip}` : `ip addr del ${vip} dev ${quoteWord(device)}`,
   )
+  return cutting(command, `${plural(held.length, 'the VIP', 'the VIPs')} on this host`)
 }
 
 /**

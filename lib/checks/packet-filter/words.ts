@@ -1,4 +1,4 @@
-import { type Action, fix, runCommand } from '../../core/action.ts'
+import { type Action, cutting, fix, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural, shorten } from '../../core/text.ts'
 import type { Values } from '../../core/values.ts'
@@ -60,7 +60,11 @@ export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]):
   const { chain, rule, isMissing } = stop
   if (isMissing || rule === undefined) return [allow(chain, packets)]
   const byOwner = adviseOwner({ chain, rule }, packets[0])
-  return byOwner ?? [keepFilterRule(fix('Remove the rule', removalOf(chain, rule)))]
+  const removal = removalOf(chain, rule)
+  // Unlike a rule that drops packets, such a rule may serve other clients.
+  const isNat: boolean = /\b(?:[ds]nat|masquerade|redirect|netmap|tproxy)\b/i.test(rule.text)
+  const command = removal && isNat ? cutting(removal, 'any service that needs this rule') : removal
+  return byOwner ?? [keepFilterRule(fix('Remove the rule', command))]
 }
 
 function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {

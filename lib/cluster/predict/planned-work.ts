@@ -135,7 +135,7 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Pred
     (isStopped && isReady) || step.status === 'done' ? step : { ...step, status: 'later' },
   )
   const isDrained: boolean = drain.every(({ status }) => status === 'done')
-  const stop = fix(`On ${host}, stop keepalived before any other service`, daemon.stop)
+  const stop = fix(`On ${host}, stop keepalived before any other service`, daemon.planned('stop'))
   return [
     { status: markCondition(isReplaced, cluster), action: check },
     ...(isReplaced && !isReady ? [{ status: 'next', action: checkReturn } as const] : []),

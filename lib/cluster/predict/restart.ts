@@ -132,7 +132,7 @@ function listSteps(prediction: Prediction, cluster: Cluster): Step[] {
   const { host } = prediction.question
   const isReady = isAllowed(prediction)
   const check = elsewhere(look('Make sure that clients are served during the restart, and afterwards'))
-  const restart = fitToHost(cluster, host, fix(`On ${host}, restart keepalived`, daemon.restart))
+  const restart = fitToHost(cluster, host, fix(`On ${host}, restart keepalived`, daemon.planned('restart')))
   return [
     { status: markCondition(isReady, cluster), action: check },
     { status: isReady ? 'next' : 'later', action: restart },

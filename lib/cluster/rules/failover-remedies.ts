@@ -112,7 +112,10 @@ export const failoverRemedies = {
   ),
   'failure-would-go-unnoticed': explain(
     'This real server has no health check. If it dies, the director keeps sending clients to it.',
-    ['Add a health check such as TCP_CHECK or HTTP_GET to its real_server, on all directors.', reload],
+    [
+      'Add a health check to its real_server, on all directors. For TCP, use TCP_CHECK or HTTP_GET. For UDP, use DNS_CHECK, UDP_CHECK or MISC_CHECK. A check for the wrong protocol removes all real servers.',
+      reload,
+    ],
   ),
   'clients-would-be-refused': explain(
     'After this failure, IPVS refuses some clients. sh, mh and dh keep choosing a real server with weight 0, or the remaining ones reach their uthreshold.',

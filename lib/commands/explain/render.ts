@@ -1,4 +1,4 @@
-import type { Remedy, Step } from '../../core/remedy.ts'
+import { listFixes, type Remedy, type Step } from '../../core/remedy.ts'
 import type { Rule } from '../../core/rule.ts'
 import { wrap } from '../../runtime/cli/help.ts'
 import type { OrderOfWork } from './order-of-work.ts'
@@ -18,7 +18,7 @@ export function renderRemedy(check: string, id: string, rule: Rule, remedy: Reme
   if (remedy === undefined) return `${lines.join('\n')}\n`
   lines.push('', 'What it means', ...indent(remedy.means, 2))
   lines.push('', 'How to confirm it', ...remedy.confirm.flatMap(step => renderStep(step, '  ')))
-  lines.push('', 'How to fix it', ...numbered(remedy.fix))
+  lines.push('', 'How to fix it', ...numbered(listFixes(remedy)))
   if (remedy.never !== undefined) lines.push('', 'What not to do', ...indent(remedy.never, 2))
   lines.push('', legend)
   return `${lines.join('\n')}\n`

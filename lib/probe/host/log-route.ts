@@ -125,5 +125,5 @@ function explainSetting({ text, path }: JournaldSetting, namespace: string | und
 
 /** A reload is not enough: keepalived would not log the changes of role again that the log has missed. */
 function adviseRestart(change: string, command: string): Action {
-  return fix(`${change}. Then run this, which moves the VIPs`, [command, daemon.restart])
+  return fix(`${change}. Then run`, [command, daemon.restart])
 }

@@ -16,6 +16,7 @@ import { ofSources, unclear } from './inputs.ts'
 import { otherOwners } from './other-owners.ts'
 import { haSuspend, outages, services } from './outages.ts'
 import { recorded, recordedTwice } from './recorded.ts'
+import { keptEntries, removals } from './removals.ts'
 import { settings } from './settings.ts'
 import { shares } from './shares.ts'
 import {
@@ -57,12 +58,17 @@ testScenarios(check, import.meta.dirname, {
   ...otherOwners,
   ...settings,
   ...sorryServers,
+  ...removals,
   '--per-service': { ...withTable(web, proc('0B', '0C'), '--per-service'), state: 'OK' },
 })
 
 test.each(recordedTwice)('%s shows the same problems as ipvsadm -Ln', async (_, table, list) => {
   const [problems, expected] = [await judge(check, table), await judge(check, list)].map(problemsOf)
   expect(problems?.map(({ text }) => text)).toEqual(expected?.map(({ text }) => text))
+})
+
+test.each(Object.entries(keptEntries))('no command deletes the entry if %s', async (_, scenario) => {
+  expect(JSON.stringify(await judge(check, scenario))).not.toMatch(/ipvsadm -D|restart/)
 })
 
 describe('--state', () => {

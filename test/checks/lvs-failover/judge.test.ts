@@ -260,3 +260,10 @@ test('each concern of a failure has a rule, and each rule a concern', () => {
     Object.keys(failoverRules).sort(),
   )
 })
+
+test('the health check that it advises fits the protocol', async () => {
+  const udp = pair(priority => balancing({ each: '' })(priority).replace('protocol TCP', 'protocol UDP'))
+  const text: string = JSON.stringify(await judge(check, warning(udp, 'failure-would-go-unnoticed')))
+  expect(text).toContain('UDP_CHECK')
+  expect(text).not.toContain('TCP_CHECK')
+})

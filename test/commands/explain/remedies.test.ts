@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { ordersOfWork } from '../../../lib/commands/explain/order-of-work.ts'
-import type { Step } from '../../../lib/core/remedy.ts'
+import { listFixes, type Step } from '../../../lib/core/remedy.ts'
 import { checks, readCall, variants } from '../../support/contract.ts'
+import { hidesHarm } from '../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
 
 const orders = Object.values(ordersOfWork).flatMap(({ stages }) => stages.flatMap(({ steps }) => steps))
@@ -31,6 +32,15 @@ describe('remedies', () => {
   test('steps are sentences', () => {
     const odd = [...confirming, ...fixing].filter(({ text }) => !/\S.*[.?]$/s.test(text))
     expect(odd).toEqual([])
+  })
+
+  test('a command that deletes or stops something names the clients that it cuts off', () => {
+    const silent = explainedRules.flatMap(({ rule, remedy }) =>
+      (remedy ? listFixes(remedy) : []).flatMap(({ run = '', text }) =>
+        hidesHarm(rule, run, text) ? `${rule}: ${run}` : [],
+      ),
+    )
+    expect(silent).toEqual([])
   })
 
   test('commands contain only known placeholders', () => {

@@ -26,7 +26,7 @@ export const differenceRemedies = {
       { text: 'If you still need it, write it into keepalived.conf on both directors.' },
       {
         run: 'check_ipvs_drift --ignore NETWORK',
-        text: 'If another program owns it, name the network of that program. The check itself recognizes the entries of kube-proxy and kube-router.',
+        text: 'If a script or another program owns it, name its VIP or its network. The check itself recognizes the entries of kube-proxy and kube-router.',
       },
       reload,
       {
@@ -34,7 +34,8 @@ export const differenceRemedies = {
         text: 'If somebody added it and nobody needs it, remove it. Use -u for UDP, -f MARK for a firewall mark.',
       },
     ],
-    never: 'Do not delete it while clients use it: ipvsadm -Ln shows their connections.',
+    never:
+      'Do not delete it while clients use it: ipvsadm -Ln on the active director shows their connections. A standby has none.',
   },
   'real-server-stray': {
     means:

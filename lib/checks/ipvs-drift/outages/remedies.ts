@@ -94,7 +94,7 @@ export const outageRemedies = {
       reload,
       {
         run: 'ipvsadm -d -t VIP:PORT -r RIP',
-        text: 'If you cannot wait, remove the real server. New connections go to the others, but its open connections break.',
+        text: 'If you cannot wait, remove the real server. New connections go to the others.',
       },
     ],
     never: 'Do not drain a real server with weight 0 behind sh or mh without this flag: remove it instead.',

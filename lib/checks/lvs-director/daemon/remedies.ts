@@ -81,7 +81,7 @@ export const daemonRemedies = {
     fix: [
       {
         run: 'kill PID',
-        text: 'Stop the one that systemctl status keepalived does not show. Another director may take the VIPs for a moment.',
+        text: 'Stop the one that systemctl status keepalived does not show.',
       },
       {
         run: 'systemctl restart keepalived',

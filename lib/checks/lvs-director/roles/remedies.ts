@@ -354,7 +354,7 @@ export const rolesRemedies = {
       { text: 'Repair what made them move: the other director, its interface or its tracked scripts.' },
       {
         run: 'systemctl restart keepalived',
-        text: 'With nopreempt, run it on the director that should be BACKUP. This interrupts the services briefly, so choose a quiet hour.',
+        text: 'With nopreempt, run it on the director that should be BACKUP. Choose a quiet hour.',
       },
       { text: 'If the new role is correct, change --role of the check.' },
     ],

@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look, orElse, runCommand } from '../../../core/action.ts'
+import { type Action, cutting, elsewhere, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
@@ -147,7 +147,15 @@ function judgeDetours(ways: readonly Way[], expected: readonly string[]): Findin
     const action =
       special === undefined || isOwnNetwork
         ? look('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
-        : keepNetwork(fix('Remove the route', `${ip} route del ${special}${via} dev ${quoteWord(device)}`))
+        : keepNetwork(
+            fix(
+              'Remove the route',
+              cutting(
+                `${ip} route del ${special}${via} dev ${quoteWord(device)}`,
+                'any service that needs this route',
+              ),
+            ),
+          )
     const values = { client, gateway, interface: device }
     return { place: gateway ?? device, finding: report('gateway', text, { values, actions: [action] }) }
   })

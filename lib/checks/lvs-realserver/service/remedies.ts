@@ -44,7 +44,7 @@ export const serviceRemedies = {
     fix: [
       { run: 'kill -CONT PID', text: 'If the process is stopped (T).' },
       { text: 'If it waits (D), check the disk, the file server or the database behind it.' },
-      { run: 'systemctl restart SERVICE', text: 'If it hangs. Open connections are lost.' },
+      { run: 'systemctl restart SERVICE', text: 'If it hangs.' },
       {
         text: 'Use HTTP_GET with a timeout instead of TCP_CHECK in keepalived.conf: it detects this problem.',
       },

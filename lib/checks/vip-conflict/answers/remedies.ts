@@ -176,7 +176,7 @@ export const answerRemedies = {
       },
       {
         run: 'systemctl restart keepalived',
-        text: 'On the director that holds the VIP, if nopreempt keeps it there. This interrupts the service briefly: choose a quiet hour.',
+        text: 'On the director that holds the VIP, if nopreempt keeps it there. Choose a quiet hour.',
       },
       { text: 'If the VIP should stay there, change --owner of the check.' },
     ],

@@ -240,7 +240,13 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
     return {
       rule: 'failure-would-go-unnoticed',
       text: `${director} keeps sending clients of ${services} to ${wrong}, where they get no answer`,
-      ...editBlock(`${wrong} has no health check there`, addHealthCheck?.() ?? 'Let the balancer skip it'),
+      ...editBlock(
+        `${wrong} has no health check there`,
+        addHealthCheck?.(
+          undefined,
+          group.map(({ key }) => key),
+        ) ?? 'Let the balancer skip it',
+      ),
     }
   if (outcome === 'served')
     return {

@@ -70,10 +70,14 @@ export function judgeStaleDrops(moves: readonly Move[], after: Situation, { situ
     if (vips.length === 0) return []
     const because =
       'a reload on a MASTER may keep the drop rule of keepalived, and a later restart does not remove it'
-    return cannotPredict(because, [fix(`Restart keepalived on ${host} instead of the reload`)], {
-      text: `${host} may still drop all packets to ${joinWords(vips, 3)}`,
-      about: { host, vips },
-      values: { reason: 'drop rule stays', director: host },
-    })
+    return cannotPredict(
+      because,
+      [fix(`Restart keepalived on ${host} instead of the reload, if --restart ${host} is safe`)],
+      {
+        text: `${host} may still drop all packets to ${joinWords(vips, 3)}`,
+        about: { host, vips },
+        values: { reason: 'drop rule stays', director: host },
+      },
+    )
   })
 }

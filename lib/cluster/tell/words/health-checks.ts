@@ -1,5 +1,6 @@
 import { fix } from '../../../core/action.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
+import { suggestCheck } from '../../../parsers/keepalived/virtual-server/suggest-check.ts'
 import type { CheckGap, Disagreement } from '../../diagnose/fault.ts'
 import { nameService } from '../../model/names.ts'
 import { keyForClients } from '../../site/plan/address-index.ts'
@@ -66,6 +67,7 @@ function describeBetter({ kind, service, gaps: [gap], isContent }: Disagreement)
   if (service.question === 'dns' && isContent) return 'a MISC_CHECK that compares the records'
   if (keyForClients(service).startsWith('UDP '))
     return `${service.question === 'dns' ? 'a DNS_CHECK' : 'a UDP_CHECK with require_reply'} for the port of the service`
+  if (service.key.startsWith('SCTP ')) return suggestCheck([service.key])
   if (request === undefined)
     return gap?.of === 'connection only'
       ? 'a MISC_CHECK that tests the answer of the service'

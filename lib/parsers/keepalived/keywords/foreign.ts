@@ -38,7 +38,10 @@ const advice: readonly (readonly [words: string, advice: string])[] = [
   ['checktimeout negotiatetimeout', 'It is from ldirectord: write connect_timeout SECONDS in the checker'],
   ['checkcount failurecount', 'It is from ldirectord: write retry COUNT in the checker'],
   ['checkport', 'It is from ldirectord: write connect_port PORT in the checker'],
-  ['checktype', 'It is from ldirectord: write TCP_CHECK, HTTP_GET or MISC_CHECK { … } in the real_server'],
+  [
+    'checktype',
+    'It is from ldirectord: write TCP_CHECK, HTTP_GET or, for UDP, MISC_CHECK { … } in the real_server',
+  ],
   ['checkcommand', 'It is from ldirectord: write misc_path "PROGRAM" in a MISC_CHECK'],
   [
     'request receive httpmethod',
@@ -69,7 +72,7 @@ const advice: readonly (readonly [words: string, advice: string])[] = [
   ['scheduler', 'It is from lvs.cf or ldirectord: write lvs_sched NAME'],
   [
     'send expect send_program expect_program',
-    'It is from lvs.cf of Piranha: write TCP_CHECK or MISC_CHECK { … } in the real_server',
+    'It is from lvs.cf of Piranha: write TCP_CHECK or, for UDP, MISC_CHECK { … } in the real_server',
   ],
   ['quiesce_server', 'It is from lvs.cf of Piranha: write inhibit_on_failure'],
 

@@ -1,11 +1,13 @@
+import { formatService } from '../../../core/service.ts'
 import { count, listSome } from '../../../core/text.ts'
 import type { Checker, RealServer, VirtualServer } from '../model.ts'
 import type { VirtualServerDraft } from './draft.ts'
+import { suggestCheck } from './suggest-check.ts'
 
 /** Reports settings that keepalived accepts without a message, although nobody can have intended them. */
-export function reportDoubts(draft: VirtualServerDraft, made: Omit<VirtualServer, 'targets'>): void {
+export function reportDoubts(draft: VirtualServerDraft, made: VirtualServer): void {
   const { owner, report, engine, granularity } = draft
-  reportUnchecked(draft)
+  reportUnchecked(draft, made)
   reportSlow(draft, made.realServers)
   reportCopied(draft, made.realServers)
   reportNarrow(draft, made.realServers)
@@ -22,7 +24,10 @@ export function reportDoubts(draft: VirtualServerDraft, made: Omit<VirtualServer
   }
 }
 
-function reportUnchecked({ realServers, mark, owner, report }: VirtualServerDraft): void {
+function reportUnchecked(
+  { realServers, mark, owner, report }: VirtualServerDraft,
+  { targets, protocol }: VirtualServer,
+): void {
   const unchecked = realServers.filter(server => server.checkBlocks === 0)
   const [first, ...others] = unchecked
   if (first === undefined) return
@@ -34,7 +39,15 @@ function reportUnchecked({ realServers, mark, owner, report }: VirtualServerDraf
   const notes = isAll
     ? []
     : others.slice(0, 20).map(each => ({ mark: each.mark, text: 'not checked either' }))
-  const hint = 'Add a check such as TCP_CHECK, with connect_timeout 3, to each real_server block'
+  // Thousands of virtual servers may share a group with thousands of entries.
+  const services: string[] = targets
+    .slice(0, 20)
+    .map(each =>
+      formatService(
+        each.kind === 'fwmark' ? { ...each, mark: each.fwmark } : { ...each, protocol, address: each.first },
+      ),
+    )
+  const hint = `Add ${suggestCheck(services)} to each real_server block`
   report('unchecked', isAll ? mark : first.mark, text, hint, ...notes)
 }
 

@@ -80,8 +80,8 @@ export function readVirtualServers(
       pool !== undefined && draft.group !== undefined && isByMark(draft.group),
     )
     if (finished === undefined) continue
-    reportDoubts(draft, finished)
     const targets = findTargets(draft, pool, finished.protocol)
+    reportDoubts(draft, { ...finished, targets })
     const { name, mark, ...rest } = finished
     made.push({ name, mark, targets, ...rest, realServers: collapse(finished.realServers, draft) })
   }

@@ -6,12 +6,13 @@ import { formatService, type Service } from '../../../../core/service.ts'
 import { count, joinWords, listSome, withVerb } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import type { OtherOwner } from '../../../../probe/host/ipvs-owners.ts'
-import { editService, removeServer, removeService } from '../../../ipvs-commands.ts'
+import { editService, removeServer } from '../../../ipvs-commands.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import type { Difference } from '../../compare/differences.ts'
 import { aboutServices, nameService, nameServices, placeOf, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo, restoreSorry } from '../../undo.ts'
+import { adviseOnStrays } from './stray-advice.ts'
 
 /** Judges the settings of virtual servers: scheduler, persistence, flags. Those with the same difference are one finding. */
 export function judgeSettings(services: readonly ServiceDrift[], canRepair: boolean): Finding[] {
@@ -70,7 +71,7 @@ export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: 
     const place = isOne ? `at ${placeOf(expected.block.mark)}` : `in ${listSome(nameServices(same))}`
     const text = say`${subject} ${count(strays.length, 'real server')} too many: ${serversWithVerb(names)} not configured ${place}`
     const commands = same.flatMap(each =>
-      each.strays.map(server => removeServer(each.expected.service, nameOf(server))),
+      each.strays.map(server => removeServer(each.expected.service, server)),
     )
     const actions = canRepair ? adviseUndo(...commands) : undefined
     const addresses = strays.map(({ address }) => address)
@@ -85,6 +86,7 @@ export function judgeStrays(
   config: string,
   canRepair: boolean,
   hasErrors: boolean,
+  configured: readonly ServiceDrift[],
 ): Finding[] {
   const [first, ...others] = strays
   if (first === undefined) return []
@@ -100,8 +102,7 @@ export function judgeStrays(
   }
   const servers = others.length === 0 ? ` with ${count(first.servers.length, 'real server')}` : ''
   const text = `${withVerb(names)} in the IPVS table${servers}, but not in ${config}`
-  const commands = strays.map(({ service }) => removeService(service))
-  const actions = canRepair ? adviseUndo(...commands) : undefined
+  const actions = canRepair ? adviseOnStrays(strays, configured, config) : undefined
   return [report('virtual-server-stray', text, { ...facts, actions })]
 }
 

@@ -294,7 +294,8 @@ export const virtualServerRemedies = completeRemedies(virtualServerRules, {
     means: 'If this real server fails, it stays in use, and its share of the clients gets no answer.',
     confirm: [table('The real server is in use even if its service is stopped.')],
     fix: [
-      'Add a check to the real_server block: TCP_CHECK {, connect_timeout 3 and } on three lines. HTTP_GET with a url finds more failures.',
+      'For TCP, add TCP_CHECK {, connect_timeout 3 and } on three lines to the real_server block. HTTP_GET with a url finds more failures.',
+      'For UDP, add a DNS_CHECK, UDP_CHECK or MISC_CHECK instead. For SCTP, add a MISC_CHECK.',
       'First try by hand what the check will ask: a failing check removes the real server.',
     ],
   },

@@ -56,7 +56,8 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   const seconds = (facts.now - newest.modified) / 1000
   const text = `${newest.path} was changed ${describeAge(seconds)} ago, but keepalived has not loaded it since`
   const values = { file: newest.path, seconds: Math.round(seconds) }
-  const actions = [look('Check the change', lint), fix('Then load it', daemon.reload)]
+  const load = fix('Then load it', { ...daemon.reload, cutsOff: ['anything that the change removes'] })
+  const actions = [look('Check the change', lint), load]
   const details = [`keepalived has been running for ${describeAge(age)}`]
   return [report('config-not-loaded', text, { values, actions, details })]
 }

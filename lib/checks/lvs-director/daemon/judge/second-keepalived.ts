@@ -1,4 +1,4 @@
-import { type Action, daemon, fix, runAfter, runCommand } from '../../../../core/action.ts'
+import { type Action, cutting, daemon, fix, runAfter, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -60,7 +60,10 @@ function describe({ pid, startedBy, command }: Launch): string {
 function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   if (!isService(kept?.startedBy)) {
     const pids = [kept, ...extra].map(each => each?.pid).join(' ')
-    return [fix('Stop all of them', `kill ${pids}`), runAfter('When they have ended,', daemon.start)]
+    return [
+      fix('Stop all of them', cutting(`kill ${pids}`, 'the director until another one takes over')),
+      runAfter('When they have ended,', daemon.start),
+    ]
   }
   const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
   const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))
@@ -69,5 +72,8 @@ function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
     ...(pids.length === 0 ? [] : [`kill ${pids.join(' ')}`]),
   ]
   const service = quoteWord(kept?.startedBy.replace(/\.service$/, ''))
-  return [runCommand(stop.join('; ')), fix('When it has ended, run', `systemctl restart ${service}`)]
+  return [
+    runCommand(cutting(stop.join('; '), 'the director until the restart')),
+    fix('When it has ended, run', cutting(`systemctl restart ${service}`, 'the director for a moment')),
+  ]
 }

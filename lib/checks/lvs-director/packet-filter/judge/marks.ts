@@ -1,4 +1,4 @@
-import { type Action, fix, joinCommands } from '../../../../core/action.ts'
+import { type Action, cutting, fix, joinCommands } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
@@ -62,7 +62,12 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
     const { mark, replaced: end } = each
     if (end === undefined) return []
     const text = `a rule of the packet filter replaces mark ${mark} with ${end.mark}: virtual server fwmark ${mark} gets no packets (${end.rule})`
-    const action = keepFilterRule(fix('Give this rule a mask or another place, or remove it', end.removal))
+    const action = keepFilterRule(
+      fix(
+        'Give this rule a mask or another place, or remove it',
+        end.removal && cutting(end.removal, `any virtual server with fwmark ${end.mark}`),
+      ),
+    )
     return describe([each], text, { replacedWith: end.mark, filterRule: end.rule }, action)
   })
   const misplaced = marks.flatMap(each => {
@@ -103,12 +108,20 @@ function findWide(
   return taken.slice(0, 1).map(({ mark, chain, rule }) => {
     const own = taken.flatMap(each => (each.rule === rule ? each.service : []))
     const endpoints = own.map(({ address = '', port }) => formatEndpoint(address, port))
+    const removal = removalOf(chain, rule)
     return {
       rule: 'firewall-refuses',
       text: `the packet filter also sets mark ${mark} for ${joinWords(endpoints, 3)}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
       about: joinAbout(own.map(aboutService)),
       values: { mark },
-      actions: [keepFilterRule(fix('Replace this rule with a narrower one', removalOf(chain, rule)))],
+      actions: [
+        keepFilterRule(
+          fix(
+            'Replace this rule with a narrower one',
+            removal && cutting(removal, `fwmark ${mark} meanwhile`),
+          ),
+        ),
+      ],
     }
   })
 }

@@ -1,4 +1,4 @@
-import { fix, look, runCommand, untilReboot } from '../../../../core/action.ts'
+import { cutting, daemon, fix, look, runAfter, runCommand, untilReboot } from '../../../../core/action.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
@@ -42,7 +42,10 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   const actions = isDefault
     ? [setSysctls(accept)]
     : [
-        fix('If the route is wrong, run', `ip route del ${network} dev ${quoteWord(via)}`),
+        fix(
+          'If the route is wrong, run',
+          cutting(`ip route del ${network} dev ${quoteWord(via)}`, 'any service that needs this route'),
+        ),
         untilReboot(
           fix('If it is right, run', commandToSet(accept)),
           fix('Make the same change in the network settings or in /etc/sysctl.d, for the next boot'),
@@ -90,7 +93,7 @@ function judgeFull(view: DirectorView): Finding | undefined {
     values: { virtualServers: full.length },
     actions: [
       look('See the limits', 'ipvsadm -Ln --thresholds'),
-      fix('Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'),
+      runAfter('Raise uthreshold in keepalived.conf. If somebody set them with ipvsadm,', daemon.restart),
     ],
   })
 }

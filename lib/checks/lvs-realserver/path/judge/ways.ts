@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
+import { type Action, cutting, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { type Phrase, say, spell, thisHost } from '../../../../core/phrase.ts'
@@ -83,7 +83,10 @@ function judgeArrival(way: Way): ClientLoss | undefined {
       cause: `vrf ${link}`,
       text: say`${link} belongs to the VRF ${vrf}, but ${served} does not: ${thisHost} drops packets from the directors`,
       action: keepNetwork(
-        fix('Remove the interface from the VRF', `ip link set ${quoteWord(link)} nomaster`),
+        fix(
+          'Remove the interface from the VRF',
+          cutting(`ip link set ${quoteWord(link)} nomaster`, 'the services in this VRF'),
+        ),
       ),
     }
   if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
@@ -96,7 +99,10 @@ function judgeArrival(way: Way): ClientLoss | undefined {
     action:
       way.isNear && removal !== undefined
         ? keepNetwork(
-            fix(`Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`, removal),
+            fix(
+              `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`,
+              cutting(removal, 'any service that needs this route'),
+            ),
           )
         : setSysctls([looseRpFilter(link)]),
   }
