@@ -82,7 +82,7 @@ export const sources = {
     ],
   },
   'ip_vs table': { what: '/proc/net/ip_vs', everybody: true },
-  'ip_vs connections': { what: '/proc/net/ip_vs_conn_sync', everybody: true },
+  'ip_vs connections': { what: '/proc/net/ip_vs_conn_sync, ip_vs_stats_percpu', everybody: true },
   routes: { what: '/proc/net/route, ipv6_route, fib_triestat', everybody: true },
   processes: {
     what: '/run/keepalived.pid and similar files; stat, status, cmdline, mountinfo and net/dev of /proc/PID; /proc/uptime; the files of keepalived.service',

@@ -1,4 +1,5 @@
-import type { Failure } from './outcome.ts'
+import { fix } from '../core/action.ts'
+import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
 
 export type Noting = Pick<Probes, 'noteGap'>
@@ -11,4 +12,9 @@ export type Noting = Pick<Probes, 'noteGap'>
 export function noteGap(subject: string, problem: Failure, probes: Noting): Failure {
   probes.noteGap?.({ subject, reason: problem.text, actions: problem.hint ?? [] })
   return problem
+}
+
+/** The same for something that the check must watch for a few seconds. */
+export function noteHaste(subject: string, probes: Noting): void {
+  noteGap(subject, failure('timeout', 'no time was left for a second look', [fix('Use a larger -t')]), probes)
 }

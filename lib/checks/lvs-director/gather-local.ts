@@ -31,6 +31,7 @@ import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import { selectPacketFilter, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
 import { gatherPath } from './path/gather/path.ts'
+import { watchRejections } from './path/gather/rejections.ts'
 import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
 import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
@@ -60,6 +61,7 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
 }
 
 async function readLocal(options: DirectorOptions, probes: Probes, deadline: Deadline): Promise<LocalFacts> {
+  const rejections = watchRejections(probes, deadline)
   const pidFile = options['pid-file']
   const given = { config: options.config, configId: options['config-id'], pidFile }
   const located = await locateConfig(given, probes)
@@ -146,7 +148,11 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
-      : await gatherPath({ ...request, expected: known, table: found, pid: table }, probes, deadline)
+      : await gatherPath(
+          { ...request, expected: known, table: found, pid: table, rejections },
+          probes,
+          deadline,
+        )
   const settings = await gatherSettings(known, table, probes)
   const isFollowed = located.ok && located.value.origin === 'process'
   return {

@@ -1,4 +1,4 @@
-import { addressIn, numberIn, parseObjects, readEach, textIn } from './json.ts'
+import { addressIn, numberIn, objectsIn, parseObjects, readEach, textIn } from './json.ts'
 
 /** The route of the kernel to an address, as `ip -j route get ADDRESS` shows it. Plain JSON. */
 export interface Route {
@@ -20,6 +20,13 @@ export function parseRouteGet(text: string): Route | undefined {
     gateway: addressIn(fields.gateway),
     source: addressIn(fields.prefsrc),
   }
+}
+
+/** The same output, with the MTU that the route has itself, or that the kernel has learnt for this address. */
+export function parseRouteMtu(text: string): (Route & { readonly mtu: number | undefined }) | undefined {
+  const route = parseRouteGet(text)
+  const [metrics] = objectsIn(parseObjects(text)?.[0]?.metrics)
+  return route && { ...route, mtu: numberIn(metrics?.mtu) }
 }
 
 /** An entry of the routing table: `192.0.2.0/24 dev eth0`. */

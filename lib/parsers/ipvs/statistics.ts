@@ -23,3 +23,19 @@ export function parseStatistics(text: string): Forwarded | undefined {
   const [connections = 0, packetsIn = 0, packetsOut = 0, bytesIn = 0, bytesOut = 0] = numbers ?? []
   return numbers === undefined ? undefined : { connections, packetsIn, packetsOut, bytesIn, bytesOut }
 }
+
+/** Adds up the rows of `/proc/net/ip_vs_stats_percpu` (ip_vs_stats_percpu_show in ip_vs_ctl.c). undefined for any other text. */
+export function parseProcessorStatistics(text: string): Forwarded | undefined {
+  const [, rows] =
+    /^ +Total Incoming Outgoing .*\nCPU +Conns +Packets +Packets +Bytes +Bytes\n((?: *[0-9A-F]+(?: +[0-9A-F]{1,16}){5}\n)+) +~ /.exec(
+      text,
+    ) ?? []
+  if (rows === undefined) return undefined
+  const words: string[][] = rows
+    .trim()
+    .split('\n')
+    .map(row => row.trim().split(/ +/))
+  const add = (column: number): number =>
+    words.reduce((sum, row) => sum + Number.parseInt(row[column] ?? '0', 16), 0)
+  return { connections: add(1), packetsIn: add(2), packetsOut: add(3), bytesIn: add(4), bytesOut: add(5) }
+}

@@ -5,7 +5,7 @@ import { type Connection, parseConnections } from '../../parsers/ipvs/connection
 import { parseServiceCounters, type ServiceCounters } from '../../parsers/ipvs/counters.ts'
 import { parseTable } from '../../parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../parsers/ipvs/pasted.ts'
-import { type Forwarded, parseStatistics } from '../../parsers/ipvs/statistics.ts'
+import { type Forwarded, parseProcessorStatistics, parseStatistics } from '../../parsers/ipvs/statistics.ts'
 import type { Table } from '../../parsers/ipvs/table.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -80,6 +80,15 @@ export async function readStatistics(
 ): Promise<Outcome<Forwarded>> {
   const path = pid === undefined ? '/proc/net/ip_vs_stats' : `/proc/${pid}/net/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
+}
+
+/** The same at this very moment: the kernel only renews the totals every two seconds. `ipvsadm -Z` does not reset these. */
+export async function readLiveStatistics(
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Outcome<Forwarded>> {
+  const path = `/proc/${pid === undefined ? '' : `${pid}/`}net/ip_vs_stats_percpu`
+  return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
 }
 
 /** The counters of each virtual server. Only ipvsadm shows them, and only to root. undefined if they cannot be read. */

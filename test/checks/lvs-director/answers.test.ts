@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { countAnswers, withoutQueued } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
-import { type Connection, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
+import { type Connection, keyOf, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
   parseConnections(readFileSync(new URL(`../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8'))
@@ -43,7 +43,7 @@ describe('made up', () => {
     state,
     left,
   })
-  const look = (connections: readonly Connection[], waiting?: ReadonlySet<string>) =>
+  const look = (connections: readonly Connection[], waiting?: ReadonlyMap<string, number>) =>
     countAnswers(connections, undefined, waiting)[0]?.servers.find(({ address }) => address === '192.0.2.22')
 
   test('connections that were cut more than a minute ago do not look new', () => {
@@ -52,8 +52,32 @@ describe('made up', () => {
   test('a connection may get its answer for three seconds', () => {
     expect(look([connect('A', 16, 'SYN_RECV', 58)])).toMatchObject({ unanswered: 0, pending: 1 })
     expect(look([connect('A', 16, 'SYN_RECV', 57)])).toMatchObject({ unanswered: 1, pending: 0 })
-    const waiting = new Set(['0000000A 0058 C000020A 0050'])
+    const waiting = new Map([['0000000A 0058 C000020A 0050', 59]])
     expect(look([connect('A', 16, 'SYN_RECV', 58)], waiting)).toMatchObject({ unanswered: 1 })
+  })
+  test('a client repeats its SYN between two looks, but a flood only sends new ones', () => {
+    const halfOpen = (client: string, left: number) => ({
+      ...connect(client, 16, 'SYN_RECV', left),
+      port: '9000',
+    })
+    const waiting = new Map(['A', 'B'].map(client => [keyOf(halfOpen(client, 59)), 59]))
+    const [found] = countAnswers(
+      [halfOpen('A', 59), halfOpen('B', 57), halfOpen('C', 59)],
+      undefined,
+      waiting,
+    )
+    expect(found).toMatchObject({
+      isNeverAnswered: true,
+      retries: { connections: 2, repeated: 1, witnessed: 0 },
+    })
+  })
+  test('a fast flood from one address is not a client that repeats its SYN', () => {
+    const flood = Array.from({ length: 2_000 }, (_, port) => ({
+      ...connect('A', 16, 'SYN_RECV', 59),
+      port: `${port}`,
+    }))
+    const [found] = countAnswers(flood, undefined, new Map(flood.map(each => [keyOf(each), 59])))
+    expect(found?.retries).toMatchObject({ connections: 2_000, repeated: 0 })
   })
   test('an old one proves nothing: somebody may have fixed the cause', () => {
     expect(look([connect('A', 16, 'SYN_RECV', 31)])).toMatchObject({ unanswered: 1 })

@@ -1,7 +1,9 @@
 import type {
   Ipv6Loss,
   PathFacts,
+  Rejections,
   ServerAnswers,
+  VirtualAnswers,
   VmacSettings,
   WayFacts,
 } from '../../../lib/checks/lvs-director/path/facts.ts'
@@ -72,6 +74,30 @@ export const withAnswers = (...servers: readonly (readonly ServerAnswers[])[]) =
       })),
     ),
   })
+
+/** Eight clients wait, and none of them had an answer before. */
+export function withHalfOpen(about: Partial<VirtualAnswers>): Edit {
+  const servers = [server({ unanswered: 45, witnessed: 0, clients: 8, lostClients: 8 })]
+  const waiting = { clients: 8, waiting: '203.0.113.5', isNeverAnswered: true, servers }
+  const unknown = { regulars: 0, answeredElsewhere: 0, cut: 0 }
+  const method: string = about.usesNat ? 'NAT' : 'DR'
+  return withPath({
+    answers: success([{ virtual: '192.0.2.10:80', method, ...unknown, ...waiting, ...about }]),
+  })
+}
+
+export function withRejections(about: Partial<Rejections>): Edit {
+  const tunnel = {
+    of: 'requests',
+    family: 4,
+    address: '192.0.2.22',
+    link: 'eth0',
+    mtu: 1480,
+    setBy: 'tunnel',
+  } as const
+  const counted = { seconds: 3, errors: 24, rejected: 24, passed: 5_200 }
+  return withPath({ rejections: [{ ...tunnel, services: ['TCP 192.0.2.10:80'], ...counted, ...about }] })
+}
 
 const way: WayFacts = {
   address: '192.0.2.22',
@@ -204,7 +230,51 @@ export const pathProblems = {
       hints: ['ip link set eth0 mtu 1500'],
     },
   },
+  'large-packets-rejected': {
+    'at a tunnel': {
+      facts: master(withRejections({})),
+      names: ['uploads to 192.0.2.10:80', 'MTU of the tunnel to 192.0.2.22 (1480)'],
+      hints: ['fragmentation needed', 'MSS to 1420'],
+    },
+    'at a route to a real server, with IPv6': {
+      facts: master(
+        withRejections({
+          family: 6,
+          address: '2001:db8::22',
+          mtu: 1400,
+          setBy: 'route',
+          services: ['TCP [2001:db8::10]:80'],
+        }),
+      ),
+      names: ['MTU of the route to 2001:db8::22 (1400)'],
+      hints: ['packet too big', 'MSS to 1340'],
+    },
+    'the answers with NAT, at the interface to the clients': {
+      facts: master(withRejections({ of: 'answers', address: '203.0.113.5', mtu: 1492, setBy: 'link' })),
+      names: ['downloads from 192.0.2.10:80', 'MTU of eth0 (1492)'],
+      hints: ['the real servers accept', 'MSS to 1452'],
+    },
+  },
   'clients-unanswered': {
+    'NAT has never worked': {
+      facts: master(withHalfOpen({ usesNat: true, isOneWay: true })),
+      names: ['no client of 192.0.2.10:80', 'route back from 192.0.2.22'],
+      hints: ['ip route get 203.0.113.5', 'SNAT'],
+    },
+    'NAT has never worked, and one client tries it': {
+      facts: master(withHalfOpen({ usesNat: true, isOneWay: true, clients: 1 })),
+      state: 'WARNING',
+      names: ['the only client', 'route back'],
+    },
+    'NAT has never worked for clients that another virtual server answers': {
+      facts: master(withHalfOpen({ usesNat: true, retries: { connections: 9, repeated: 4, witnessed: 4 } })),
+      names: ['route back'],
+    },
+    'DR has never worked': {
+      facts: master(withHalfOpen({ retries: { connections: 9, repeated: 4, witnessed: 0 } })),
+      names: ['no client of 192.0.2.10:80', '45 connections stay half-open'],
+      hints: ['check_lvs_realserver'],
+    },
     'one real server, although others answer the same client': {
       facts: master(withAnswers([silentServer, well(1)])),
       names: ['192.0.2.22', '192.0.2.10:80', '4 connections'],

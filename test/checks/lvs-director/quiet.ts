@@ -38,7 +38,7 @@ import {
   withTrackers,
 } from './edits.ts'
 import { defaults, filteringAdverts, unicast } from './filters.ts'
-import { quietPaths, withPath } from './path-problems.ts'
+import { quietPaths, withHalfOpen, withPath, withRejections } from './path-problems.ts'
 
 /** Situations in which the check must not report a problem. */
 export const quietSituations: Readonly<Record<string, DirectorFacts>> = {
@@ -145,6 +145,23 @@ export const quietSituations: Readonly<Record<string, DirectorFacts>> = {
     lingering,
     withSetting('expireQuiescent', 1),
   ),
+  'a scan of an idle service with DR': master(withHalfOpen({})),
+  'a flood with DR uses a few ports twice': master(
+    withHalfOpen({ retries: { connections: 900, repeated: 30, witnessed: 0 } }),
+  ),
+  'with DR, some clients repeat their SYN, but others had answers': master(
+    withHalfOpen({ isNeverAnswered: false, retries: { connections: 9, repeated: 4, witnessed: 0 } }),
+  ),
+  'with NAT, the real server repeats its answers to a flood': master(
+    withHalfOpen({
+      usesNat: true,
+      isOneWay: false,
+      retries: { connections: 90, repeated: 60, witnessed: 0 },
+    }),
+  ),
+  'new clients discover the MTU of a tunnel': master(withRejections({ passed: 24 * 1_540 })),
+  'the director rejects a few large packets': master(withRejections({ errors: 4, rejected: 4, passed: 0 })),
+  'most ICMP errors are not about large packets': master(withRejections({ errors: 60 })),
   'connection tracking is at 79.98 %': master(withSetting('conntrackCount', 3276)),
 
   'the configuration was changed 2 min ago': master(runningFor(3 * day), changedConfig(120), logged()),

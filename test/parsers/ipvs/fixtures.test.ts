@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
-import { parseStatistics } from '../../../lib/parsers/ipvs/statistics.ts'
+import { parseProcessorStatistics, parseStatistics } from '../../../lib/parsers/ipvs/statistics.ts'
 import type { Table } from '../../../lib/parsers/ipvs/table.ts'
 import { describeProblems } from './problems.ts'
 import { shownBy, sorted } from './shown.ts'
@@ -138,4 +138,14 @@ test('/proc/net/ip_vs_stats', () => {
   })
   for (const other of [text.slice(0, 150), read('running/proc-statistics-percpu'), read('not-root/list'), ''])
     expect(parseStatistics(other)).toBeUndefined()
+})
+
+test('/proc/net/ip_vs_stats_percpu', () => {
+  const text = read('running/proc-statistics-percpu')
+  const second = '  A        1        2        3                4                5\n'
+  expect(parseProcessorStatistics(text.replace('  ~', `${second}  ~`))).toEqual({
+    ...{ connections: 52, packetsIn: 293, packetsOut: 14, bytesIn: 20_109, bytesOut: 1013 },
+  })
+  for (const other of [text.slice(0, 150), read('running/proc-statistics'), ''])
+    expect(parseProcessorStatistics(other)).toBeUndefined()
 })

@@ -23,6 +23,8 @@ export interface PathFacts {
   /** VIPs without their local route. */
   readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
   readonly wayBack?: AnswerLoss
+  /** Only if this host has sent ICMP errors lately. */
+  readonly rejections?: readonly Rejections[]
   readonly settings?: PathSettings
   /** Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
@@ -44,11 +46,67 @@ export interface VirtualAnswers {
   readonly regular?: string
   /** How IPVS forwards them. */
   readonly method?: string
+  /** All of `servers` are behind NAT. That is also known with a firewall mark. */
+  readonly usesNat?: boolean
   /** How many of them other virtual servers answer at the same time. */
   readonly answeredElsewhere: number
   /** Connections of which IPVS got only the first and the last packet. */
   readonly cut: number
   readonly servers: readonly ServerAnswers[]
+  /** The number of clients without an answer, whether they had one before or not. */
+  readonly clients?: number
+  /** One of them. */
+  readonly waiting?: string
+  /** The list contains no connection with an answer. */
+  readonly isNeverAnswered?: boolean
+  /** Only if the check has looked twice. */
+  readonly retries?: Retries
+  /** With NAT: the kernel has counted packets to the real servers, but none from them. */
+  readonly isOneWay?: boolean
+}
+
+/** The half-open connections that got a packet between two looks. A client repeats its SYN, but a scan or a flood does not. */
+export interface Retries {
+  readonly connections: number
+  /** How many of them existed at the first look. */
+  readonly repeated: number
+  /** How many of those are from clients that other virtual servers answer. */
+  readonly witnessed: number
+}
+
+/** A way that is too narrow for the largest packets. */
+export interface Bottleneck {
+  /** Requests go to real servers. Answers only pass the director with NAT. */
+  readonly of: 'requests' | 'answers'
+  /** That of the clients. */
+  readonly family: 4 | 6
+  /** The real server or the client at its end. */
+  readonly address: string
+  readonly link: string
+  /** Bytes. With a tunnel, that is what remains beside the header of IP in IP. */
+  readonly mtu: number
+  readonly setBy: 'tunnel' | 'route' | 'link'
+  /** The virtual servers that use it, by formatService(). */
+  readonly services: readonly string[]
+}
+
+/** What the kernel has counted at a bottleneck while the check has watched it. */
+export interface Rejections extends Bottleneck {
+  readonly seconds: number
+  /** All ICMP errors that may be about a large packet. */
+  readonly errors: number
+  /** Those that are, and whose senders had the time to send smaller packets. */
+  readonly rejected: number
+  /** The bytes of all packets that have passed. */
+  readonly passed: number
+}
+
+/** Fewer rejected packets may be by chance. */
+export const enoughRejected = 5
+
+/** A sender that gets the ICMP error sends the same bytes again, in smaller packets. So at least as many bytes pass. */
+export function isNotResent({ errors, rejected, passed, mtu }: Rejections): boolean {
+  return rejected > errors / 2 && passed < 0.75 * rejected * mtu
 }
 
 export interface ServerAnswers {

@@ -42,6 +42,10 @@ export const pathRemedies = {
         run: 'check_lvs_realserver --firewall --vip VIP -p PORT',
         text: 'Run it on the real server: it may lack the VIP, drop packets, or send its answers to a wrong router.',
       },
+      {
+        run: 'ip route get CLIENT',
+        text: 'With NAT, run it on the real server. The route back must lead through the active director, unless that uses SNAT.',
+      },
       drainServer('Until you have found the cause, send new clients to the other real servers.'),
       {
         text: 'If no real server answers, check the packet filter of this director, and the router between the real servers and the clients.',
@@ -192,6 +196,30 @@ export const pathRemedies = {
         text: 'Use the same MTU on all hosts and switch ports of this network.',
       },
       { text: 'If a packet filter drops large pings on purpose, use --state large-packets-lost=OK.' },
+    ],
+  },
+  'large-packets-rejected': {
+    means:
+      'Short requests work, but uploads or downloads hang. The director answers each large packet with an ICMP error that contains the MTU. The sender does not get this error, so it repeats the same packet.',
+    confirm: [
+      {
+        run: 'nstat -az IcmpOutDestUnreachs Icmp6OutPktTooBigs',
+        text: 'One of these counters rises with each rejected packet.',
+      },
+      { run: 'tcpdump -c 20 -ni any icmp or icmp6', text: 'The same senders get the error again and again.' },
+    ],
+    fix: [
+      {
+        text: 'Let all packet filters on the way accept ICMP "fragmentation needed" and ICMPv6 "packet too big".',
+      },
+      {
+        run: 'iptables -t mangle -A OUTPUT -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss MSS',
+        text: 'Or run this on each real server, with the MSS from the alarm. Clients then send smaller packets. For IPv6, use ip6tables.',
+      },
+      {
+        text: 'If the answers are too large, use the chain INPUT instead. Save the rule, so that it survives a reboot.',
+      },
+      { text: 'Or raise the MTU on the whole way. A tunnel needs room for its header beside 1500 bytes.' },
     ],
   },
   'packets-delayed': {

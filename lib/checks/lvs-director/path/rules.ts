@@ -114,7 +114,7 @@ export const pathRules = {
     shows: 'answers',
     breaks: ['NAT'],
     explains: ['clients-unanswered'],
-    when: 'clients of a virtual server with NAT get no answer any more, and the way back through this director is broken',
+    when: 'clients of a virtual server with NAT get no answer, and the way back through this director is broken',
     reads: ['ip_vs connections', 'routes', 'ip route get', 'ip neighbour'],
   },
   'packets-delayed': {
@@ -129,8 +129,17 @@ export const pathRules = {
     cases: { 'if all real servers seem to filter large pings': 'advice' },
     clients: 'some fail',
     shows: 'way',
+    explains: ['large-packets-rejected'],
     when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',
     reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
+  },
+  'large-packets-rejected': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    blames: ['link', 'route'],
+    when: 'this director rejects packets that exceed the MTU of a tunnel, a route or an interface, and their senders do not send smaller ones',
+    silence: 'Health checks and short requests fit into small packets.',
+    reads: ['ip_vs table', 'ip_vs connections', 'counters', 'ip route get', 'link speed'],
   },
   'ipvs-drops': {
     state: 'WARNING',

@@ -3,17 +3,19 @@ import { groupAlike } from '../../../../core/group-alike.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { type Connection, formatPlace, keyOf } from '../../../../parsers/ipvs/connections.ts'
+import type { Forwarded } from '../../../../parsers/ipvs/statistics.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { noteHaste } from '../../../../probe/gaps.ts'
 import { askIp } from '../../../../probe/host/iproute.ts'
-import { readConnections } from '../../../../probe/host/ipvs.ts'
+import { readConnections, readLiveStatistics, readServiceCounters } from '../../../../probe/host/ipvs.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { type AnswerLoss, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
+import { type AnswerLoss, enough, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './ways.ts'
@@ -26,7 +28,7 @@ const patience = 2_500
  * looks again: whoever still waits then gets no answer.
  */
 export async function gatherAnswers(
-  request: Pick<PathRequest, 'table' | 'pid' | 'takeovers' | 'localServers'>,
+  request: Pick<PathRequest, 'table' | 'pid' | 'takeovers' | 'localServers' | 'isPrivileged'>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly VirtualAnswers[]>> {
@@ -39,15 +41,58 @@ export async function gatherAnswers(
   }
   const first = await read()
   if (!first.ok) return first
-  let counted = countAnswers(first.value, await findTwoWayServers(request, first.value, probes))
-  if (isUndecided(counted) && remaining(deadline) >= 2 * patience) {
-    await pause(patience, deadline)
-    const second = await read()
-    const waiting = new Set(first.value.filter(({ state }) => state === 'SYN_RECV').map(keyOf))
-    if (second.ok)
-      counted = countAnswers(second.value, await findTwoWayServers(request, second.value, probes), waiting)
+  const counted = countAnswers(first.value, await findTwoWayServers(request, first.value, probes))
+  const used = selectUsed(counted, table)
+  if (!isUndecided(counted) && !used.some(lacksWitness)) return success(used)
+  const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
+  if (remaining(deadline) < 2 * patience) {
+    const marked = await markOneWay(used, before, request, probes, deadline)
+    if (marked.some(each => lacksWitness(each) && !each.isOneWay)) noteHaste('half-open connections', probes)
+    return success(marked)
   }
-  return success(selectUsed(counted, table))
+  await pause(patience, deadline)
+  const second = await read()
+  if (!second.ok) return success(used)
+  const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')
+  const waiting = new Map(halfOpen.map(each => [keyOf(each), each.left]))
+  const again = countAnswers(second.value, await findTwoWayServers(request, second.value, probes), waiting)
+  return success(await markOneWay(selectUsed(again, table), before, request, probes, deadline))
+}
+
+/** Connections wait, but none of their clients had an answer before. That is a scan, or a service that has never worked. */
+function lacksWitness({ regulars, cut, servers, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
+  const waiting: number = servers.reduce((sum, each) => sum + each.unanswered + each.pending, 0)
+  return regulars === 0 && cut < enough && waiting >= enough && Boolean(usesNat || isNeverAnswered)
+}
+
+function isBehindNat(answers: VirtualAnswers): boolean {
+  return answers.usesNat === true && lacksWitness(answers)
+}
+
+/**
+ * With NAT, a service that works answers each SYN through the director, even that of a scan. Every user may read the sum of
+ * these packets, but only root those of each virtual server.
+ * @param before the counters at the first look
+ */
+async function markOneWay(
+  answers: readonly VirtualAnswers[],
+  before: Outcome<Forwarded> | undefined,
+  { pid, isPrivileged }: Pick<PathRequest, 'pid' | 'isPrivileged'>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly VirtualAnswers[]> {
+  if (!before?.ok || !answers.some(isBehindNat)) return answers
+  const now = await readLiveStatistics(pid, probes)
+  if (!now.ok) return answers
+  const isStill: boolean = now.value.packetsOut === before.value.packetsOut
+  const mayAsk: boolean = !isStill && isPrivileged && pid === undefined
+  const ofServices = mayAsk ? await readServiceCounters(probes, deadline) : undefined
+  return answers.map(each => {
+    if (!isBehindNat(each)) return each
+    const { packetsIn, packetsOut } = ofServices?.get(`TCP ${each.virtual}`)?.traffic ?? now.value
+    const isAsked: boolean = (each.retries?.connections ?? 0) >= enoughWitnessed
+    return { ...each, isOneWay: (packetsOut === 0 && packetsIn >= enough) || (isStill && isAsked) }
+  })
 }
 
 function isUndecided(answers: readonly VirtualAnswers[]): boolean {
@@ -68,13 +113,19 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
     const own =
       table.services.get(`TCP ${each.virtual}`) ??
       table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
-    const used = new Set(listUsed(own === undefined ? marked : [own]))
+    const candidates = own === undefined ? marked : [own]
+    const used = new Set(listUsed(candidates))
     const servers = each.servers.filter(({ address }) => used.has(address))
-    return servers.length === 0 ? [] : [{ ...each, servers, method: own?.servers[0]?.forward }]
+    if (servers.length === 0) return []
+    const addresses = new Set(servers.map(({ address }) => address))
+    const usesNat: boolean = candidates
+      .flatMap(service => service.servers)
+      .every(({ address, forward }) => forward === 'NAT' || !addresses.has(address))
+    return [{ ...each, servers, method: own?.servers[0]?.forward, usesNat }]
   })
 }
 
-/** With NAT, answers return through the director. If a service answers nobody any more, the kernel shows where it sends them. */
+/** With NAT, answers return through the director. If a service answers nobody, the kernel shows where it sends them. */
 export async function findWayBack(
   answers: readonly VirtualAnswers[],
   findRoute: (address: string) => RouteEntry | undefined,
@@ -82,10 +133,12 @@ export async function findWayBack(
   deadline: Deadline,
 ): Promise<AnswerLoss | undefined> {
   const silent = answers.find(
-    ({ method, regular, servers }) =>
-      method === 'NAT' && regular !== undefined && servers.every(each => each.unanswered + each.pending > 0),
+    ({ method, regular, isOneWay, servers }) =>
+      method === 'NAT' &&
+      (regular !== undefined || isOneWay) &&
+      servers.every(each => each.unanswered + each.pending > 0),
   )
-  const [client, server] = [silent?.regular, silent?.servers[0]?.address]
+  const [client, server] = [silent?.regular ?? silent?.waiting, silent?.servers[0]?.address]
   if (client === undefined || server === undefined) return undefined
   const { device: link, network, hasGateway } = findRoute(server) ?? {}
   if (link === undefined) return undefined

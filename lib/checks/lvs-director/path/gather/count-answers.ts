@@ -6,7 +6,7 @@ import {
   recently,
   usualTimes,
 } from '../../../../parsers/ipvs/connections.ts'
-import type { ServerAnswers, VirtualAnswers } from '../facts.ts'
+import type { Retries, ServerAnswers, VirtualAnswers } from '../facts.ts'
 
 /** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
 const patience = 3
@@ -31,7 +31,12 @@ interface Attempt {
   readonly isCut: boolean
   /** Seconds since the last packet of the client. */
   readonly age: number
+  /** It is half-open, and has got a packet since the earlier look. */
+  readonly packet?: 'new' | 'repeated'
 }
+
+/** Between two looks, the time of a connection without a packet falls by at least so many seconds. */
+const betweenLooks = 2
 
 /** Seconds in which all neighbours have found the new MASTER. The log is exact to a second. */
 const settling = 5
@@ -54,12 +59,12 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
  * it becomes TIME_WAIT only if the packet after that is a FIN (tcp_states in ip_vs_proto_tcp.c): all others have got lost on
  * the way to IPVS.
  * @param twoWay the addresses of real servers whose answers IPVS may see
- * @param waiting the keys of connections that had no answer a few seconds ago
+ * @param waiting the connections that had no answer a few seconds ago: their keys, and the seconds that they had left
  */
 export function countAnswers(
   connections: readonly Connection[],
   twoWay: ReadonlySet<string> = new Set(),
-  waiting: ReadonlySet<string> = new Set(),
+  waiting?: ReadonlyMap<string, number>,
 ): VirtualAnswers[] {
   const times = findTimes(connections)
   const places = new Map<string, string>()
@@ -70,8 +75,12 @@ export function countAnswers(
     const age = Math.max(0, (times.get(state) ?? left) - left)
     const isCut = state === 'TIME_WAIT' && !twoWay.has(server)
     const isAnswered = state !== 'SYN_RECV' && !isCut
-    const isLost = isCut || (!isAnswered && (age >= patience || waiting.has(keyOf(connection))))
-    return { client, server, isAnswered, isLost, isCut, age }
+    const earlier = isAnswered ? undefined : waiting?.get(keyOf(connection))
+    const isLost = isCut || (!isAnswered && (age >= patience || earlier !== undefined))
+    const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= patience
+    const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenLooks
+    const packet = isRepeated ? 'repeated' : isFresh && earlier === undefined ? 'new' : undefined
+    return { client, server, isAnswered, isLost, isCut, age, packet }
   }
   // Most virtual servers answer all their clients.
   const doubtful = new Set<string>()
@@ -138,7 +147,27 @@ function countForOne(
     regular: regular[0] && formatPlace(regular[0].client),
     answeredElsewhere: countClients(regular.filter(isAnsweredElsewhere)),
     servers: servers.map(describe),
+    clients: countClients(lost),
+    waiting: lost[0] && formatPlace(lost[0].client),
+    isNeverAnswered: known.size === 0,
+    retries: countRetries(attempts, isAnsweredElsewhere),
   }
+}
+
+/** A fast flood from one address uses each port again, which looks like a repeated SYN. */
+const mostOfClient = 1_000
+
+function countRetries(
+  attempts: readonly Attempt[],
+  isWitness: (attempt: Attempt) => boolean,
+): Retries | undefined {
+  const fresh = attempts.filter(({ packet }) => packet !== undefined)
+  const repeated = [...Map.groupBy(fresh, ({ client }) => client).values()]
+    .flatMap(own => (own.length > mostOfClient ? [] : own))
+    .filter(({ packet }) => packet === 'repeated')
+  return fresh.length === 0
+    ? undefined
+    : { connections: fresh.length, repeated: repeated.length, witnessed: repeated.filter(isWitness).length }
 }
 
 function countClients(attempts: readonly Attempt[]): number {

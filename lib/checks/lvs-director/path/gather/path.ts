@@ -73,7 +73,7 @@ export async function gatherPath(
     return { answers: found, ways, losses, silentLinks, twin, wayBack }
   }
   const pinged = asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address))
-  const [lost, unrouted, reversePath, cables, slow, settings, limits] = await Promise.all([
+  const [lost, unrouted, reversePath, cables, slow, settings, limits, rejections] = await Promise.all([
     followLost(),
     routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
     findReversePathLoss({ vips: vips.filter(vip => !isOnVmac(vip)), table }, routes, probes, deadline),
@@ -81,8 +81,9 @@ export async function gatherPath(
     findSlowLinks([...links], probes, deadline),
     readPathSettings(expected, findRoute, probes),
     asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
+    selectRejections(asked),
   ])
-  return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
+  return { ...lost, unrouted, reversePath, cables, slow, settings, limits, rejections }
 }
 
 /** The table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of this cluster. */
@@ -98,6 +99,13 @@ export async function selectOwnServices(
   const owned = new Set((await findOtherOwner(all, probes, deadline))?.services)
   const services = [...table.services].filter(([key, service]) => !owned.has(key) || isKnown(service))
   return { ...table, services: new Map(services) }
+}
+
+async function selectRejections({ rejections, table }: PathRequest): Promise<PathFacts['rejections']> {
+  const own = ((await rejections) ?? [])
+    .map(each => ({ ...each, services: each.services.filter(key => table.services.has(key)) }))
+    .filter(({ services }) => services.length > 0)
+  return own.length === 0 ? undefined : own
 }
 
 /** IPv4 VIPs that are on an interface, although the kernel does not accept packets for them. */

@@ -1,5 +1,6 @@
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import type { ExpectedFacts, HeldVip } from '../../facts.ts'
+import type { Rejections } from '../facts.ts'
 
 /** What the check knows before it follows a packet. */
 export interface PathRequest {
@@ -17,6 +18,8 @@ export interface PathRequest {
   readonly takeovers?: readonly number[]
   /** A process in the network namespace of IPVS, if that is another one. */
   readonly pid: number | undefined
+  /** Watching takes seconds, so it begins with the check. */
+  readonly rejections?: Promise<readonly Rejections[]>
   /** The check may use the rights of root. */
   readonly isPrivileged: boolean
 }

@@ -4,10 +4,11 @@ import { type About, type Finding, joinAbout } from '../../../../core/finding.ts
 import { hostAt, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
+import { showSnat } from '../../../kernel/commands.ts'
 import { isFullyRead } from '../../../packet-filter/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
-import { addressesOf, nameRealServers } from '../../words.ts'
+import { addressesOf, listHosts, nameRealServers } from '../../words.ts'
 import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -25,9 +26,18 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const others = answers.filter(
     each => isSilent(each) && each.servers.some(({ address }) => !reported.has(address)),
   )
-  return [judgeWayBack(facts), reportServers(lost), reportVirtualServers(others, facts)].flatMap(
-    each => each ?? [],
-  )
+  const {
+    stopped = [],
+    oneWay = [],
+    unheard = [],
+  } = Object.groupBy(others, each => (hasStopped(each) ? 'stopped' : each.usesNat ? 'oneWay' : 'unheard'))
+  return [
+    judgeWayBack(facts),
+    reportServers(lost),
+    reportVirtualServers(stopped, facts),
+    reportOneWay(oneWay),
+    reportVirtualServers(unheard, facts),
+  ].flatMap(each => each ?? [])
 }
 
 /** The connections to real servers that do not answer clients, although others do. */
@@ -61,13 +71,35 @@ function sum<T>(all: readonly T[], read: (each: T) => number): number {
   return all.reduce((total, each) => total + read(each), 0)
 }
 
-/** No real server answers any more, not even clients that had answers before. */
-function isSilent({ regulars, cut, servers }: VirtualAnswers): boolean {
+/** No real server answers, and a scan or a flood cannot explain that. */
+function isSilent(answers: VirtualAnswers): boolean {
+  const { servers, isOneWay } = answers
   return (
-    (regulars > 0 || cut >= enough) &&
+    (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers)) &&
     sum(servers, each => each.unanswered) >= enough &&
     servers.every(each => each.unanswered + each.pending > 0)
   )
+}
+
+/** Even clients that had answers before get none. */
+function hasStopped({ regulars, cut }: VirtualAnswers): boolean {
+  return regulars > 0 || cut >= enough
+}
+
+/** Clients wait longer and longer before they repeat a SYN, so only some of them do it between two looks. */
+const shareOfRetries = 0.2
+
+/** With NAT, a real server that repeats its answer to a forged address looks the same. So only known clients count there. */
+function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
+  if (retries === undefined || !isNeverAnswered) return false
+  const repeated: number = usesNat ? retries.witnessed : retries.repeated
+  return repeated >= Math.max(enoughWitnessed, shareOfRetries * retries.connections)
+}
+
+/** A single client may have lost its own network. */
+function isOfOneClient(answers: VirtualAnswers): boolean {
+  const { regulars, answeredElsewhere, clients } = answers
+  return (hasStopped(answers) ? regulars : clients) === 1 && answeredElsewhere === 0
 }
 
 /** The check of a real server needs its service. With NAT or a firewall mark, these facts do not contain it. */
@@ -117,14 +149,55 @@ const findStateRule = [
   orElse(look('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
 ]
 
+function nameVirtuals(silent: readonly VirtualAnswers[]): string {
+  const virtuals: string[] = silent.map(({ virtual }) => virtual)
+  return joinWords(virtuals, 2)
+}
+
+function countUnanswered(silent: readonly VirtualAnswers[]): number {
+  return sum(silent, ({ servers }) => sum(servers, each => each.unanswered))
+}
+
+function describeSilence(silent: readonly VirtualAnswers[]): string {
+  return silent.every(isOfOneClient)
+    ? `the only client of ${nameVirtuals(silent)} gets no answer`
+    : `no client of ${nameVirtuals(silent)} gets an answer`
+}
+
+/** Health checks need no route back, because they come from an address of the director. */
+function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
+  const [first] = silent
+  if (first === undefined) return undefined
+  const servers: string[] = [...new Set(silent.flatMap(each => addressesOf(each.servers)))]
+  const isOne: boolean = silent.every(isOfOneClient)
+  const number: number = countUnanswered(silent)
+  const director = placeholder('host', 'this director')
+  const text = say`${describeSilence(silent)}: the route back from ${listHosts(servers, 2)} probably bypasses ${director} (NAT)`
+  const counted: string = silent.every(({ isOneWay }) => isOneWay)
+    ? ', and IPVS has counted no packet back'
+    : ''
+  return report('clients-unanswered', text, {
+    about: aboutVirtuals(silent),
+    case: isOne ? 'for a single client' : undefined,
+    clients: isOne ? 'some fail' : 'all fail',
+    values: { connections: number },
+    details: [`${count(number, 'connection')} stay half-open${counted}`],
+    actions: [
+      elsewhere(
+        look(`Check on ${servers[0]} that its gateway is the director`, `ip route get ${first.waiting}`),
+      ),
+      elsewhere(look('If the director should use SNAT or MASQUERADE, check it there', showSnat)),
+    ],
+  })
+}
+
 function reportVirtualServers(
   silent: readonly VirtualAnswers[],
   { packetFilter }: LocalFacts,
 ): Finding | undefined {
   if (silent.length === 0) return undefined
-  const virtuals = silent.map(({ virtual }) => virtual)
-  const names = joinWords(virtuals, 2)
-  const number = sum(silent, ({ servers }) => sum(servers, each => each.unanswered))
+  const names = nameVirtuals(silent)
+  const number = countUnanswered(silent)
   const details = silent.map(
     each => `${each.virtual}: no answer from ${joinWords(addressesOf(each.servers))}`,
   )
@@ -139,9 +212,11 @@ function reportVirtualServers(
       actions: findStateRule,
     })
   }
-  // A single client may have lost its own network.
-  const isOne = silent.every(each => each.regulars === 1 && each.answeredElsewhere === 0)
-  const text = `${isOne ? 'the only client' : 'no client'} of ${names} gets ${isOne ? 'no' : 'an'} answer any more (${count(number, 'connection')})`
+  const isOne = silent.every(isOfOneClient)
+  const extent = silent.every(hasStopped)
+    ? ` any more (${count(number, 'connection')})`
+    : `: ${count(number, 'connection')} stay half-open`
+  const text = `${describeSilence(silent)}${extent}`
   const isKnown = isFullyRead(packetFilter?.firewall ?? 'not asked')
   return report('clients-unanswered', text, {
     ...facts,

@@ -4,6 +4,7 @@ import { type DirectorView, ifServing } from '../../director-view.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
 import { judgePings } from './pings.ts'
+import { judgeRejections } from './rejections.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeVmacs } from './vmacs.ts'
 import { judgeOffLink, judgeWays } from './ways.ts'
@@ -20,6 +21,7 @@ export function judgePath(view: DirectorView): Finding[] {
       .flatMap(judgeSlowLink)
       .map(each => ({ ...each, clients: ifServing(view, 'slow') })),
     ...judgePings(view),
+    ...judgeRejections(view),
     ...judgeAnswers(view),
   ]
 }

@@ -1,0 +1,117 @@
+/**
+ * A director rejects a packet that is too large with an ICMP error. That is normal: it is how a sender discovers the MTU of
+ * its path. So the check compares these errors with the bytes that pass afterwards.
+ */
+import { parseCounters, parseCounters6 } from '../../../../parsers/host/counters.ts'
+import { formats } from '../../../../parsers/host/formats.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { noteHaste } from '../../../../probe/gaps.ts'
+import { findRises } from '../../../../probe/host/counter-memory.ts'
+import { readLiveStatistics, readStatistics } from '../../../../probe/host/ipvs.ts'
+import { readLink } from '../../../../probe/host/link.ts'
+import { readKernelFile } from '../../../../probe/host/sources.ts'
+import { pause } from '../../../../probe/pause.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
+import { findBottlenecks } from './bottlenecks.ts'
+import { countRejections, type Reading } from './count-rejections.ts'
+
+const families = [4, 6] as const
+type Family = (typeof families)[number]
+
+/** The kernel has a file for each family. Its IPv4 errors are also those for closed ports and for rules with REJECT. */
+const sources = {
+  4: {
+    file: 'snmp',
+    format: formats.counters,
+    parse: parseCounters,
+    sent: 'OutDestUnreachs',
+    routed: 'FragFails',
+  },
+  6: {
+    file: 'snmp6',
+    format: formats.counters6,
+    parse: parseCounters6,
+    sent: 'Icmp6OutPktTooBigs',
+    routed: 'Ip6FragFails',
+  },
+} as const
+
+/** Milliseconds between two readings, and for the rest of the check. */
+const [interval, reserve] = [100, 1_000]
+/** Milliseconds of watching. It only takes longer while there are too few errors for a verdict. */
+const watching = { shortest: 2_500, longest: 6_000 } as const
+/** Milliseconds for which a rise of the errors is a reason to watch. */
+const keptMs = 60_000
+
+/**
+ * Watches the network namespace of the check. The list is empty unless this host has sent ICMP errors lately, and a way of
+ * its clients is narrow.
+ */
+export async function watchRejections(probes: Probes, deadline: Deadline): Promise<Rejections[]> {
+  const traffic = await readStatistics(undefined, probes)
+  if (!traffic.ok || traffic.value.connections === 0) return []
+  const found = families.map(async family => {
+    if (!(await hasSentErrors(family, probes, deadline))) return []
+    const bottlenecks: Bottleneck[] = await findBottlenecks(family, probes, deadline)
+    return Promise.all(bottlenecks.map(each => watch(each, probes, deadline)))
+  })
+  return (await Promise.all(found)).flat().filter(({ errors }) => errors > 0)
+}
+
+/** The errors about packets that IPVS forwards, and about those that this host routes, such as the answers with NAT. */
+async function readErrors(
+  family: Family,
+  probes: Probes,
+): Promise<Record<Bottleneck['of'], number> | undefined> {
+  const { file, format, parse, sent, routed } = sources[family]
+  const text = await readKernelFile(`/proc/net/${file}`, 65_536, format, probes)
+  const counters = text.ok ? parse(text.value) : undefined
+  const [all, answers] = [counters?.get(sent), counters?.get(routed)]
+  return all === undefined || answers === undefined ? undefined : { requests: all - answers, answers }
+}
+
+/** Since an earlier run. The first run can only ask whether it has ever sent some. */
+async function hasSentErrors(family: Family, probes: Probes, deadline: Deadline): Promise<boolean> {
+  const { requests = 0, answers = 0 } = (await readErrors(family, probes)) ?? {}
+  if (requests + answers < enoughRejected) return false
+  // The clock always rises, so it shows whether there was an earlier run.
+  const counters = new Map(Object.entries({ errors: requests + answers, clock: deadline.today() }))
+  const place = { name: `icmp${family}`, keptMs }
+  const rises = await findRises(async () => counters, probes, deadline, place)
+  return !rises.has('clock') || rises.has('errors')
+}
+
+async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline): Promise<Rejections> {
+  const readings: Reading[] = []
+  const began: number = deadline.elapsed()
+  for (;;) {
+    const time: number = deadline.elapsed() - began
+    const errors = await readErrors(bottleneck.family, probes)
+    const traffic = await readTraffic(bottleneck, probes)
+    if (errors === undefined || traffic === undefined) return countRejections(bottleneck, [])
+    readings.push({ time, errors: errors[bottleneck.of], ...traffic })
+    const counted: Rejections = countRejections(bottleneck, readings)
+    const isOpen: boolean = counted.rejected < enoughRejected && isNotResent(counted)
+    const limit: number = isOpen ? watching.longest : watching.shortest
+    if (time >= limit || readings.length > limit / interval) return counted
+    if (remaining(deadline) < reserve) {
+      if (time < watching.shortest) noteHaste('the reason for ICMP errors', probes)
+      return counted
+    }
+    await pause(interval, deadline)
+  }
+}
+
+/** Other traffic than that of IPVS may use the link to the clients too, and cause the same errors. */
+async function readTraffic(
+  { of, link }: Bottleneck,
+  probes: Probes,
+): Promise<Pick<Reading, 'bytes' | 'packets'> | undefined> {
+  if (of === 'answers') {
+    const bytes = await readLink(link, 'statistics/tx_bytes', probes)
+    return bytes === undefined ? undefined : { bytes: Number(bytes), packets: 0 }
+  }
+  const counters = await readLiveStatistics(undefined, probes)
+  return counters.ok ? { bytes: counters.value.bytesIn, packets: counters.value.packetsIn } : undefined
+}

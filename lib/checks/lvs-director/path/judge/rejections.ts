@@ -1,0 +1,47 @@
+import { elsewhere, fix, orElse } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
+import { count, joinWords } from '../../../../core/text.ts'
+import type { DirectorView } from '../../director-view.ts'
+import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
+import { report } from '../rules.ts'
+
+/** The bytes of the headers of IP and TCP. */
+const headers = { 4: 40, 6: 60 } as const
+/** GUE and GRE need a few bytes more than IP in IP, but /proc does not show the type of a tunnel. */
+const spare = 20
+
+/** Discovery of the path MTU fails: connections open and short requests pass, but each large packet is rejected again. */
+export function judgeRejections({ facts }: DirectorView): Finding[] {
+  return (facts.path?.rejections ?? [])
+    .filter(each => each.rejected >= enoughRejected && isNotResent(each))
+    .map(reportRejections)
+}
+
+function reportRejections(rejections: Rejections): Finding {
+  const { of, family, link, mtu, setBy, services, rejected, passed, seconds } = rejections
+  const names: string = joinWords(
+    services.map(each => each.replace(/^TCP /, '')),
+    2,
+  )
+  const isUpload: boolean = of === 'requests'
+  const [harm, senders] = isUpload ? ['uploads to', 'clients'] : ['downloads from', 'the real servers']
+  const text = say`${harm} ${names} hang: large packets exceed the MTU of ${nameWay(rejections)} (${mtu}), but ${senders} do not send smaller ones`
+  const error: string = family === 6 ? 'ICMPv6 "packet too big"' : 'ICMP "fragmentation needed"'
+  const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? spare : 0)
+  return report('large-packets-rejected', text, {
+    about: { services },
+    values: { mtu, mss, rejected, interface: link },
+    details: [
+      `the director has rejected ${count(rejected, 'packet')} in ${seconds} s, and only ${count(passed, 'byte')} have passed`,
+    ],
+    actions: [
+      elsewhere(fix(`Let the packet filters between the director and ${senders} accept ${error}`)),
+      orElse(elsewhere(fix(`Limit the MSS to ${mss} on each real server`))),
+    ],
+  })
+}
+
+function nameWay({ of, address, link, setBy }: Bottleneck): Phrase | string {
+  return setBy === 'link' ? link : say`the ${setBy} to ${of === 'requests' ? hostAt(address) : address}`
+}
