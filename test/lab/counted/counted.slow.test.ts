@@ -11,8 +11,8 @@ const families = [
   {
     name: 'IPv4',
     vip: '192.0.2.10',
-    clients: '198.18.0.',
-    forged: '198.19.0.',
+    clients: '198.18.%d.%d',
+    forged: '198.19.%d.%d',
     forgedNetwork: '198.19.0.0/16',
     iptables: 'iptables',
     wrongGateway: 'ip route replace default via 198.51.100.1',
@@ -25,8 +25,8 @@ const families = [
   {
     name: 'IPv6',
     vip: '[2001:db8::10]',
-    clients: '2001:db8:c::',
-    forged: '2001:db8:c:1::',
+    clients: '2001:db8:c::%d:%d',
+    forged: '2001:db8:c:1::%d:%d',
     forgedNetwork: '2001:db8:c:1::/64',
     iptables: 'ip6tables-legacy',
     wrongGateway: 'ip route replace ::/0 via 2001:db8:1::1',
@@ -44,22 +44,44 @@ function start(guest: Guest): Promise<Cluster> {
   return startCluster(guest, join(import.meta.dirname, 'shape'))
 }
 
-/** @param prefix with a number from 1 to 250, it is the address of a client */
-function startClients(cluster: Cluster, prefix: string, url: string, options: string): Promise<string> {
-  return cluster.host('client').shell(`(for each in $(seq 1 2000); do
-  # As new clients, they do not know the MTU yet.
-  ip route flush cache; ip -6 route flush cache
-  curl -gs ${options} --interface ${prefix}$((each % 250 + 1)) -o /dev/null -w '%{http_code}\\n' '${url}' >>/run/codes &
-  sleep 0.2
-done) >/dev/null 2>&1 &
-echo $! >/run/clients.pid`)
+/**
+ * Eight programs send a request a second, each time from another address. They note the exit codes of curl in /run/codes.
+ * @param toAddress the format of printf that makes an address of two numbers
+ * @param options lines for the configuration of curl
+ */
+async function startClients(
+  cluster: Cluster,
+  toAddress: string,
+  url: string,
+  options: string,
+): Promise<void> {
+  const request: string = `globoff
+silent
+output /dev/null
+write-out "%%{stderr}%%{exitcode}\\\\n"
+${options}
+url ${url}
+interface ${toAddress}
+next
+`
+  await cluster.host('client').shell(`: >/run/codes
+for program in 1 2 3 4 5 6 7 8; do
+  for each in $(seq 1 250); do printf '${request}' $program $each; done | sed '$d' >/run/requests-$program
+  curl --rate 1/s --config /run/requests-$program >/dev/null 2>>/run/codes &
+  echo $! >>/run/clients.pid
+done`)
 }
 
 const stopClients: Work = { client: 'kill $(cat /run/clients.pid)' }
+/** All addresses of the client share what it has learnt about the MTU, but new clients would not know it. */
+const forgetMtu: Work = {
+  client: 'while sleep 0.5; do ip route flush cache; ip -6 route flush cache; done >/dev/null 2>&1 &',
+}
+const count = { served: 'grep -cx 0 /run/codes', timedOut: 'grep -cx 28 /run/codes' } as const
 
 async function waitForCount(cluster: Cluster, host: string, command: string, least: number): Promise<void> {
-  const count = async (): Promise<number> => Number(await cluster.host(host).shell(`${command} || :`))
-  await until(`${least} of ${command}`, async () => ((await count()) >= least ? true : undefined), 120)
+  const read = async (): Promise<number> => Number(await cluster.host(host).shell(`${command} || :`))
+  await until(`${least} of ${command}`, async () => ((await read()) >= least ? true : undefined), 120)
 }
 
 async function check(cluster: Cluster, user?: 'nobody'): Promise<string> {
@@ -94,21 +116,20 @@ need('lab', 'binaries')('the director believes its kernel', () => {
         const cluster: Cluster = await start(guest)
         const url: string = `http://${vip}:${scene.port}/`
         await perform(cluster, { client: `${iptables} -A INPUT -p tcp -d ${family.forgedNetwork} -j DROP` })
-        await startClients(cluster, forged, url, '--max-time 0.5')
+        await startClients(cluster, forged, url, 'max-time 0.5')
         await waitForCount(cluster, 'lvs1', 'grep -c SYN_RECV /proc/net/ip_vs_conn', 30)
         await expectQuiet(cluster)
 
         await perform(cluster, { ...stopClients, ...scene.cause })
-        await startClients(cluster, clients, url, '--max-time 5')
-        await perform(cluster, { client: ': >/run/codes' })
-        await waitForCount(cluster, 'client', 'grep -c 000 /run/codes', 20)
+        await startClients(cluster, clients, url, 'max-time 5')
+        await waitForCount(cluster, 'client', count.timedOut, 16)
         const text: string = await check(cluster, 'nobody')
         expect(text).toContain(`CRITICAL - no client of ${vip}:${scene.port} gets an answer`)
         expect(text).toContain(scene.words)
       },
     )
 
-    const upload: string = `--max-time 4 --cookie id=$(printf %01800d 0)`
+    const upload: string = `max-time 4\ncookie id=${'0'.repeat(1_800)}`
     const ofRouter: Work = { router: `${iptables} -A FORWARD ${family.tooBig} -j DROP` }
     test.each([
       {
@@ -130,7 +151,7 @@ need('lab', 'binaries')('the director believes its kernel', () => {
       {
         way: 'the route to the clients of NAT',
         port: 83,
-        options: '--max-time 4',
+        options: 'max-time 4',
         narrow: { lvs1: `ip route add ${family.ofClients} mtu 1400` },
         cause: { web2: `${iptables} -A INPUT ${family.tooBig} -j DROP` },
         words: /downloads from .* MTU of the route to .* \(1400\)/,
@@ -138,14 +159,14 @@ need('lab', 'binaries')('the director believes its kernel', () => {
     ])('$way: discovery of the MTU is quiet, until its errors get lost', { timeout }, async scene => {
       await using guest = await bootGuest()
       const cluster: Cluster = await start(guest)
-      await perform(cluster, scene.narrow)
+      await perform(cluster, { ...scene.narrow, ...forgetMtu })
       await startClients(cluster, clients, `http://${vip}:${scene.port}/`, scene.options)
-      await waitForCount(cluster, 'client', 'grep -c 200 /run/codes', 20)
+      await waitForCount(cluster, 'client', count.served, 20)
       await waitForCount(cluster, 'lvs1', family.countErrors, 15)
       await expectQuiet(cluster)
 
       await perform(cluster, { ...scene.cause, client: ': >/run/codes' })
-      await waitForCount(cluster, 'client', 'grep -c 000 /run/codes', 10)
+      await waitForCount(cluster, 'client', count.timedOut, 8)
       const text: string = await check(cluster, 'nobody')
       expect(text).toMatch(/^LVS DIRECTOR CRITICAL/)
       expect(text).toMatch(scene.words)

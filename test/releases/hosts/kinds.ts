@@ -24,7 +24,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'own description': /\/own-description$/,
   'loaded settings, or version of a proxy': /\/own-settings-[\da-f]+$/,
   'sent settings': /\/own-settings-sent(?:-before)?$/,
-  'counters of the kernel': /\/counters-\d+$/,
+  'counters of the kernel': /\/(?:counters|icmp[46])-\d+$/,
   'counters of own services': /\/own-\d+$/,
   'counters of served ports': /\/served-\d+$/,
   'log of keepalived': /\/states-of-keepalived-/,
