@@ -96,13 +96,15 @@ function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
 }
 
 function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
-  const { rule, place, host, shows, services, servers } = problem
+  const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const after = next.get(address)
     // The next director sends clients to the same server.
     if (rule === 'server-outlier') return 'lasts'
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
+    // The next director has the same tunnels, but it may have other routes.
+    if (rule === 'large-packets-rejected') return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
     const [holder, second] = after
     const isSameThere = (each: Statement) =>
       each.host === holder &&

@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 import { kernelRules } from '../../kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
@@ -136,6 +137,7 @@ export const pathRules = {
   'large-packets-rejected': {
     state: 'CRITICAL',
     clients: 'some fail',
+    values: declareValues<{ mtu: number; setBy: string; mss: number; rejected: number; interface: string }>(),
     blames: ['link', 'route'],
     when: 'this director rejects packets that exceed the MTU of a tunnel, a route or an interface, and their senders do not send smaller ones',
     silence: 'Health checks and short requests fit into small packets.',

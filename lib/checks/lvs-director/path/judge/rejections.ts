@@ -31,7 +31,7 @@ function reportRejections(rejections: Rejections): Finding {
   const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? spare : 0)
   return report('large-packets-rejected', text, {
     about: { services },
-    values: { mtu, mss, rejected, interface: link },
+    values: { mtu, setBy, mss, rejected, interface: link },
     details: [
       `the director has rejected ${count(rejected, 'packet')} in ${seconds} s, and only ${count(passed, 'byte')} have passed`,
     ],
