@@ -13,6 +13,7 @@ import { formatService } from '../../core/service.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { putServer, removeServer } from '../ipvs-commands.ts'
 import { hasQuorum, nameOf, type ServerInService, type ServiceDrift } from './compare/compare.ts'
+import { isPossibleWeight } from './compare/differences.ts'
 
 /** The commands that give a real server all that keepalived has set. */
 export function restoreServer({ drift, pair: { expected, found, status } }: ServerInService): Steps {
@@ -20,7 +21,7 @@ export function restoreServer({ drift, pair: { expected, found, status } }: Serv
   const { name, real } = expected
   if (found === undefined) return [putServer('-a', service, name, real)]
   // The command must not overrule a health check.
-  const keepsWeight = status === 'inhibited' || (real.dynamicWeight && status === 'up')
+  const keepsWeight = status === 'inhibited' || (status === 'up' && isPossibleWeight(real, found.weight))
   const settings = keepsWeight ? { ...real, weight: found.weight } : real
   if (found.port !== expected.port)
     return [putServer('-a', service, name, settings), removeServer(service, found)]

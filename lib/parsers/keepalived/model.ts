@@ -257,6 +257,8 @@ export interface RealServer {
    * changes it.
    */
   readonly dynamicWeight: boolean
+  /** The highest weight that its scripts with misc_dynamic can set. Absent if a FILE_CHECK can set any weight. */
+  readonly weightLimit?: number
   readonly inhibitOnFailure: boolean
   /** It has a script in notify_down. */
   readonly notifiesDown?: true

@@ -16,6 +16,18 @@ import {
   withTable,
 } from './situations.ts'
 
+const script: readonly string[] = ['MISC_CHECK {', 'misc_path "/bin/true"', 'misc_dynamic', '}']
+const fileCheck = (weight: number): string[] => ['FILE_CHECK {', 'track_file load', `weight ${weight}`, '}']
+
+/** The first real server has this weight in the table, and these lines in keepalived.conf. */
+function withDynamic(weight: number, ...lines: readonly string[]) {
+  const servers: string = virtual('192.0.2.10 80', real('192.0.2.11 80', ...lines), real('192.0.2.12 80'))
+  return onDirector(
+    `track_file load {\nfile /run/load\n}\n${servers}`,
+    kernel(`-t ${vip} -s rr`, `${first} -g -w ${weight}`, second),
+  )
+}
+
 export const differences: Scenarios = {
   'a real server is not configured': {
     ...onDirector(web, kernel(`-t ${vip} -s rr`, first, second, '192.0.2.13:80 -g -w 4')),
@@ -83,6 +95,38 @@ export const differences: Scenarios = {
       kernel(`-t ${vip} -s rr`, `${first} -g -w 77`, second),
     ),
     state: 'OK',
+  },
+  'the highest weight that one script can set': { ...withDynamic(253, ...script), state: 'OK' },
+  'a weight that one script cannot set': {
+    ...withDynamic(254, ...script),
+    state: 'WARNING',
+    rules: ['weight-differs'],
+    names: ['254', 'at most 253'],
+    hints: ['-g -w 1'],
+  },
+  'the highest weight that two scripts can set': { ...withDynamic(505, ...script, ...script), state: 'OK' },
+  'a weight that two scripts cannot set': {
+    ...withDynamic(506, ...script, ...script),
+    state: 'WARNING',
+    rules: ['weight-differs'],
+    names: ['at most 505'],
+  },
+  'a high configured weight that a script has kept': {
+    ...withDynamic(667, 'weight 667', ...script),
+    state: 'OK',
+  },
+  'a weight between that of a script and the configured one': {
+    ...withDynamic(400, 'weight 667', ...script),
+    state: 'WARNING',
+    rules: ['weight-differs'],
+    names: ['667, or at most 253'],
+  },
+  'a FILE_CHECK can set any weight': { ...withDynamic(667, ...script, ...fileCheck(1)), state: 'OK' },
+  'a FILE_CHECK with weight 0 sets no weight': {
+    ...withDynamic(7, ...fileCheck(0)),
+    state: 'WARNING',
+    rules: ['weight-differs'],
+    names: ['expected 1'],
   },
   'another scheduler': {
     ...onDirector(web, webUp.replace('-s rr', '-s wrr')),

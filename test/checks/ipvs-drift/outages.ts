@@ -26,6 +26,21 @@ export const outages: Scenarios = {
     state: 'OK',
     names: ['1 virtual server', '2 real servers', '/etc/keepalived/keepalived.conf'],
   },
+  'only a real server that is not configured is in the table': {
+    ...onDirector(web, kernel(`-t ${vip} -s rr`, '192.0.2.13:80')),
+    state: 'CRITICAL',
+    rules: ['no-real-server', 'real-server-stray'],
+    names: ['none of the configured real servers'],
+  },
+  'the sorry server answers, although the table has its quorum': {
+    ...onDirector(
+      withSorry.replace('sorry_server', 'quorum 2\nsorry_server'),
+      kernel(`-t ${vip} -s rr`, first, second, '192.0.2.99:80'),
+    ),
+    state: 'CRITICAL',
+    rules: ['sorry-server-active'],
+    names: ['192.0.2.99:80, although all real servers are up'],
+  },
   'one of two real servers is missing': {
     ...onDirector(web, kernel(`-t ${vip} -s rr`, first)),
     state: 'WARNING',

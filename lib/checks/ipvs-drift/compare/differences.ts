@@ -48,10 +48,20 @@ export function compareServer(
   differences.push(...compareForwarding(real, found), ...compareThresholds(real, found))
   if (status === 'inhibited') add('real-server-inhibited', 'weight', { found: 0 })
   else if (status === 'weightless') add('weight-differs', 'weight', { found: 0 })
-  else if (!real.dynamicWeight && found.weight !== real.weight) {
-    add('weight-differs', 'weight', { found: found.weight, expected: real.weight })
+  else if (!isPossibleWeight(real, found.weight)) {
+    const expected: string | number = real.dynamicWeight ? describeLimit(real) : real.weight
+    add('weight-differs', 'weight', { found: found.weight, expected })
   }
   return differences
+}
+
+/** keepalived or a health check can have set this weight. */
+export function isPossibleWeight(real: RealServer, weight: number): boolean {
+  return weight === real.weight || (real.dynamicWeight && weight <= (real.weightLimit ?? weight))
+}
+
+function describeLimit({ weight, weightLimit = 0 }: RealServer): string {
+  return `${weight > weightLimit ? `${weight}, or ` : ''}at most ${weightLimit} with misc_dynamic`
 }
 
 /** With sorry_server_inhibit, a sorry server waits in the table with weight 0. Otherwise it waits outside. */

@@ -72,7 +72,7 @@ export const differenceRules = {
     ...ofLoadedFile,
     setByHand: 'the weight',
     blames: ['ipvs'],
-    when: 'the weight of a real server differs from the configuration, and no health check may change it',
+    when: 'the weight of a real server differs from the configuration, and no health check can have set it',
   },
   'threshold-differs': {
     state: 'WARNING',

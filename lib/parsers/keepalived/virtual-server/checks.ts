@@ -235,13 +235,15 @@ export const fileWeight: Value<CheckerDraft> = {
   take: (draft, { keyword, words: [, word, option] }) => {
     if (word === undefined) return false
     const value = takeNumber(draft, keyword, word, readInt(word, -signedMax, signedMax))
+    // With weight 0, the file only decides whether the real server is up.
+    if (value !== undefined) draft.dynamic = { value: value !== 0, mark: word.mark }
     if (option === undefined || ['reverse', 'noreverse'].includes(option.text)) return value !== undefined
     return refuseWord(draft, keyword, option, 'is neither reverse nor noreverse', 'Write reverse or nothing')
   },
 }
 
 export function closeFile(draft: CheckerDraft, statement: Statement): void {
-  draft.dynamic = { value: true, mark: draft.mark }
+  draft.dynamic ??= { value: true, mark: draft.mark }
   if (draft.subject === undefined) drop(draft, statement, 'has no track_file', 'Add track_file NAME')
 }
 

@@ -42,7 +42,7 @@ export function finishRealServer(
     method,
     ...tunnelOf(draft, outer),
     weight: weightOf(draft, outer),
-    dynamicWeight: draft.checkers.some(checker => checker.dynamic),
+    ...describeDynamicWeight(draft, weightOf(draft, outer)),
     inhibitOnFailure: (draft.inhibit ?? outer.inhibit)?.value === true,
     ...(draft.notifiesDown && { notifiesDown: true }),
     upper: draft.upper?.value ?? 0,
@@ -50,6 +50,21 @@ export function finishRealServer(
     checkers: draft.checkers.map(checker => finishChecker(checker, draft, outer)),
     mark: draft.mark,
   }
+}
+
+/** The exit code 255, minus 2. */
+const highestOfScript: number = 253
+
+/** Each script adds the difference between its own weight and the configured one (check_misc.c of keepalived). */
+function describeDynamicWeight(
+  { checkers }: RealServerDraft,
+  weight: number,
+): Pick<RealServer, 'dynamicWeight' | 'weightLimit'> {
+  const dynamic: CheckerDraft[] = checkers.filter(each => each.dynamic?.value)
+  if (dynamic.length === 0) return { dynamicWeight: false }
+  if (dynamic.some(({ type }) => type !== 'MISC_CHECK')) return { dynamicWeight: true }
+  const sum: number = weight + dynamic.length * (highestOfScript - weight)
+  return { dynamicWeight: true, weightLimit: Math.max(highestOfScript, sum) }
 }
 
 export function weightOf(draft: RealServerDraft, outer: VirtualServerDraft): number {

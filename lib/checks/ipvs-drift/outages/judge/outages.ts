@@ -150,19 +150,25 @@ function describeOutage(drift: ServiceDrift, kind: OutageKind, hosts: FailedHost
   const reason = down.length === 0 ? undefined : say`: ${describeDown(down, hosts, drift.pairs.length)}`
   if (kind === 'virtual-server-missing')
     return `${name} is missing from the IPVS table, expected with ${count(servers.length, 'real server')} (${placeOf(block.mark)})`
-  if (kind === 'no-real-server') return say`${name} has no usable real server${reason ?? ''}`
+  if (kind === 'no-real-server') return say`${name} has ${describeLack([drift])}${reason ?? ''}`
   if (kind === 'quorum-lost' || drift.sorry === undefined)
     return say`${name} has lost its quorum (total weight ${totalWeight(drift)}, expected at least ${block.quorum})${reason ?? ''}`
   // If the quorum is lost, keepalived removes the real servers that still work, too.
-  const quorum = block.quorum > 1 ? ` because it has lost its quorum of ${block.quorum}` : ''
+  const quorum =
+    block.quorum > 1 && !hasQuorum(drift) ? ` because it has lost its quorum of ${block.quorum}` : ''
   const sorry = hostAt(drift.sorry.address, nameOf(drift.sorry))
   return say`${name} is served by its sorry server ${sorry}${quorum}${reason ?? ', although all real servers are up'}`
 }
 
+/** The table may have usable real servers that keepalived.conf lacks. */
+function describeLack(drifts: readonly ServiceDrift[]): string {
+  const hasOthers: boolean = drifts.some(({ strays }) => strays.some(({ weight }) => weight > 0))
+  return hasOthers ? 'none of the configured real servers in use' : 'no usable real server'
+}
+
 /** What has happened to several virtual servers. */
-const predicates: Readonly<Record<OutageKind, string>> = {
+const predicates: Readonly<Record<Exclude<OutageKind, 'no-real-server'>, string>> = {
   'virtual-server-missing': 'are missing from the IPVS table',
-  'no-real-server': 'have no usable real server',
   'sorry-server-active': 'are served by their sorry servers',
   'quorum-lost': 'have lost their quorum',
 }
@@ -171,7 +177,8 @@ function describeOutages(drifts: readonly ServiceDrift[], kind: OutageKind, host
   const down = drifts.flatMap(findDown)
   const all = new Set(drifts.flatMap(({ pairs }) => pairs.map(hostOf))).size
   const names = listSome(nameServices(drifts))
-  const head = `${count(drifts.length, 'virtual server')} ${predicates[kind]}`
+  const predicate: string = kind === 'no-real-server' ? `have ${describeLack(drifts)}` : predicates[kind]
+  const head = `${count(drifts.length, 'virtual server')} ${predicate}`
   return down.length === 0
     ? `${head}: ${names}`
     : say`${head}: ${describeDown(down, hosts, all, true)} (${names})`
