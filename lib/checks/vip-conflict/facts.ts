@@ -8,8 +8,8 @@ export interface ConflictFacts {
   /** Why the check asked for no VIP at all. */
   readonly problem?: Failure
   readonly vips: readonly VipFacts[]
-  /** VIPs of this director that a router brings to it, and that ARP cannot ask for. They are not in `vips`. */
-  readonly routed?: readonly { readonly vip: string; readonly held: boolean }[]
+  /** VIPs outside the networks of this director for which no host on its link has answered. They are not in `vips`. */
+  readonly routed?: readonly RoutedVip[]
   /** The instances of --config, if none of them has a VIP. */
   readonly withoutVips?: readonly string[]
   /** On a director without VRRP: its VIPs that are not on an interface in their network. They are not in `vips`. */
@@ -33,6 +33,13 @@ export interface ConflictFacts {
   readonly peerProblem?: Failure
   /** What --listen heard on each interface. */
   readonly adverts?: readonly AdvertFacts[]
+}
+
+export interface RoutedVip {
+  readonly vip: string
+  readonly held: boolean
+  /** The interface on which the check has asked for it. Absent if it has sent no request. */
+  readonly askedOn?: string
 }
 
 export interface VipFacts {
@@ -88,6 +95,8 @@ export interface InstanceFacts {
   readonly vips: readonly string[]
   /** Those of virtual_ipaddress_excluded. */
   readonly excluded: readonly string[]
+  /** By VIP: the interface of each one that is neither on `interface` nor on its vmac. */
+  readonly devices?: Readonly<Record<string, string>>
 }
 
 export function allVipsOf({ vips, excluded }: InstanceFacts): readonly string[] {

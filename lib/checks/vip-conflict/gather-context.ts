@@ -16,6 +16,8 @@ export interface RequestContext {
   readonly interfaces: Outcome<readonly Interface[]>
   /** This host's neighbour table before the first request. */
   readonly neighbours: readonly Neighbour[]
+  /** By VIP: the interface on which a host answers for it, although the route of this host leads elsewhere. */
+  readonly links?: ReadonlyMap<string, string>
   /** Undefined if all VIPs are IPv6. */
   readonly arping?: Outcome<Arping>
 }

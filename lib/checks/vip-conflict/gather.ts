@@ -20,6 +20,7 @@ import { mapSideBySide, planRound } from './plan.ts'
 import { askForVip } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
 import { excuseMissingProgram } from './requests/gather/excuse.ts'
+import { searchLinks } from './requests/gather/other-subnet.ts'
 import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
 
 /** Finds out which hosts hold each VIP. */
@@ -57,14 +58,27 @@ export async function gatherConflict(
     place: await findPlace(vip, beforeRequests),
   }))
   const unreachable = all.flatMap(({ vip, place }) => (!place.ok && place.kind === 'unreachable' ? vip : []))
-  const routed =
+  const outside =
     isOwn && options.interface === undefined && interfaces.ok
       ? findRouted(unreachable, instances, interfaces.value)
       : []
-  const placed = all.filter(({ vip }) => !routed.some(each => each.vip === vip))
+  const { routed, onLink } = await searchLinks(outside, vips.length, {
+    ...beforeRequests,
+    arping,
+    neighbours: [],
+  })
+  const placed = all
+    .filter(({ vip }) => !routed.some(each => each.vip === vip))
+    .map(each => onLink.find(({ vip }) => vip === each.vip) ?? each)
+  const links = new Map(onLink.map(({ vip, place }) => [vip, place.value.interface]))
   // Right before the first request: an answer corrects a wrong entry, and a VIP may move at any time.
   const table = await readNeighbours(probes, deadline)
-  const context: RequestContext = { ...beforeRequests, arping, neighbours: table.ok ? table.value : [] }
+  const context: RequestContext = {
+    ...beforeRequests,
+    arping,
+    links,
+    neighbours: table.ok ? table.value : [],
+  }
 
   const known = listKnownHosts(options, model, peer)
   const directors = known.filter(({ role }) => role === 'director')

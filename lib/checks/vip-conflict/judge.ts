@@ -8,7 +8,7 @@ import { judgeAdverts, judgeOtherClusters } from './adverts/judge.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
 import { judgeOwner, showThisHost } from './answers/judge/directors.ts'
 import { type AskedVip, countHolders, describeAnswers, nameVips } from './asked-vip.ts'
-import type { ConflictFacts, VipFacts } from './facts.ts'
+import type { ConflictFacts, RoutedVip, VipFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
 import { findReason, judgeNotAsked } from './requests/judge.ts'
 import { reportFailure } from './rules.ts'
@@ -69,10 +69,15 @@ function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
 }
 
 /** Only the agents of all directors together know who has them. */
-function describeRouted(routed: NonNullable<ConflictFacts['routed']>): Finding[] {
-  return [...Map.groupBy(routed, ({ held }) => held)].map(([held, same]) => {
+function describeRouted(routed: readonly RoutedVip[]): Finding[] {
+  return groupAlike(routed, ({ held, askedOn }) => `${held} ${askedOn}`).map(same => {
+    const [{ held, askedOn }] = same
     const vips = `${plural(same.length, 'VIP', 'VIPs')} ${nameVips(same.map(({ vip }) => vip))}`
-    const text = say`${thisHost} ${held ? 'has' : 'does not have'} the routed ${vips}, which ARP cannot ask for`
+    const result: string =
+      askedOn === undefined
+        ? 'the check sent no request'
+        : `no director answers on ${askedOn}, so a router may be in between`
+    const text = say`${thisHost} ${held ? 'has' : 'does not have'} the ${vips} of another network: ${result}`
     return state('OK', text, { details: ['check_lvs_cluster compares the addresses of all directors'] })
   })
 }

@@ -304,9 +304,9 @@ export const answerScenarios: Scenarios = {
     names: ['VI_1 has no VIP'],
   },
   'a routed VIP on a standby': {
-    facts: factsOf({}, { vips: [], routed: [{ vip: '203.0.113.10', held: false }] }),
+    facts: factsOf({}, { vips: [], routed: [{ vip: '203.0.113.10', held: false, askedOn: 'eth0' }] }),
     state: 'OK',
-    names: ['does not have the routed VIP 203.0.113.10'],
+    names: ['does not have the VIP 203.0.113.10', 'no director answers on eth0'],
   },
   'a routed VIP on lo beside a usual one': {
     facts: factsOf({ rounds: [answeredBy(lvs1)] }, { routed: [{ vip: '203.0.113.10', held: true }] }),

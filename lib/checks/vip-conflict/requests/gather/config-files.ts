@@ -92,6 +92,11 @@ function listInstances({ instances, global }: Model): InstanceFacts[] {
     const vips = each.vips.filter(vip => !vip.excluded)
     const [first] = [...vips, ...excluded]
     if (first === undefined || each.routerId === undefined) return []
+    const devices = each.vips.flatMap(({ address, device }) =>
+      device === undefined || device === each.interface?.value || device === each.ownInterface
+        ? []
+        : [[address, device] as const],
+    )
     return {
       name: each.name,
       interface: each.interface?.value,
@@ -102,6 +107,7 @@ function listInstances({ instances, global }: Model): InstanceFacts[] {
       group: each.multicastGroup ?? global.multicastGroups?.[first.family],
       vips: vips.map(({ address }) => address),
       excluded: excluded.map(({ address }) => address),
+      ...(devices.length > 0 && { devices: Object.fromEntries(devices) }),
     }
   })
 }

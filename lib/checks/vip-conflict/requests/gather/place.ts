@@ -14,13 +14,13 @@ import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { forFirstLook } from '../../../../probe/share.ts'
-import { allVipsOf, type ConflictFacts, type InstanceFacts, instanceOf, type VipPlace } from '../../facts.ts'
+import { allVipsOf, type InstanceFacts, instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 
 /** Finds the interface to ask for a VIP on. */
 export async function findPlace(
   vip: string,
-  { options, interfaces, instances, probes, deadline }: Omit<RequestContext, 'neighbours' | 'arping'>,
+  { options, interfaces, instances, links, probes, deadline }: Omit<RequestContext, 'neighbours' | 'arping'>,
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
   // The interface that holds the VIP decides, so no program needs to ask for the route.
@@ -29,7 +29,7 @@ export async function findPlace(
     ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
     : await readRoute(vip, probes, deadline)
   const configured = instanceOf(vip, instances)?.interface
-  return choosePlace(vip, options.interface, configured, interfaces.value, route)
+  return choosePlace(vip, options.interface ?? links?.get(vip), configured, interfaces.value, route)
 }
 
 /**
@@ -130,7 +130,7 @@ export function findRouted(
   unreachable: readonly string[],
   instances: readonly InstanceFacts[],
   interfaces: readonly Interface[],
-): NonNullable<ConflictFacts['routed']> {
+): RoutedVip[] {
   if (unreachable.length === 0) return []
   const outside = new Set(selectRouted(instances.flatMap(allVipsOf), interfaces))
   // A director that has lost its link or its own address is outside all networks.

@@ -1,0 +1,79 @@
+/** A VIP outside the networks of a director need not be routed: one link can carry several subnets. */
+
+import { macsOf } from '../../../../parsers/arp/round.ts'
+import { remaining } from '../../../../probe/deadline.ts'
+import { readRoute } from '../../../../probe/host/iproute.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
+import type { RequestContext } from '../../gather-context.ts'
+import { mapSideBySide, planRound } from '../../plan.ts'
+import { sendRequests } from './ask.ts'
+import { choosePlace } from './place.ts'
+
+interface LinkedVip {
+  readonly vip: string
+  readonly place: { readonly ok: true; readonly value: VipPlace }
+}
+
+/**
+ * Sends one request for each VIP, on the interface that keepalived.conf gives it.
+ * @param total the number of all VIPs, which need their time after this
+ */
+export async function searchLinks(
+  outside: readonly RoutedVip[],
+  total: number,
+  context: RequestContext,
+): Promise<{ readonly routed: readonly RoutedVip[]; readonly onLink: readonly LinkedVip[] }> {
+  const { options, deadline } = context
+  const spare: number = remaining(deadline) / 1000 - planRound(total, options.count, 0).needed
+  if (!planRound(outside.length, 1, spare).enough) return { routed: outside, onLink: [] }
+  const once: RequestContext = { ...context, options: { ...options, count: 1 } }
+  const routers = new Map<string, Promise<readonly string[]>>()
+  const found = await mapSideBySide(outside, each => searchLink(each, routers, once))
+  return {
+    routed: found.filter(each => 'held' in each),
+    onLink: found.filter(each => 'place' in each),
+  }
+}
+
+/** @param routers their MACs, by address and interface: many VIPs share one */
+async function searchLink(
+  routed: RoutedVip,
+  routers: Map<string, Promise<readonly string[]>>,
+  context: RequestContext,
+): Promise<RoutedVip | LinkedVip> {
+  const { vip, held } = routed
+  const { instances, interfaces, probes, deadline } = context
+  const instance = instanceOf(vip, instances)
+  const device: string | undefined = instance?.devices?.[vip] ?? instance?.interface
+  // No client asks for a VIP on lo, so it does not matter who would answer.
+  if (held || device === undefined || !interfaces.ok) return routed
+  const route = await readRoute(vip, probes, deadline)
+  const place = choosePlace(vip, device, undefined, interfaces.value, route)
+  if (!place.ok || !place.value.running) return routed
+  const gateway: string | undefined = route.ok ? route.value.gateway : undefined
+  const [round, ofRouter = []] = await Promise.all([
+    sendRequests(vip, place.value, context),
+    gateway === undefined
+      ? undefined
+      : routers.getOrInsertComputed(`${gateway} ${device}`, () => findMacs(gateway, place.value, context)),
+  ])
+  if (!round.ok) return routed
+  // In a cloud, or with proxy ARP, the router answers for each address behind it.
+  const isAnswered: boolean = macsOf(round.value).some(mac => !ofRouter.includes(mac))
+  return isAnswered ? { vip, place } : { ...routed, askedOn: device }
+}
+
+async function findMacs(
+  router: string,
+  place: VipPlace,
+  context: RequestContext,
+): Promise<readonly string[]> {
+  const table = await readNeighbours(context.probes, context.deadline)
+  const known: string[] = (table.ok ? table.value : []).flatMap(({ address, mac }) =>
+    address === router ? (mac ?? []) : [],
+  )
+  if (known.length > 0) return known
+  const round = await sendRequests(router, place, context)
+  return round.ok ? macsOf(round.value) : []
+}
