@@ -15,7 +15,7 @@ import {
 import type { AddressLine, InstanceDraft } from './draft.ts'
 import { completeHmac } from './hmac.ts'
 import { toTrackedInterface, toTrackedScript } from './track.ts'
-import { checkVmac } from './vmac.ts'
+import { checkVmac, nameVmac } from './vmac.ts'
 
 /**
  * Completes an instance after everything is read, in the order of vrrp_complete_instance() in keepalived's vrrp.c.
@@ -39,7 +39,7 @@ export function completeInstance(draft: InstanceDraft, global: GlobalModel): Vrr
   checkNeeds(completing, nopreempt)
   const drops = completeDrops(completing)
   checkVmac(draft, family)
-  const ownInterface = draft.vmac === undefined ? draft.vmacName : nameVmac(draft, global)
+  const ownInterface = draft.vmacName ?? (draft.vmac && nameVmac(draft, family, global))
   return {
     name: draft.name,
     mark: draft.mark,
@@ -62,8 +62,8 @@ export function completeInstance(draft: InstanceDraft, global: GlobalModel): Vrr
     ...(draft.vmac && !draft.transmitBase && !draft.vmacAddress && !isUnicast ? { sendsFromVmac: true } : {}),
     ...(ownInterface === undefined ? {} : { ownInterface }),
     vips: [
-      ...draft.vips.map(line => toVip(line, draft, global, false)),
-      ...draft.excluded.map(line => toVip(line, draft, global, true)),
+      ...draft.vips.map(line => toVip(line, draft, ownInterface, false)),
+      ...draft.excluded.map(line => toVip(line, draft, ownInterface, true)),
     ],
     trackScripts: draft.tracks.script.map(toTrackedScript),
     trackInterfaces: draft.tracks.interface.map(toTrackedInterface),
@@ -131,17 +131,12 @@ function checkUnicast(draft: InstanceDraft, isUnicast: boolean): void {
   }
 }
 
-function toVip(line: AddressLine, draft: InstanceDraft, global: GlobalModel, excluded: boolean): Vip {
+function toVip(line: AddressLine, draft: InstanceDraft, vmac: string | undefined, excluded: boolean): Vip {
   const { family, address, prefix, label, mark } = line
   const main = draft.interface?.value
   const isOnVmac = draft.vmac !== undefined && (draft.family ?? 4) === family
-  const own = isOnVmac ? nameVmac(draft, global) : main
+  const own = isOnVmac ? vmac : main
   const named = line.device?.value
   const device = named === undefined || named === main ? own : named
   return { family, address, prefix, device, label, excluded, mark }
-}
-
-/** Returns the name of the vmac: the configured name, or the one that keepalived generates. */
-function nameVmac({ vmacName, routerId }: InstanceDraft, { vmacPrefix = 'vrrp' }: GlobalModel): string {
-  return vmacName ?? `${vmacPrefix}.${routerId?.value ?? 0}`
 }

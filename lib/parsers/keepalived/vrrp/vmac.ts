@@ -3,6 +3,7 @@
 import { countBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
 import type { Value } from '../keyword.ts'
+import type { GlobalModel } from '../model.ts'
 import { quoted } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Word } from '../tree.ts'
@@ -11,6 +12,7 @@ import { parsePlain } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 import { isInterfaceName } from './instance.ts'
 
+const longestName: number = 15
 const types = ['bridge', 'private', 'vepa']
 
 export const vmac: Value<InstanceDraft> = {
@@ -50,7 +52,7 @@ export const ipvlan: Value<InstanceDraft> = {
 
 export const vrf = oneWord<InstanceDraft>('the name of a VRF', (draft, word, keyword) => {
   const problem =
-    countBytes(word.text) > 15
+    countBytes(word.text) > longestName
       ? 'has more than 15 characters'
       : draft.interface !== undefined
         ? 'contradicts interface'
@@ -139,3 +141,26 @@ export function checkVmac(draft: InstanceDraft, family: 4 | 6): void {
       )
   }
 }
+
+/**
+ * Takes the first free name, like create_vmac_name() of keepalived's vrrp.c: `vrrp.51`, then `vrrp1.51`. IPv6 tries `vrrp6.51`
+ * second.
+ */
+export function nameVmac(
+  { owner, routerId, world: { vmacNames } }: InstanceDraft,
+  family: 4 | 6,
+  { vmacPrefix = 'vrrp' }: GlobalModel,
+): string {
+  const spell = (number: number | ''): string => {
+    const end: string = `${number}.${routerId?.value ?? 0}`
+    return vmacPrefix.slice(0, longestName - end.length) + end
+  }
+  let name: string = spell('')
+  if (family === 6 && vmacNames.has(name)) name = spell(6)
+  for (let number = 1; vmacNames.has(name) && number <= mostNames; number++) name = spell(number)
+  vmacNames.set(name, owner)
+  return name
+}
+
+/** Only a forged file has more instances with one virtual_router_id. */
+const mostNames: number = 1_000

@@ -133,6 +133,27 @@ describe('an instance', () => {
     expect(own?.vips[0]?.device).toBe('vrrp.51')
     expect(named?.vips[0]?.device).toBe('vip0')
   })
+
+  test.each([
+    [
+      [4, 6],
+      ['vrrp.51', 'vrrp6.51'],
+    ],
+    [
+      [6, 4],
+      ['vrrp.51', 'vrrp1.51'],
+    ],
+    [
+      [4, 4, 6, 6],
+      ['vrrp.51', 'vrrp1.51', 'vrrp6.51', 'vrrp2.51'],
+    ],
+  ])('gets the next free vmac if the families %j share a virtual_router_id', (families, names) => {
+    const blocks = families.map((family, at) => {
+      const address: string = family === 4 ? `192.0.2.${10 + at}` : `2001:db8::${10 + at}`
+      return instance(`  use_vmac\n  virtual_ipaddress {\n    ${address}\n  }`, `VI_${at}`)
+    })
+    expect(read(blocks.join('')).instances.map(({ vips }) => vips[0]?.device)).toEqual(names)
+  })
 })
 
 describe('problems that keepalived reports too', () => {

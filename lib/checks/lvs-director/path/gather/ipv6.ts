@@ -54,7 +54,11 @@ export function findMisplacedVips(
   return holdings.flatMap(({ address, interface: name, quiet }) => {
     const place = interfaces.find(each => each.name === name)
     if (quiet || place === undefined || familyOf(address) === 4 || contains(place, address)) return []
-    const home = interfaces.find(each => isRunning(each) && !isLoopback(each) && contains(each, address))
-    return home === undefined ? [] : [{ address, interface: place.name, network: home.name }]
+    const homes = interfaces.filter(each => isRunning(each) && !isLoopback(each) && contains(each, address))
+    const [home] = homes
+    // A vmac gets the solicitations of the interface below it. For an ipvlan, that interface is unknown.
+    const isOnLink: boolean =
+      place.kind === 'ipvlan' || homes.some(each => (each.below ?? each.name) === place.below)
+    return home === undefined || isOnLink ? [] : [{ address, interface: place.name, network: home.name }]
   })
 }
