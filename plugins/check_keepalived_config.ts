@@ -10,7 +10,7 @@ export const check: Check = {
   name: 'check_keepalived_config',
   service: 'KEEPALIVED CONFIG',
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
-  reads: ['keepalived.conf'],
+  reads: ['keepalived.conf', 'processes'],
   rules,
   remedies: async () => (await import('../lib/checks/keepalived-config/remedies.ts')).remedies,
   modes: [

@@ -176,7 +176,7 @@ export const sources = {
   },
   sysctls: { what: '/proc/sys/net', everybody: true },
   sockets: {
-    what: 'ss -Hlntu, or else netstat -lntuW, or else /proc/net/tcp, udp, tcp6 and udp6; /proc/net/sctp/eps; ss -Htn state established',
+    what: 'ss -Hlntu, or else netstat -lntuW, or else /proc/net/tcp, udp, tcp6 and udp6; /proc/net/sctp/eps; ss -Htn state established, or /proc/net/tcp and tcp6',
     everybody: true,
   },
   units: {

@@ -15,6 +15,7 @@ import { lintHost } from './host/gather/gather.ts'
 import { runTest } from './keepalived-test/gather.ts'
 import type { ConfigGiven } from './options.ts'
 import { gatherPeer } from './pair/gather/gather.ts'
+import { gatherRunning } from './running/gather.ts'
 
 /**
  * Reads the configuration and all that it is compared with. Mistakes are found here, because the facts must not contain
@@ -44,10 +45,12 @@ export async function gatherConfig(
   const found = config.readable ? await lint(place) : []
   const ofHost = isDraft && found.length > 0 ? keepCertain(found, await lint('host'), probes) : found
   const tested = { path, copy: options.copy, isContained: place !== 'host' }
+  const reading = toReading(config, ofHost)
   return {
     path,
     configId,
-    reading: success(toReading(config, ofHost)),
+    reading: success(reading),
+    running: await gatherRunning(located.value, model, reading.remarks, probes, deadline),
     peer: peer === undefined ? undefined : await gatherPeer(config, peer, options, probes, deadline),
     backup:
       backup === undefined

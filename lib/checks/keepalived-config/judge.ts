@@ -10,6 +10,7 @@ import { judgeTest } from './keepalived-test/judge.ts'
 import type { ConfigGiven } from './options.ts'
 import { joinDifferences, judgePeer } from './pair/judge.ts'
 import { type ConfigRuleId, stateOf } from './rules.ts'
+import { believeKeepalived } from './running/judge.ts'
 
 /** The verdict on a configuration, that of the other director, and the backup. */
 export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
@@ -21,7 +22,7 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
   const hasMistakes = remarks.some(({ rule }) => stateOf(rule) !== 'OK')
   const findings = [
     ...judgeId(reading.value, facts.configId ?? options['config-id'], path),
-    ...remarks.map(toFinding),
+    ...remarks.map(each => believeKeepalived(toFinding(each), facts.running)),
     ...judgeOmitted(reading.value),
     ...(peer === undefined ? [] : judgePeer(peer)),
     ...judgeBackup(backup, options),

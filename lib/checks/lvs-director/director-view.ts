@@ -132,6 +132,11 @@ function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefi
   return seconds > settling ? { role: log.last.to, seconds } : undefined
 }
 
+/** keepalived has not put the instance into FAULT state: it has its VIPs, or is BACKUP according to the log. */
+export function isWorking({ role, lastRole }: InstanceView): boolean {
+  return lastRole === undefined ? role === 'MASTER' : lastRole.role === role
+}
+
 export function namesOf(instances: readonly InstanceView[]): string[] {
   return instances.map(({ expected }) => expected.name)
 }

@@ -13,6 +13,7 @@ import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
 import type { Ipv6Loss, ListedServer, MisplacedVip, OffLink, PathFacts, VmacSettings } from './path/facts.ts'
 import type { OwnVips, SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
+import type { RunningFacts } from './running/facts.ts'
 
 /** Plain JSON without passwords and arguments of scripts, so the facts of an incident can become a test. */
 export interface DirectorFacts {
@@ -64,6 +65,7 @@ export interface LocalFacts {
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
+  readonly running?: RunningFacts
 }
 
 /** What keepalived.conf configures. */

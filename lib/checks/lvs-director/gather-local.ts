@@ -36,6 +36,7 @@ import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
 import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findElsewhere, findStoppedPrograms, findStuck } from './roles/gather/troubles.ts'
+import { addRunning, renameVmacs } from './running/gather.ts'
 import { addressesOf } from './words.ts'
 
 /** Milliseconds until keepalived has ended. */
@@ -67,7 +68,8 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const located = await locateConfig(given, probes)
   const config = located.ok ? located.value.path : usual.config
   const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
-  const { expected, read, judged } = await gatherExpected(located, isPrivileged, probes, deadline)
+  const { expected: written, read, judged } = await gatherExpected(located, isPrivileged, probes, deadline)
+  const expected = await renameVmacs(written, probes, deadline)
   const known = expected.ok ? expected.value : undefined
   const firewall: FirewallFacts = isPrivileged
     ? await readPacketFilter(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
@@ -155,7 +157,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
         )
   const settings = await gatherSettings(known, table, probes)
   const isFollowed = located.ok && located.value.origin === 'process'
-  return {
+  const facts: LocalFacts = {
     now,
     uptime,
     config,
@@ -188,4 +190,5 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     losses: await findLosses(network.ok ? network.value.bonded : [], settings.conntrackMax, probes, deadline),
     reloaded,
   }
+  return addRunning(facts, table === undefined ? found : undefined, probes, deadline)
 }

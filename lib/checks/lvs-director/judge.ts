@@ -21,6 +21,7 @@ import { judgePath } from './path/judge/path.ts'
 import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instances.ts'
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
 import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
+import { believeKernel } from './running/judge.ts'
 
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
@@ -48,7 +49,7 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
-  const reported = [...judgeSecondKeepalived(view), ...own]
+  const reported = [...judgeSecondKeepalived(view), ...believeKernel(own, view)]
   const restated = options.state.map(({ rule }) => rule)
   const findings = joinEffects([...reported, ...judgeConfig(view), ...judgeLog(view, reported)], restated)
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]

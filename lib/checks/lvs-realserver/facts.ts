@@ -14,6 +14,7 @@ import type { Method } from '../../parsers/keepalived/model.ts'
 import type { Unit } from '../../probe/host/idle-units.ts'
 import type { ListeningProgram } from '../../probe/host/listeners.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
+import type { Connected } from '../connected-clients.ts'
 import type { Backups } from '../keepalived-config/backup/facts.ts'
 import type { Losses } from '../kernel/facts.ts'
 import type { FirewallFacts, UnreadRules } from '../packet-filter/facts.ts'
@@ -142,6 +143,8 @@ export interface LocalFacts {
   readonly clients?: Readonly<Record<string, readonly string[]>>
   /** What a connection came to where the packet filter sends clients: `192.0.2.30:8080`. */
   readonly redirects?: Readonly<Record<string, PortAnswer>>
+  /** Only if a setting seems to stop clients. */
+  readonly connected?: readonly Connected[]
   /** The IPVS table of this host, if it is a director too. */
   readonly director?: OwnTableFacts
   /** With --vip-script. */

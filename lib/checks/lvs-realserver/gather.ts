@@ -23,6 +23,7 @@ import type { RealServerOptions } from './options.ts'
 import { selectPacketFilter } from './packet-filter/gather/gather.ts'
 import { gatherPath } from './path/gather/gather.ts'
 import { gatherRedirects } from './redirect/gather/gather.ts'
+import { addConnected } from './running/gather.ts'
 import { gatherSockets } from './service/gather.ts'
 import { gatherTunnels } from './tunnel/gather.ts'
 import { readLocalRoutes } from './vips/gather.ts'
@@ -40,13 +41,15 @@ export async function gatherRealServer(
 ): Promise<RealServerFacts> {
   if (options['local-service'].length > 0) {
     const { gatherOnDirector } = await import('./on-director/gather.ts')
-    return { local: await gatherOnDirector(options, shareCommands(probes, isAskedTwice), deadline) }
+    const facts: LocalFacts = await gatherOnDirector(options, shareCommands(probes, isAskedTwice), deadline)
+    return { local: await addConnected(facts, probes, deadline) }
   }
   if (options.hostname !== undefined) {
     const { gatherRemote } = await import('./from-outside/gather.ts')
     return { remote: await gatherRemote(options, probes, deadline) }
   }
-  const local = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
+  const facts: LocalFacts = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
+  const local: LocalFacts = await addConnected(facts, probes, deadline)
   if (options['vip-script'] === undefined) return { local }
   const { gatherScript } = await import('./vip-script/gather.ts')
   const script = await gatherScript(options['vip-script'], options.backup, probes, deadline)

@@ -1,6 +1,6 @@
 import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
-import { listDevices } from '../../checks/lvs-realserver/tunnel/judge.ts'
+import { listDevices } from '../../checks/lvs-realserver/tunnel/devices.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { formatService } from '../../core/service.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'

@@ -23,6 +23,27 @@ export function parseProcSockets(text: string, protocol: 'TCP' | 'UDP'): readonl
   })
 }
 
+/** A TCP connection whose handshake has ended. */
+export interface AnsweredConnection {
+  readonly address: string
+  readonly port: number
+  readonly peer: string
+  readonly peerPort: number
+}
+
+/** ESTABLISHED, FIN_WAIT1, FIN_WAIT2, TIME_WAIT, CLOSE_WAIT and LAST_ACK. */
+const answered = /^ *\d+: ([\dA-F]{8,32}:[\dA-F]{4}) ([\dA-F]{8,32}:[\dA-F]{4}) 0[145689] /gm
+
+/** Those in /proc/net/tcp or tcp6. */
+export function parseAnswered(text: string): AnsweredConnection[] {
+  return [...text.matchAll(answered)].flatMap(([, ...ends]) => {
+    const [own, other] = ends.map(readHexEndpoint).map(end => end && toSocket('TCP', end.address, end.port))
+    return own && other
+      ? { address: own.address, port: own.port, peer: other.address, peerPort: other.port }
+      : []
+  })
+}
+
 /** `0100007F:0050`: the kernel writes each four bytes as a number, least byte first. */
 export function readHexEndpoint(
   text: string,

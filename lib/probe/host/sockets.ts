@@ -2,6 +2,8 @@ import { look } from '../../core/action.ts'
 import { parseCounters } from '../../parsers/host/counters.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import {
+  type AnsweredConnection,
+  parseAnswered,
   parseEstablished,
   parseOpenSockets,
   parseProcSockets,
@@ -88,6 +90,19 @@ export async function readProcNet(probes: Asking): Promise<Outcome<readonly Sock
 async function readSctp(probes: Asking): Promise<readonly Socket[]> {
   const read = await parseTextFile('/proc/net/sctp/eps', procLimit, parseSctpEndpoints, probes)
   return read.ok ? read.value : []
+}
+
+/** About 25,000 connections. With more, reading them twice takes too long. */
+const answeredLimit: number = 4 * 1024 * 1024
+
+/** The TCP connections of this host, also those that have just ended. undefined if the check cannot read all of them. */
+export async function readAnswered({ readFile }: Asking): Promise<AnsweredConnection[] | undefined> {
+  const [four, six] = await Promise.all(
+    ['tcp', 'tcp6'].map(name => readFile(`/proc/net/${name}`, answeredLimit)),
+  )
+  // A kernel without IPv6 does not have the second file.
+  if (!four?.ok || (six?.ok === false && six.kind !== 'missing')) return undefined
+  return [four, six].flatMap(each => (each?.ok ? parseAnswered(each.value.toString()) : []))
 }
 
 /** Of the whole host. With more, counting them would cost more than all checks together. */

@@ -32,6 +32,16 @@ export const packetFilterScenarios: Scenarios = {
     names: ['80', vip, 'iptables INPUT', '-d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'],
     hints: ['iptables -D INPUT -d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'],
   },
+  'clients connect, although a packet filter rule seems to block the VIP': {
+    facts: scene(
+      'dr-well',
+      filterWith('-d 10.99.0.100/32 -p tcp -m tcp --dport 80 -j DROP'),
+      replace({ connected: [{ services: [`TCP ${vip}:80`], endpoint: `${vip}:80`, vip, connections: 5 }] }),
+    ),
+    state: 'WARNING',
+    rules: ['firewall-refuses'],
+    names: [`clients connect to ${vip}:80`, 'iptables INPUT'],
+  },
   'a packet filter rule blocks the port on every address': {
     facts: scene(
       'dr-well',

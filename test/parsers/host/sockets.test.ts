@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
+  parseAnswered,
   parseEstablished,
   parseOpenSockets,
   parseProcSockets,
@@ -29,6 +30,12 @@ describe('/proc/net', () => {
       { protocol: 'TCP', family: 4, address: '192.0.2.11', port: 80 },
       { protocol: 'TCP', family: 4, address: '0.0.0.0', port: 443 },
     ])
+  })
+  test('TCP: connections whose handshake has ended', () => {
+    expect(parseAnswered(tcp)).toEqual([
+      { address: '192.0.2.11', port: 80, peer: '192.0.2.2', peerPort: 40_000 },
+    ])
+    expect(parseAnswered(tcp.replace(':9C40 01', ':9C40 03'))).toEqual([])
   })
   test('TCP: connections that wait to be accepted', () => {
     const busy = tcp.replace('0A 00000000:00000000', '0A 00000000:0000001F')

@@ -59,12 +59,14 @@ export const hostRules = {
   },
   'script-needs-shell': {
     state: 'CRITICAL',
+    cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     when: 'a checking script always fails, because its line needs a shell or bash: a pipe, &&, a redirection or /dev/tcp',
     silence: 'keepalived does not look into the arguments of a script. The same line works in bash.',
   },
   'script-may-not-signal': {
     state: 'CRITICAL',
+    cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     when: 'a checking script only sends the signal 0, as killall -0 does, but runs as keepalived_script or nobody',
     silence: 'keepalived does not look into scripts. The same command works for root.',

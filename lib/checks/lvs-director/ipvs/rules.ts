@@ -28,7 +28,11 @@ export const ipvsRules = {
   },
   'ip-forward-off': {
     state: 'CRITICAL',
-    cases: { 'if it is unreadable': 'UNKNOWN' },
+    cases: {
+      'if it is unreadable': 'UNKNOWN',
+      'if the table has another forwarding method': 'WARNING',
+      'if clients connect': 'advice',
+    },
     clients: 'all fail',
     breaks: ['NAT'],
     blames: ['sysctl'],

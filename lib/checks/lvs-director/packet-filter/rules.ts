@@ -5,6 +5,7 @@ import { packetFilterRules } from '../../packet-filter/rules.ts'
 const blocking = {
   cases: {
     'on a standby': 'WARNING',
+    'if clients connect': 'WARNING',
     'for ICMP errors': 'WARNING',
     'for the sync daemon': 'WARNING',
     'for adverts that may not be needed yet': 'WARNING',
@@ -34,7 +35,7 @@ export const filterRules = {
   },
   'mark-missing': {
     state: 'CRITICAL',
-    cases: { 'on a standby': 'WARNING' },
+    cases: { 'on a standby': 'WARNING', 'if clients connect': 'advice' },
     clients: 'all fail',
     breaks: ['forwarding'],
     blames: ['filter'],

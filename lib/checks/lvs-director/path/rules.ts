@@ -8,6 +8,7 @@ import { softerCases } from '../softer-cases.ts'
 export const pathRules = {
   'interface-without-ipv6': {
     state: 'CRITICAL',
+    cases: { 'if its instances run': 'WARNING' },
     breaks: ['interface', 'way', 'reach'],
     blames: ['sysctl', 'link'],
     when: 'an interface that needs IPv6 VIPs has no IPv6: it is switched off, or the MTU is below 1280',
@@ -15,6 +16,7 @@ export const pathRules = {
   },
   'vip-misplaced': {
     state: 'CRITICAL',
+    cases: { 'if clients connect': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
     when: 'an IPv6 VIP is on another interface than its network, so clients do not find it',
@@ -39,7 +41,7 @@ export const pathRules = {
   },
   'vmac-setting': {
     state: 'CRITICAL',
-    cases: { 'on a standby': 'WARNING' },
+    cases: { 'on a standby': 'WARNING', 'if clients connect': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder', 'arrival'],
     variants: { adverts: { breaks: ['holder', 'arrival', 'adverts'] } },
@@ -70,7 +72,12 @@ export const pathRules = {
   },
   'real-server-off-link': {
     state: 'CRITICAL',
-    cases: { 'if the router has not answered': 'WARNING', ...softerCases },
+    cases: {
+      'if the router has not answered': 'WARNING',
+      'if the table has another forwarding method': 'WARNING',
+      'if clients connect': 'advice',
+      ...softerCases,
+    },
     clients: 'some fail',
     breaks: ['way'],
     blames: ['route'],

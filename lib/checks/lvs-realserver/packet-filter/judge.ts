@@ -7,6 +7,7 @@ import { type Blockade, findBlockades } from '../../packet-filter/packet-to-foll
 import { describeRule, hintToPass, nameRule, ruleOfStop, variantOfStop } from '../../packet-filter/words.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
+import { believeSockets } from '../running/judge.ts'
 import { socketPlaceOf } from '../service/listening.ts'
 import { aboutTargets, forecast, impactOf, namePorts } from '../words.ts'
 import { listJourneys, placeOf, type ServerJourney } from './packets-to-follow.ts'
@@ -14,7 +15,7 @@ import { report } from './rules.ts'
 
 type FilterFacts = Pick<
   LocalFacts,
-  'firewall' | 'facing' | 'interfaces' | 'directors' | 'clients' | 'redirects'
+  'firewall' | 'facing' | 'interfaces' | 'directors' | 'clients' | 'redirects' | 'connected'
 >
 
 /** All packets of the service must pass. A filter that cannot be read matters only with --firewall. */
@@ -28,7 +29,7 @@ export function judgePacketFilter(
   if (!firewall.ok) return options.firewall ? [reportUnreadable(firewall, options)] : []
   const { ruleset, gap } = firewall.value
   const unread = gap !== undefined && options.firewall ? [reportUnreadable(gap, options)] : []
-  return [...judgeRules(ruleset, targets, facts), ...unread]
+  return [...believeSockets(judgeRules(ruleset, targets, facts), facts), ...unread]
 }
 
 function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: FilterFacts): Finding[] {

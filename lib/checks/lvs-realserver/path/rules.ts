@@ -21,7 +21,7 @@ export const pathRules = {
   'rp-filter': {
     state: 'CRITICAL',
     values: declareValues<WayValues>(),
-    cases: { 'for a few clients': 'WARNING' },
+    cases: { 'for a few clients': 'WARNING', 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
     traits: ['way back'],

@@ -1,13 +1,11 @@
 import { runCommand } from '../../../core/action.ts'
-import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
-import { isTunnel } from '../interfaces/director-links.ts'
+import { believeSockets } from '../running/judge.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
-import { aboutTargets } from '../words.ts'
+import { groupByTunnel, listDevices } from './devices.ts'
 import { report } from './rules.ts'
 import { type Device, judgeUnpacking, selectUsed, type Tunnelled } from './unpacking.ts'
 
@@ -17,36 +15,12 @@ export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Fin
   if (!interfaces.ok) return []
   const devices: Device[] = listDevices(facts)
   return groupByTunnel(targets).flatMap(sent => [
-    ...judgeUnpacking(sent, devices, fouPorts?.ok ? fouPorts.value : undefined),
+    ...believeSockets(judgeUnpacking(sent, devices, fouPorts?.ok ? fouPorts.value : undefined), facts),
     ...selectUsed(sent, devices).flatMap(each => [
       ...judgeUnreadable(each, sent, facts),
       ...judgeMtu(each, sent, facts),
     ]),
   ])
-}
-
-function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
-  const all = targets.flatMap(target => {
-    const { method, vip, rip } = target
-    if (method !== 'TUN' || vip === undefined) return []
-    const tunnel = rip === undefined ? undefined : (target.tunnel ?? ({ type: 'ipip' } as const))
-    return { target, vip, way: { tunnel, rip, inner: familyOf(vip), outer: familyOf(rip ?? vip) } }
-  })
-  return groupAlike(all, ({ way }) => JSON.stringify(way)).map(same => ({
-    ...same[0].way,
-    vips: [...new Set(same.map(({ vip }) => vip))],
-    about: aboutTargets(same.map(({ target }) => target)),
-  }))
-}
-
-export function listDevices(facts: LocalFacts): Device[] {
-  const tunnels = interfacesOf(facts).filter(isTunnel)
-  return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
-    const setting = facts.rpFilter?.[name]
-    const rpFilter = setting?.ok ? setting.value : undefined
-    const own: string[] = addresses.map(({ address }) => address)
-    return { name, kind, flags, mtu, carries, limits, addresses: own, rpFilter }
-  })
 }
 
 function judgeUnreadable({ name }: Device, { inner }: Tunnelled, { rpFilter }: LocalFacts): Finding[] {

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const tunnelRules = {
   'tunnel-down': {
     state: 'CRITICAL',
+    cases: { 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     blames: ['link'],
@@ -12,6 +13,7 @@ export const tunnelRules = {
   },
   'gue-port-missing': {
     state: 'CRITICAL',
+    cases: { 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     when: 'TUN with GUE: the kernel does not unpack GUE on the UDP port that the directors send to',

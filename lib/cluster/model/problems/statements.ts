@@ -6,6 +6,7 @@ import type { Look } from '../../wire/look.ts'
 import { splitOlderHint } from '../../wire/older-hint.ts'
 import type { Parts } from '../parts.ts'
 import type { Place, Statement } from '../problem.ts'
+import { believeAnswers } from './answered.ts'
 
 /** A broken agent must not keep the judge busy. */
 const mostOfHost = 200
@@ -67,7 +68,9 @@ export function listStatements(
       const isPrivate: boolean =
         rule === 'stale-neighbour' && data.values.entry === 'permanent' && kinds.has(host)
       const links = isPrivate ? { breaks: [] } : findLinks(check, problem)
-      return [{ ...reported, ...data, ...subjects, ...own, ...links }]
+      return [
+        believeAnswers({ ...reported, ...data, ...subjects, ...own, ...links }, cluster, states.has(rule)),
+      ]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))

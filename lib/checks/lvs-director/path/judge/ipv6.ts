@@ -2,12 +2,12 @@ import { type Action, daemon, fix, runAfter, runCommand } from '../../../../core
 import type { Finding } from '../../../../core/finding.ts'
 import { placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords } from '../../../../core/text.ts'
+import { joinWords, withVerb } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/facts.ts'
 import { keepNetwork, setSysctls } from '../../../lasting.ts'
-import { type DirectorView, namesOf } from '../../director-view.ts'
+import { type DirectorView, isWorking, namesOf } from '../../director-view.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -30,7 +30,13 @@ export function judgeIpv6({ instances, network }: DirectorView): Finding[] {
     const own = network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address
     const [problem, action] = describe(loss, own)
     const restore = runAfter('Then restore the IPv6 addresses of this host, and', daemon.restart)
-    return report('interface-without-ipv6', `${problem}, so ${joinWords(names)} cannot become MASTER`, {
+    const stopped: string[] = namesOf(users.filter(each => !isWorking(each)))
+    const text: string =
+      stopped.length === 0
+        ? `${problem}: a risk for the next start, although ${withVerb(names, 'still works', 'still work')}`
+        : `${problem}, so ${joinWords(stopped)} cannot become MASTER`
+    return report('interface-without-ipv6', text, {
+      case: stopped.length === 0 ? 'if its instances run' : undefined,
       about: { instances: names, interfaces: [loss.interface] },
       values: { cause: loss.cause, mtu: loss.mtu },
       actions: [action, restore],

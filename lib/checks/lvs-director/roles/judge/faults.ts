@@ -13,6 +13,7 @@ import {
   allowForChange,
   type DirectorView,
   type InstanceView,
+  isWorking,
   namesOf,
 } from '../../director-view.ts'
 import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
@@ -114,8 +115,8 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const users = view.instances.filter(each => each.downInterfaces.includes(device))
     const link = view.network?.interfaces.find(({ name }) => name === device)?.state ?? 'missing'
     const isLoaded = view.loaded === 'yes' || users.some(isInFault)
-    // With dont_track_primary, an instance can be MASTER without its interface.
-    const isFault = isLoaded && users.every(({ role }) => role === 'BACKUP')
+    // With dont_track_primary, an instance can be MASTER or BACKUP without its interface.
+    const isFault = isLoaded && users.every(each => each.role === 'BACKUP' && !isWorking(each))
     const subject = isFault
       ? `${describeFaults(users)}: interface ${device}`
       : `interface ${device} of ${joinWords(namesOf(users))}`

@@ -8,6 +8,7 @@ import {
   allowForChange,
   type DirectorView,
   type InstanceView,
+  isWorking,
   namesOf,
 } from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
@@ -109,13 +110,15 @@ function summarizeInstance(instance: InstanceView): string {
   return `${expected.name} ${holdingsOf(locations).length} of ${locations.length} VIPs`
 }
 
-function nameRole({ role, downInterfaces, log, failedScripts, leaderScripts }: InstanceView): string {
+function nameRole(instance: InstanceView): string {
+  const { role, downInterfaces, log, failedScripts, leaderScripts } = instance
   const isStandby = leaderScripts.length > 0 && leaderScripts.length === failedScripts.length
   if (role === 'BACKUP' && isStandby && downInterfaces.length === 0) return 'standby'
   // If a script has failed since the start, the instance is in FAULT state, but the log does not mention it.
   if (role === 'unknown' || (role === 'BACKUP' && failedScripts.length > 0))
     return log?.last?.to ?? 'without VIPs'
-  return role === 'BACKUP' && (downInterfaces.length > 0 || log?.last?.to === 'FAULT') ? 'FAULT' : role
+  const isDown: boolean = downInterfaces.length > 0 && !isWorking(instance)
+  return role === 'BACKUP' && (isDown || log?.last?.to === 'FAULT') ? 'FAULT' : role
 }
 
 export function vipMetrics({ instances, network, expected, facts }: DirectorView): Metric[] {

@@ -1,0 +1,62 @@
+import { holdingsOf } from '../../../parsers/host/interface.ts'
+import type { Model, VrrpInstance } from '../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { readInterfaces } from '../../../probe/host/iproute.ts'
+import type { ConfigLocation } from '../../../probe/host/keepalived-config.ts'
+import { readUptime } from '../../../probe/host/processes.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { forFirstLook } from '../../../probe/share.ts'
+import type { Remark } from '../file/facts.ts'
+import { claims } from './claims.ts'
+import type { RunningFacts } from './facts.ts'
+
+/** Seconds. A process that ends on a mistake exists for a moment, again and again. */
+const startUp: number = 2
+
+/** undefined unless keepalived runs with this file, and may contradict a remark. */
+export async function gatherRunning(
+  { running, other }: ConfigLocation,
+  { instances }: Model,
+  remarks: readonly Remark[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RunningFacts | undefined> {
+  if (running === undefined || other !== undefined || !remarks.some(({ rule }) => claims[rule]))
+    return undefined
+  const uptime = await readUptime(probes)
+  const lasting = running.children.filter(
+    ({ started, state }) => uptime.ok && state !== 'Z' && uptime.value - started >= startUp,
+  )
+  if (lasting.length === 0) return undefined
+  const hasVrrp: boolean = lasting.some(({ role }) => role === 'vrrp')
+  const masters: VrrpInstance[] =
+    hasVrrp && running.network !== 'other' ? await selectMasters(instances, probes, deadline) : []
+  const passingScripts: string[] = masters
+    .flatMap(({ candidate }) => candidate?.trackers ?? [])
+    .filter(each => each.kind === 'script' && each.weight === 0 && !each.isReversed && !each.ignoredFor)
+    .map(({ name }) => name)
+  const started: number = uptime.ok ? deadline.today() - (uptime.value - running.parent.started) * 1000 : 0
+  const isUnchanged: boolean = !running.contained && (await areOlder(remarks, started, probes))
+  return { hasVrrp, masters: masters.map(({ name }) => name), passingScripts, isUnchanged }
+}
+
+async function areOlder(remarks: readonly Remark[], time: number, probes: Probes): Promise<boolean> {
+  const paths = new Set(remarks.flatMap(({ mark }) => mark?.file ?? []))
+  const files = await Promise.all([...paths].map(path => probes.describeFile(path)))
+  return files.every(each => each.ok && each.value.modified <= time)
+}
+
+/** A director that is a real server too always has the VIPs on lo. */
+async function selectMasters(
+  instances: readonly VrrpInstance[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<VrrpInstance[]> {
+  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  if (!interfaces.ok) return []
+  const isHeld = ({ address, device }: VrrpInstance['vips'][number]): boolean =>
+    holdingsOf(address, interfaces.value).some(
+      ({ interface: { name, below } }) => name === device || below !== undefined,
+    )
+  return instances.filter(({ vips }) => vips.length > 0 && vips.every(isHeld))
+}

@@ -1,0 +1,43 @@
+import type { Finding } from '../../../core/finding.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import { claims, describeRisk, nextStart } from './claims.ts'
+import type { RunningFacts } from './facts.ts'
+
+/** A mistake keeps its state, because a script may check the file before a reload. But it claims nothing against what runs. */
+export function believeKeepalived(finding: Finding, running: RunningFacts | undefined): Finding {
+  const opposite: string | undefined = running && findOpposite(finding, running)
+  if (opposite === undefined) return finding
+  // The next start would change nothing, so the conclusion of the check is wrong.
+  if (claims[finding.rule ?? ''] === 'script fails' && running?.isUnchanged) {
+    const text: string = `such a script usually fails, but this one works: ${opposite}`
+    return { ...finding, state: 'OK', advice: true, text }
+  }
+  return {
+    ...finding,
+    variant: nextStart,
+    text: describeRisk(finding.text),
+    explanation: [`This has not happened: ${opposite}.`],
+  }
+}
+
+function findOpposite(
+  { rule, about: { instances = [], trackers = [] } = {} }: Finding,
+  { hasVrrp, masters, passingScripts }: RunningFacts,
+): string | undefined {
+  const includesAll = (known: readonly string[], names: readonly string[]): boolean =>
+    names.length > 0 && names.every(name => known.includes(name))
+  switch (claims[rule ?? '']) {
+    case 'nothing runs':
+      return 'keepalived still runs with what it has loaded earlier'
+    case 'VRRP ends':
+      return hasVrrp ? 'the VRRP process still runs' : undefined
+    case 'FAULT':
+      return includesAll(masters, instances) ? `${withVerb(instances)} MASTER` : undefined
+    case 'script fails':
+      return includesAll(passingScripts, trackers)
+        ? `an instance that tracks ${joinWords(trackers)} is MASTER`
+        : undefined
+    default:
+      return undefined
+  }
+}

@@ -1,0 +1,148 @@
+import { familyOf } from '../../../core/address.ts'
+import { formatService } from '../../../core/service.ts'
+import { readVirtualMac } from '../../../parsers/arp/mac.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import { type Connection, formatPlace, keyOf } from '../../../parsers/ipvs/connections.ts'
+import type { Table, TableService } from '../../../parsers/ipvs/table.ts'
+import { type Deadline, remaining } from '../../../probe/deadline.ts'
+import { readInterfaces } from '../../../probe/host/iproute.ts'
+import { readConnections } from '../../../probe/host/ipvs.ts'
+import { selectLocal } from '../../../probe/host/local-addresses.ts'
+import { type Outcome, success } from '../../../probe/outcome.ts'
+import { pause } from '../../../probe/pause.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { forFirstLook } from '../../../probe/share.ts'
+import { type Connected, watchingTime } from '../../connected-clients.ts'
+import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
+import type { RunningFacts } from './facts.ts'
+
+/** keepalived keeps the name of a vmac that exists already, for example at a reload. So only the kernel knows it. */
+export async function renameVmacs(
+  expected: Outcome<ExpectedFacts>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<ExpectedFacts>> {
+  if (!expected.ok || expected.value.netNamespace !== undefined) return expected
+  const { instances } = expected.value
+  if (!instances.some(({ usesVmac }) => usesVmac)) return expected
+  const interfaces = await readInterfaces(forFirstLook(probes), deadline)
+  if (!interfaces.ok) return expected
+  return success({ ...expected.value, instances: instances.map(each => renameVmac(each, interfaces.value)) })
+}
+
+function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]): ExpectedInstance {
+  const { usesVmac, ownInterface, routerId, vips } = instance
+  const own = vips.find(({ device }) => device === ownInterface)
+  if (!usesVmac || own === undefined) return instance
+  const vmac = interfaces.find(({ mac = '', below }) => {
+    const router = readVirtualMac(mac)
+    return (
+      below === instance.interface && router?.family === familyOf(own.address) && router.vrid === routerId
+    )
+  })
+  if (vmac === undefined) return instance
+  return {
+    ...instance,
+    ownInterface: vmac.name,
+    vips: vips.map(vip => (vip.device === ownInterface ? { ...vip, device: vmac.name } : vip)),
+  }
+}
+
+/**
+ * A healthy director costs nothing: the check only watches the connections if a setting seems to stop them.
+ * @param table that in the network namespace of the check
+ */
+export async function addRunning(
+  facts: LocalFacts,
+  table: Table | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LocalFacts> {
+  if (table === undefined || !facts.expected.ok) return facts
+  const servers = [...table.services.values()].flatMap(each => each.servers)
+  const byAddress = Map.groupBy(servers, ({ address }) => address)
+  const withOtherMethod: string[] = (facts.expected.value.realServers ?? []).flatMap(({ address, method }) =>
+    byAddress.get(address)?.every(({ forward }) => forward !== method && forward !== 'Local') ? address : [],
+  )
+  const hasClients: boolean = servers.some(({ active = 0, inactive = 0 }) => active + inactive > 0)
+  const isWorthIt: boolean =
+    hasClients && remaining(deadline) >= 2 * watchingTime && (await seemsBlocked(facts))
+  const connected: Connected[] = isWorthIt ? await watchConnections(table, probes, deadline) : []
+  const running: RunningFacts = {
+    ...(connected.length > 0 && { connected }),
+    ...(withOtherMethod.length > 0 && { withOtherMethod }),
+  }
+  return Object.keys(running).length === 0 ? facts : { ...facts, running }
+}
+
+async function seemsBlocked({
+  network,
+  settings,
+  path,
+  vmacs,
+  packetFilter,
+  expected,
+}: LocalFacts): Promise<boolean> {
+  const { offLink = [], misplaced = [] } = network.ok ? network.value : {}
+  const { marks = [], firewall = 'not asked' } = packetFilter ?? {}
+  const signs: readonly boolean[] = [
+    offLink.length + misplaced.length + (path?.settings?.notForwarding?.length ?? 0) > 0,
+    [settings.forward4, settings.forward6].some(each => each?.ok && each.value === 0),
+    vmacs?.some(({ rpFilter }) => rpFilter === 1) === true,
+    marks.some(each => !each.isSet || (each.foreign ?? each.replaced ?? each.refused) !== undefined),
+  ]
+  if (signs.includes(true)) return true
+  if (packetFilter === undefined || firewall === 'not asked' || !firewall.ok || !expected.ok) return false
+  const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
+  const { follow } = await import('../../../parsers/firewall/follow.ts')
+  return listJourneys(packetFilter, expected.value.instances).some(
+    ({ hooks, packet }) => follow(firewall.value.ruleset, hooks, packet) !== undefined,
+  )
+}
+
+async function watchConnections(table: Table, probes: Probes, deadline: Deadline): Promise<Connected[]> {
+  const first = await readConnections(undefined, probes)
+  if (!first.ok || first.value.length === 0) return []
+  await pause(watchingTime, deadline)
+  const second = await readConnections(undefined, probes)
+  if (!second.ok) return []
+  const added: Connection[] = selectNew(first.value, second.value)
+  // The packets of this host itself meet other rules and routes than those of clients.
+  const own = new Set(await selectLocal([...new Set(added.map(({ client }) => formatPlace(client)))], probes))
+  return countConnected(
+    added.filter(({ client }) => !own.has(formatPlace(client))),
+    table,
+  )
+}
+
+/** The check only reads the start of a long list. Behind the last known connection, old ones may have moved into it. */
+export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
+  const known = new Set(first.map(keyOf))
+  const end: number = second.findLastIndex(each => known.has(keyOf(each)))
+  return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
+}
+
+/** Counts the connections with an answer, for each virtual server and real server that answers most of them. */
+export function countConnected(connections: readonly Connection[], { services }: Table): Connected[] {
+  const marked = [...services.values()].filter(({ service }) => service.kind === 'fwmark')
+  const groups = Map.groupBy(connections, ({ virtual, server }) => `${virtual} ${server}`)
+  return [...groups.values()].flatMap((same): Connected | [] => {
+    const { virtual = '', server = '' } = same[0] ?? {}
+    const [endpoint, realServer] = [formatPlace(virtual), formatPlace(server)]
+    const findServer = ({ servers }: TableService) => servers.find(({ address }) => address === realServer)
+    const named = services.get(`TCP ${endpoint}`) ?? services.get(`TCP ${endpoint.replace(/\d+$/, '0')}`)
+    // A connection does not show its firewall mark.
+    const [own, other] = named === undefined ? marked.filter(findServer) : [named]
+    const method = own && findServer(own)?.forward
+    const answered: number = same.filter(({ state }) => isAnswered(state, method)).length
+    if (own === undefined || other !== undefined || answered * 2 <= same.length) return []
+    const names: string[] = [...new Set([formatService(own.service), `TCP ${endpoint}`])]
+    const vip: string = formatPlace(virtual.split(' ')[0] ?? '')
+    return { services: names, endpoint, vip, realServer, method, connections: answered }
+  })
+}
+
+/** If IPVS sees no answers, TIME_WAIT shows that packets of the client were lost: see countAnswers(). */
+function isAnswered(state: string, method: string | undefined): boolean {
+  return state === 'ESTABLISHED' || state === 'FIN_WAIT' || (state === 'TIME_WAIT' && method === 'NAT')
+}

@@ -1,0 +1,73 @@
+import type { Finding } from '../../../core/finding.ts'
+import { say } from '../../../core/phrase.ts'
+import { believeClients, type Contradiction, contradictFilter } from '../../connected-clients.ts'
+import type { DirectorView } from '../director-view.ts'
+import { directorRules } from '../rules.ts'
+import { nameRealServers } from '../words.ts'
+
+/** What runs outranks what keepalived.conf and the settings imply. */
+export function believeKernel(findings: readonly Finding[], { facts }: DirectorView): Finding[] {
+  const { connected, withOtherMethod = [] } = facts.running ?? {}
+  const ofTable: Finding[] = findings.map(each => believeTable(each, new Set(withOtherMethod)))
+  return believeClients(ofTable, connected, directorRules, findContradiction)
+}
+
+/** A new connection does not need all packets: a neighbour may know the MAC already, and a rule may only drop data. */
+const neededPackets: readonly unknown[] = ['first', 'forwarded']
+
+function findContradiction(finding: Finding): Contradiction | undefined {
+  const { rule, clients, about } = finding
+  // Otherwise the clients may have connected to the real servers that the rule does not concern.
+  const isComplete: boolean = clients === 'all fail' || about?.realServers !== undefined
+  const values: Readonly<Record<string, unknown>> = finding.values ?? {}
+  switch (rule) {
+    case 'firewall':
+    case 'firewall-refuses':
+      return isComplete && neededPackets.includes(values.packets) ? contradictFilter(finding) : undefined
+    case 'mark-missing':
+      return { of: 'services', although: 'the check finds no rule of the packet filter that marks them' }
+    case 'ip-forward-off':
+      return { of: 'realServers', method: 'NAT', although: `${values.setting} is 0` }
+    case 'real-server-off-link':
+      return {
+        of: 'realServers',
+        method: 'DR',
+        although: `the route to a real server with DR leads to ${values.gateway}`,
+      }
+    case 'vip-misplaced':
+      return {
+        of: 'vips',
+        although: `the VIP is on ${values.interface}, and its network on ${values.expected}`,
+      }
+    case 'vmac-setting':
+      return values.setting === 'rp_filter'
+        ? {
+            of: 'vips',
+            although: `rp_filter is 1 on the vmac ${values.interface}: it may drop those of other networks`,
+          }
+        : undefined
+    default:
+      return undefined
+  }
+}
+
+/** These rules conclude from the forwarding method in keepalived.conf. */
+const risks: Readonly<Record<string, string>> = {
+  'ip-forward-off': 'would use NAT, but the kernel does not forward packets',
+  'real-server-off-link': 'would use DR behind a router',
+}
+
+/** check_ipvs_drift reports that the table differs. */
+function believeTable(finding: Finding, withOtherMethod: ReadonlySet<string>): Finding {
+  const risk: string | undefined = risks[finding.rule ?? '']
+  const { realServers = [] } = finding.about ?? {}
+  const isContradicted: boolean = realServers.length > 0 && withOtherMethod.isSupersetOf(new Set(realServers))
+  if (risk === undefined || !isContradicted || finding.state === 'OK') return finding
+  return {
+    ...finding,
+    state: 'WARNING',
+    clients: 'nothing yet',
+    text: say`risk for the next start or reload: ${nameRealServers(realServers)} ${risk}`,
+    details: [...finding.details, 'the IPVS table has another forwarding method than keepalived.conf'],
+  }
+}

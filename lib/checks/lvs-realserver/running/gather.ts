@@ -1,0 +1,69 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { type Deadline, remaining } from '../../../probe/deadline.ts'
+import { selectLocal } from '../../../probe/host/local-addresses.ts'
+import { readAnswered } from '../../../probe/host/sockets.ts'
+import { pause } from '../../../probe/pause.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { type Connected, watchingTime } from '../../connected-clients.ts'
+import type { LocalFacts, Target } from '../facts.ts'
+import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
+import { judgeUnpacking } from '../tunnel/unpacking.ts'
+import { keyOfService } from '../words.ts'
+
+/** A healthy host costs nothing: the check only watches the connections if a setting seems to stop them. */
+export async function addConnected(
+  facts: LocalFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LocalFacts> {
+  // Behind NAT, health checks look like clients.
+  const targets = facts.expected.ok
+    ? facts.expected.value.targets.filter(({ method }) => method !== 'NAT')
+    : []
+  if (targets.length === 0 || remaining(deadline) < 2 * watchingTime) return facts
+  if (!(await seemsBlocked(targets, facts))) return facts
+  const connected: Connected[] = await watchConnections(targets, probes, deadline)
+  return connected.length === 0 ? facts : { ...facts, connected }
+}
+
+async function seemsBlocked(targets: readonly Target[], facts: LocalFacts): Promise<boolean> {
+  const { firewall, fouPorts } = facts
+  const ports = fouPorts?.ok ? fouPorts.value : undefined
+  if (groupByTunnel(targets).some(sent => judgeUnpacking(sent, listDevices(facts), ports).length > 0))
+    return true
+  if (firewall === 'not asked' || !firewall.ok) return false
+  const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
+  const { follow } = await import('../../../parsers/firewall/follow.ts')
+  return listJourneys(targets, facts).some(
+    ({ hooks, packet }) => follow(firewall.value.ruleset, hooks, packet)?.how === 'dropped',
+  )
+}
+
+async function watchConnections(
+  targets: readonly Target[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Connected[]> {
+  const vips = new Set(targets.map(({ vip }) => vip))
+  const read = async () => (await readAnswered(probes))?.filter(({ address }) => vips.has(address))
+  const first = await read()
+  if (first === undefined || first.length === 0) return []
+  await pause(watchingTime, deadline)
+  const known = new Set(first.map(each => JSON.stringify(each)))
+  const added = ((await read()) ?? []).filter(each => !known.has(JSON.stringify(each)))
+  // The packets of this host itself use neither the tunnel nor the rules for clients.
+  const own = new Set(await selectLocal([...new Set(added.map(({ peer }) => peer))], probes))
+  const groups = Map.groupBy(
+    added.filter(({ peer }) => !own.has(peer)),
+    ({ address, port }) => formatEndpoint(address, port),
+  )
+  return [...groups].map(([endpoint, same]) => {
+    const { address: vip = '', port = 0 } = same[0] ?? {}
+    return {
+      services: [keyOfService(vip, { protocol: 'TCP', port })],
+      endpoint,
+      vip,
+      connections: same.length,
+    }
+  })
+}

@@ -1,0 +1,41 @@
+import type { Finding } from '../../../core/finding.ts'
+import { believeClients, type Contradiction, contradictFilter } from '../../connected-clients.ts'
+import type { LocalFacts } from '../facts.ts'
+import { realServerRules } from '../rules.ts'
+
+/** What runs outranks what the packet filter and the tunnel interfaces imply. */
+export function believeSockets(
+  findings: readonly Finding[],
+  { connected }: Pick<LocalFacts, 'connected'>,
+): Finding[] {
+  return believeClients(findings, connected, realServerRules, findContradiction)
+}
+
+/** A client shows nothing about health checks, and a director may know the MAC of this host already. */
+const neededPackets: readonly unknown[] = ['request', 'answer', 'tunnel']
+
+function findContradiction(finding: Finding): Contradiction | undefined {
+  const values: Readonly<Record<string, unknown>> = finding.values ?? {}
+  switch (finding.rule) {
+    case 'firewall':
+    case 'firewall-refuses':
+      return neededPackets.includes(values.blocks) ? contradictFilter(finding) : undefined
+    case 'tunnel-down':
+      return {
+        of: 'vips',
+        although: `${values.interface} cannot unpack their packets (${values.status}): the directors may not use this tunnel`,
+      }
+    case 'gue-port-missing':
+      return {
+        of: 'vips',
+        although: `UDP port ${values.port} does not unpack GUE: the directors may not use this tunnel`,
+      }
+    case 'rp-filter':
+      return {
+        of: 'vips',
+        although: `rp_filter is ${values.rpFilter} on ${values.interface}: the directors may not use this tunnel`,
+      }
+    default:
+      return undefined
+  }
+}

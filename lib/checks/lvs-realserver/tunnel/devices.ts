@@ -1,0 +1,30 @@
+import { familyOf } from '../../../core/address.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
+import { isTunnel } from '../interfaces/director-links.ts'
+import { aboutTargets } from '../words.ts'
+import type { Device, Tunnelled } from './unpacking.ts'
+
+export function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
+  const all = targets.flatMap(target => {
+    const { method, vip, rip } = target
+    if (method !== 'TUN' || vip === undefined) return []
+    const tunnel = rip === undefined ? undefined : (target.tunnel ?? ({ type: 'ipip' } as const))
+    return { target, vip, way: { tunnel, rip, inner: familyOf(vip), outer: familyOf(rip ?? vip) } }
+  })
+  return groupAlike(all, ({ way }) => JSON.stringify(way)).map(same => ({
+    ...same[0].way,
+    vips: [...new Set(same.map(({ vip }) => vip))],
+    about: aboutTargets(same.map(({ target }) => target)),
+  }))
+}
+
+export function listDevices(facts: LocalFacts): Device[] {
+  const tunnels = interfacesOf(facts).filter(isTunnel)
+  return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
+    const setting = facts.rpFilter?.[name]
+    const rpFilter = setting?.ok ? setting.value : undefined
+    const own: string[] = addresses.map(({ address }) => address)
+    return { name, kind, flags, mtu, carries, limits, addresses: own, rpFilter }
+  })
+}

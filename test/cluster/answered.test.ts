@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { healthy, reportOf, show, withReports } from './support.ts'
+
+const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:80'] }
+const claim: string = 'no client reaches it'
+const withClaim = (look: Look, host: string, check: string, rule: string): Look =>
+  withReports(look, reportOf({ host, check }, rule, claim, { about }))
+const unasked: Look = {
+  ...healthy,
+  reports: healthy.reports.filter(({ check }) => check !== 'check_vip_service'),
+}
+const unloaded: Look = {
+  ...healthy,
+  origins: [{ host: 'd1', from: 'director', loaded: 'no' }],
+}
+
+test.each<[string, Look, string, string, string, string]>([
+  ['a rule', healthy, 'd1', 'check_lvs_director', 'firewall-refuses', 'the monitoring host is served'],
+  [
+    'strict mode',
+    healthy,
+    'd1',
+    'check_keepalived_config',
+    'balanced-vip-dropped',
+    'risk for the next start',
+  ],
+  [
+    'strict mode on a standby',
+    healthy,
+    'd2',
+    'check_keepalived_config',
+    'balanced-vip-dropped',
+    'risk for the next failover',
+  ],
+  ['an edited file', unloaded, 'd1', 'check_keepalived_config', 'no-real-servers', 'risk for the next start'],
+])('an answered request outranks %s', (_, look, host, check, rule, words) => {
+  const shown = (each: Look): string => show(withClaim(each, host, check, rule)).replace(/\s+/g, ' ')
+  expect(shown(look)).toMatch(new RegExp(words, 'i'))
+  expect(shown({ ...look, reports: unasked.reports })).not.toMatch(new RegExp(words, 'i'))
+})
+
+test('a mistake in a loaded file is not only a risk', () => {
+  expect(show(withClaim(healthy, 'd1', 'check_keepalived_config', 'no-real-servers'))).not.toMatch(
+    /risk for/i,
+  )
+})
