@@ -33,6 +33,16 @@ need(...sceneNeeds, 'macvlan')('what runs outranks what the file implies', () =>
     await see('dual-stack', d1, 'check_lvs_director', argv, { state: 'OK', names: ['VI_2 MASTER'] })
   })
 
+  test.concurrent('unicast adverts of IPv6 need no link-local address', async () => {
+    await using lan = await makeLan()
+    const { d1 } = lan
+    await d1.shell('ip -6 address flush dev eth0 scope link')
+    const unicast: string = `unicast_src_ip ${hosts.d1[6]}\n  unicast_peer {\n    ${hosts.d2[6]}\n  }\n  priority`
+    await startKeepalived(d1, masterOf(vips[6]).replace('priority', unicast))
+    await untilBound(true, [vips[6]], d1)
+    await see('without-link-local', d1, 'check_lvs_director', ['--no-log'], { state: 'OK' })
+  })
+
   test.concurrent('a vmac keeps its name at a reload', async () => {
     await using lan = await makeLan()
     const { d1 } = lan

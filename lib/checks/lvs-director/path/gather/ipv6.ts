@@ -31,10 +31,11 @@ export async function findIpv6Losses(
   return found.flat()
 }
 
-/** With an IPv4 VIP first, the adverts use IPv4. */
+/** With an IPv4 VIP first, the adverts use IPv4. With unicast_src_ip, they come from that address. */
 function needsLinkLocal(name: string, instances: readonly ExpectedInstance[]): boolean {
   return instances.some(
-    ({ vips, interface: own }) => own === name && vips.every(({ address }) => familyOf(address) === 6),
+    ({ vips, interface: own, peers, source }) =>
+      own === name && !(peers && source) && vips.every(({ address }) => familyOf(address) === 6),
   )
 }
 
