@@ -88,11 +88,15 @@ export function addPlace(sentence: string, place: string | undefined): string {
 
 /** A sentence that does not begin with a path, and has no brackets in a row. */
 export function tidy(sentence: string): string {
-  const place: string | undefined = leadingPlace.exec(sentence.slice(0, longestText))?.[0]
+  const place: string | undefined = findLeadingPlace(sentence)
   const text: string = place === undefined ? sentence : addPlace(sentence.slice(place.length + 2), place)
   const path: string | undefined = /^'?\/\S*/.exec(text)?.[0]
   const noun: string = /\.\w\w[^/]*$/.test(path?.slice(-300) ?? '') ? 'file' : 'path'
   return separateBrackets(path === undefined ? text : `the ${noun} ${text}`)
+}
+
+export function findLeadingPlace(sentence: string): string | undefined {
+  return leadingPlace.exec(sentence.slice(0, longestText))?.[0]
 }
 
 /** `lvs1:/etc/keepalived/keepalived.conf:5:1`, as agents and parsers write it before a sentence. */

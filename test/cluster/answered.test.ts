@@ -3,7 +3,7 @@ import type { Look } from '../../lib/cluster/wire/look.ts'
 import { healthy, reportOf, show, withReports } from './support.ts'
 
 const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:80'] }
-const claim: string = 'no client reaches it'
+const claim: string = '/etc/keepalived/keepalived.conf:3:1: no client reaches it'
 const withClaim = (look: Look, host: string, check: string, rule: string): Look =>
   withReports(look, reportOf({ host, check }, rule, claim, { about }))
 const unasked: Look = {
@@ -38,6 +38,18 @@ test.each<[string, Look, string, string, string, string]>([
   const shown = (each: Look): string => show(withClaim(each, host, check, rule)).replace(/\s+/g, ' ')
   expect(shown(look)).toMatch(new RegExp(words, 'i'))
   expect(shown({ ...look, reports: unasked.reports })).not.toMatch(new RegExp(words, 'i'))
+})
+
+test('the place of a risk stays out of its sentence', () => {
+  expect(show(withClaim(healthy, 'd1', 'check_keepalived_config', 'balanced-vip-dropped'))).toContain(
+    'risk for the next start or reload: no client reaches it. See /etc/keepalived/keepalived.conf:3:1',
+  )
+})
+
+test("a request through the MASTER shows nothing about a standby's settings", () => {
+  expect(show(withClaim(healthy, 'd2', 'check_lvs_director', 'ip-forward-off'))).not.toContain(
+    'is served, although',
+  )
 })
 
 test('a mistake in a loaded file is not only a risk', () => {

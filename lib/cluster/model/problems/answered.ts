@@ -37,7 +37,7 @@ function correctMistake(statement: Statement, parts: Parts): Statement | undefin
   if (!claimsOutage) return undefined
   return isHolder(statement, parts)
     ? { ...risk, state: 'WARNING' }
-    : { ...statement, text: say`risk for the next failover: ${text}`, clients: 'nothing yet' }
+    : { ...statement, text: describeRisk(text, 'failover'), clients: 'nothing yet' }
 }
 
 /** Other clients may take another way than the monitoring host, so the problem remains. */
