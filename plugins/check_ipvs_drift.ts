@@ -36,6 +36,10 @@ export const check: Check = {
           about: 'Check one virtual server, and add its own performance data.',
         },
         {
+          argv: ['--up-warning', '3:', '--up-critical', '2:', '--per-real-server'],
+          about: 'Expect three real servers in each virtual server, and graph each of them.',
+        },
+        {
           argv: [
             '--config',
             '/var/backups/d1/keepalived.conf',

@@ -3,7 +3,7 @@ import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './f
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
 import { mentionGaps } from './gap.ts'
 import { formatSize } from './limits.ts'
-import { formatMetric } from './metric.ts'
+import { formatMetric, type Metric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
 import { showAction } from './show-command.ts'
 import { exitCodes, type State } from './state.ts'
@@ -29,7 +29,7 @@ export const nagiosBlock = 4_096
 const sentenceLimit = 400
 const lineLimit = 1_000
 /** Thousands of metrics must leave room for the problems. */
-const perfdataLimit = 45_000
+export const perfdataLimit = 45_000
 
 const colours = { OK: '32', ADVICE: '36', WARNING: '33', CRITICAL: '31', UNKNOWN: '35' } as const
 
@@ -55,6 +55,11 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   }
   if (facts !== undefined) lines.push(`facts: ${renderFacts(facts)}`)
   return join(first, lines)
+}
+
+/** The number of these metrics that a text would lack. */
+export function countOmitted(metrics: readonly Metric[]): number {
+  return metrics.length - fitting(metrics.map(formatMetric), perfdataLimit).length
 }
 
 /** The first items that fit. Half an item would be read as a wrong value. */

@@ -6,6 +6,7 @@ export function describeLabels(program: string, metrics: readonly Pick<Metric, '
     const general = label
       .replace(/^(?:\d+(?:\.\d+){3}|\[[\da-f:]+\]|[\da-f:]+::[\da-f]+|[\w.]+\.example)/, 'HOST')
       .replace(/(?<=^HOST:|^port)\d+/, 'PORT')
+      .replace(/(?<= )(?:\d+(?:\.\d+){3}|\[[\da-f:]+\]):\d+(?= )/, 'SERVER')
 
     return `perfdata ${program} ${general}=${unit}\n`
   })

@@ -1,4 +1,5 @@
 import type { RunningDaemon, Timeouts } from '../../parsers/ipvs/limits.ts'
+import type { Forwarded } from '../../parsers/ipvs/statistics.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, SyncDaemon, VirtualServer } from '../../parsers/keepalived/model.ts'
@@ -28,6 +29,24 @@ export interface DriftFacts {
   readonly otherOwner?: OtherOwner
   /** Only if a real server has nearly all connections, or weight 0 as configured. */
   readonly shares?: ShareFacts
+  /** Only with --counters, or with a lower limit for connections. */
+  readonly load?: LoadFacts
+}
+
+export interface LoadFacts {
+  /** The counters of the whole of IPVS, if the check selects no virtual servers. */
+  readonly total?: Forwarded
+  readonly counters?: readonly CounterFact[]
+  /** The virtual servers whose clients go to another director, as formatService() writes them. */
+  readonly standby?: Outcome<readonly string[]>
+}
+
+export interface CounterFact {
+  /** As formatService() writes it. */
+  readonly service: string
+  readonly traffic: Forwarded
+  /** By `192.0.2.11:80`. */
+  readonly servers: Readonly<Record<string, Forwarded>>
 }
 
 export interface ShareFacts {

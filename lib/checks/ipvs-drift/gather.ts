@@ -23,6 +23,7 @@ import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
+import { gatherLoad } from './load/gather.ts'
 import { type DriftOptions, isSelected } from './options.ts'
 import { gatherShares } from './shares/gather.ts'
 
@@ -53,8 +54,9 @@ export async function gatherDrift(
       ? await examineTable(facts, read, options, probes, deadline)
       : await examineSavedTable(facts, probes, deadline)
   noteUnchecked(facts, options, probes)
+  const load = await gatherLoad(facts, options, probes, deadline)
   const virtualServers = expected.value.virtualServers.map(concealChecks)
-  return { ...facts, expected: success({ ...expected.value, virtualServers }), ...more }
+  return { ...facts, expected: success({ ...expected.value, virtualServers }), ...more, load }
 }
 
 /** Looks for the owner of virtual servers that are not configured, and for the reason of uneven shares. */

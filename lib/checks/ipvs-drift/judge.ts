@@ -27,6 +27,9 @@ import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored } from './health/judge/still-used.ts'
 import { judgeErrors, judgeNothing, reportExcess, reportUnreadable } from './inputs/judge.ts'
+import { judgeLoad, judgeSize } from './load/judge.ts'
+import { measureLoad } from './load/metrics.ts'
+import { listReadings } from './load/readings.ts'
 import { metricsOf } from './metrics.ts'
 import { hostOf } from './names.ts'
 import { type DriftOptions, isSelected, isWholeTable } from './options.ts'
@@ -67,16 +70,20 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const configured = all.services.map(each => each.expected.service)
   const globals =
     isWholeTable(options) && table.value.services.length > 0 ? judgeGlobals(expected.value, table.value) : []
+  const readings = listReadings(drift.services, table.value, facts.load, options)
   const findings = [
     ...problems.map(each => blameOwner(each, facts.otherOwner, configured)),
     ...globals,
     ...errors,
     ...judgeShares(drift.services, facts.shares),
+    ...judgeLoad(drift.services, readings, table.value, facts.load, options),
   ]
   if (drift.services.length === 0 && errors.length === 0) {
     findings.push(judgeNothing(config, expected.value, options))
   }
-  const metrics = metricsOf(drift, table.value, globals.length, options)
+  const ofLoad = measureLoad(drift.services, readings, table.value, facts.load, options)
+  const metrics = [...metricsOf(drift, table.value, globals.length, options), ...ofLoad]
+  if (ofLoad.length > 0) findings.push(...judgeSize(metrics))
   const summary = summarize(drift.services, findings, config, table.value)
   const observed: Observed = {
     countsConnections: table.value.source !== 'save',

@@ -2,7 +2,7 @@ import type { Metric } from '../../core/metric.ts'
 import { countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'
-import type { DriftOptions } from './options.ts'
+import { type DriftOptions, driftOptions } from './options.ts'
 
 /**
  * The totals, and with --per-service the values of each virtual server.
@@ -37,14 +37,19 @@ export function metricsOf(
 }
 
 /** The share of real servers that are up, have weight 0 as configured, or are standbys. */
-export function shareOf(drift: ServiceDrift, { warning, critical }: Thresholds): Metric {
+export function shareOf(drift: ServiceDrift, thresholds: Thresholds): Metric {
+  const { critical } = thresholds
+  // The default of -w would alarm although the expected number of real servers is up.
+  const isReplaced: boolean =
+    thresholds['up-warning'] !== undefined && thresholds.warning === driftOptions.warning.fallback
+  const warning = isReplaced ? undefined : thresholds.warning
   const good = drift.pairs.filter(isHealthy).length
   const all = countServers(drift)
   const value = all === 0 ? undefined : Math.round((1000 * good) / all) / 10
   return { label: '', value, unit: '%', warning, critical, min: 0, max: 100 }
 }
 
-export type Thresholds = Pick<DriftOptions, 'warning' | 'critical'>
+export type Thresholds = Pick<DriftOptions, 'warning' | 'critical' | 'up-warning'>
 
 export function countServers({ expected }: ServiceDrift): number {
   return expected.servers.length

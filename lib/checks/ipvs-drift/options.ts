@@ -82,6 +82,36 @@ export const driftOptions = {
     section: 'Thresholds',
     main: true,
   }),
+  'up-warning': single(range('', '3:'), {
+    help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
+  'up-critical': single(range('', '2:'), {
+    help: 'CRITICAL if this number is outside this range.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
+  'connections-warning': single(range('', '5000'), {
+    help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower limit.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
+  'connections-critical': single(range('', '8000'), {
+    help: 'CRITICAL if they are outside this range.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
+  'server-connections-warning': single(range('', '1000'), {
+    help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower limit.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
+  'server-connections-critical': single(range('', '2000'), {
+    help: 'CRITICAL if they are outside this range.',
+    section: 'Thresholds',
+    since: '0.13.0',
+  }),
   'virtual-server': many(serviceFilter, {
     help: 'Check only these virtual servers. Also takes a network, or fwmark:MARK. Repeatable.',
     section: 'Selection',
@@ -97,6 +127,16 @@ export const driftOptions = {
     section: 'Output',
     main: true,
   }),
+  'per-real-server': flag({
+    help: 'Add performance data for each real server: its weight and its connections.',
+    section: 'Output',
+    since: '0.13.0',
+  }),
+  counters: flag({
+    help: 'Add the counters of packets and bytes. Those of each virtual server or real server need root or --ipvsadm.',
+    section: 'Output',
+    since: '0.13.0',
+  }),
 } as const
 
 export type DriftOptions = Given<typeof driftOptions>
@@ -106,6 +146,11 @@ export const driftIdle: readonly Idle<DriftOptions>[] = [
   {
     options: ['run-scripts'],
     when: 'with --table: the check repeats no health check for a saved table',
+    applies: ({ table }) => table !== undefined,
+  },
+  {
+    options: ['counters'],
+    when: 'with --table: a saved table has no counters',
     applies: ({ table }) => table !== undefined,
   },
 ]
@@ -119,6 +164,11 @@ export function validateDrift(options: DriftOptions): string | undefined {
   }
   if (critical !== undefined && !warnsFirst(warning, critical)) {
     return '-w must not be looser than -c'
+  }
+  for (const kind of ['up', 'connections', 'server-connections'] as const) {
+    const [first, second] = [options[`${kind}-warning`], options[`${kind}-critical`]]
+    if (first !== undefined && second !== undefined && !warnsFirst(first, second))
+      return `--${kind}-warning must not be looser than --${kind}-critical`
   }
   return undefined
 }

@@ -3,6 +3,7 @@ import { doorRemedies } from '../../runtime/door/remedies.ts'
 import { differenceRemedies } from './differences/remedies.ts'
 import { healthRemedies } from './health/remedies.ts'
 import { inputRemedies } from './inputs/remedies.ts'
+import { loadRemedies } from './load/remedies.ts'
 import { outageRemedies } from './outages/remedies.ts'
 import type { driftRules } from './rules.ts'
 import { shareRemedies } from './shares/remedies.ts'
@@ -12,6 +13,7 @@ export const driftRemedies = {
   ...healthRemedies,
   ...differenceRemedies,
   ...shareRemedies,
+  ...loadRemedies,
   ...inputRemedies,
   ...doorRemedies,
 } as const satisfies Remedies<typeof driftRules>

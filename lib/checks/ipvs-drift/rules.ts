@@ -4,6 +4,7 @@ import { doorRules } from '../../runtime/door/rules.ts'
 import { differenceRules } from './differences/rules.ts'
 import { healthRules } from './health/rules.ts'
 import { inputRules } from './inputs/rules.ts'
+import { loadRules } from './load/rules.ts'
 import { outageRules } from './outages/rules.ts'
 import { shareRules } from './shares/rules.ts'
 
@@ -13,6 +14,7 @@ export const driftRules = {
   ...healthRules,
   ...differenceRules,
   ...shareRules,
+  ...loadRules,
   ...inputRules,
   ...doorRules,
 } as const satisfies Rules

@@ -9,6 +9,8 @@ export interface ServiceCounters {
   readonly traffic: Forwarded
   /** The connections of each real server, by `192.0.2.21:80`. */
   readonly connections: ReadonlyMap<string, number>
+  /** All counters of each real server. */
+  readonly servers: ReadonlyMap<string, Forwarded>
 }
 
 const title =
@@ -20,7 +22,7 @@ export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceC
   const head = title.exec(text)?.[0]
   if (head === undefined || !text.endsWith('\n')) return undefined
   const services = new Map<string, ServiceCounters>()
-  let servers: Map<string, number> | undefined
+  let current: { connections: Map<string, number>; servers: Map<string, Forwarded> } | undefined
   try {
     for (const line of text.slice(head.length).split('\n').slice(0, -1)) {
       const [, kind, place = '', ipv6, numbers = ''] = row.exec(line) ?? []
@@ -29,17 +31,18 @@ export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceC
         .trim()
         .split(/ +/)
         .map(Number)
+      const traffic = { connections, packetsIn, packetsOut, bytesIn, bytesOut }
       if (kind.endsWith('->')) {
-        if (servers === undefined) return undefined
+        if (current === undefined) return undefined
         const { address, port } = readEndpoint(place)
-        servers.set(formatEndpoint(address, port), connections)
+        current.connections.set(formatEndpoint(address, port), connections)
+        current.servers.set(formatEndpoint(address, port), traffic)
         continue
       }
-      servers = new Map()
-      const traffic = { connections, packetsIn, packetsOut, bytesIn, bytesOut }
+      current = { connections: new Map(), servers: new Map() }
       services.set(formatService(readService(kind, place, ipv6 !== undefined)), {
         traffic,
-        connections: servers,
+        ...current,
       })
     }
   } catch (error) {

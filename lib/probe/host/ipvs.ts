@@ -96,9 +96,23 @@ export async function readServiceCounters(
   probes: Asking,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, ServiceCounters> | undefined> {
-  const answer = await runPrivileged('ipvsadm', ['-Ln', '--stats', '--exact'], probes, deadline)
-  const output = answer.ok ? readOutput('ipvsadm', answer.value) : answer
-  return output.ok ? parseServiceCounters(output.value) : undefined
+  const counters = await askCounters([], probes, deadline)
+  return counters.ok ? counters.value : undefined
+}
+
+/** The same, or why they cannot be read. @param enter the words before ipvsadm that lead into another network namespace */
+export async function askCounters(
+  enter: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<ReadonlyMap<string, ServiceCounters>>> {
+  const words: string[] = [...enter, 'ipvsadm', '-Ln', '--stats', '--exact']
+  const output = await runIpvsadm(words, probes, deadline)
+  if (!output.ok) return output
+  const counters = parseServiceCounters(output.value)
+  if (counters !== undefined) return success(counters)
+  const hint = [look('Run it by hand', words.join(' '))]
+  return failure('malformed', 'the output of ipvsadm --stats has an unknown format', hint)
 }
 
 /** Several thousand connections: the kernel sorts them by a hash, so the first ones are a fair sample. */
@@ -149,15 +163,20 @@ export async function askIpvsadm(
   deadline: Deadline,
 ): Promise<Outcome<FoundTable>> {
   const words = [...enter, 'ipvsadm', '-Sn']
-  const [program = '', ...argv] = words
+  const output = await runIpvsadm(words, probes, deadline)
+  return output.ok ? readText(output.value, words.join(' '), 'save') : output
+}
+
+async function runIpvsadm(
+  [program = '', ...argv]: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
   const answer = await runPrivileged(program, argv, probes, deadline)
   if (!answer.ok && answer.kind === 'missing') {
     return failure('missing', answer.text, [fix('Install it', await installCommand('ipvsadm', probes))])
   }
-  if (!answer.ok) return answer
-  const output = readOutput('ipvsadm', answer.value)
-  if (!output.ok) return output
-  return readText(output.value, words.join(' '), 'save')
+  return answer.ok ? readOutput('ipvsadm', answer.value) : answer
 }
 
 function readText(text: string, from: string, source?: Table['source']): Outcome<FoundTable> {

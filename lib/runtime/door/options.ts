@@ -37,7 +37,17 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'no-log',
     ...limits('errors-', 'transitions-', 'conntrack-'),
   ],
-  check_ipvs_drift: ['ipvsadm', 'no-health-checks', 'virtual-server', 'ignore', 'per-service', ...limits('')],
+  check_ipvs_drift: [
+    'ipvsadm',
+    'no-health-checks',
+    'virtual-server',
+    'ignore',
+    'per-service',
+    'per-real-server',
+    'counters',
+    ...limits('up-', 'connections-', 'server-connections-'),
+    ...limits(''),
+  ],
   check_keepalived_config: ['keepalived-version', 'copy', 'backup-age', 'peer-id'],
   check_vip_conflict: ['interface', 'owner', 'count'],
   check_lvs_realserver: [

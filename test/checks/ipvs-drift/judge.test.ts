@@ -13,6 +13,7 @@ import { differences, jiffies } from './differences.ts'
 import { hashing } from './hashing.ts'
 import { health } from './health.ts'
 import { ofSources, unclear } from './inputs.ts'
+import { load } from './load.ts'
 import { otherOwners } from './other-owners.ts'
 import { haSuspend, outages, services } from './outages.ts'
 import { recorded, recordedTwice } from './recorded.ts'
@@ -59,6 +60,7 @@ testScenarios(check, import.meta.dirname, {
   ...settings,
   ...sorryServers,
   ...removals,
+  ...load,
   '--per-service': { ...withTable(web, proc('0B', '0C'), '--per-service'), state: 'OK' },
 })
 

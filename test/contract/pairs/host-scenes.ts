@@ -1,5 +1,6 @@
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
+import { titles } from '../../checks/ipvs-drift/situations.ts'
 import { balancing, instance, tracking } from '../../checks/lvs-failover/cluster.ts'
 import { good } from '../../checks/vip-ping/replies.ts'
 import { now, type World } from './observe.ts'
@@ -86,6 +87,15 @@ const saved = {
 const scripted = (servers: number) =>
   balancing({ servers, each: 'MISC_CHECK {\nmisc_path /usr/bin/true\n}' })(150)
 
+/** Only one real server is up. */
+function withConnections(active: number): World {
+  const host: Probes = recordedHost(ofDirector.toReversed(), saved)
+  const table = `${titles}TCP  C000020A:0050 rr\n  -> C0000215:0050      Route   1      ${active}          0\n`
+  const readFile: Probes['readFile'] = async (path, ...rest) =>
+    path.endsWith('/ip_vs') ? success(Buffer.from(table)) : host.readFile(path, ...rest)
+  return withConfig({ ...host, readFile }, scripted(2))
+}
+
 const bothFamilies = `${balancing()(150)}${instance(150, '', { name: 'WEB6', id: 52, address: '2001:db8::10' })}
 virtual_server 2001:db8::10 80 {\nlb_kind DR\nreal_server 2001:db8::21 80 {\n}\n}\n`
 const behindNat = balancing({ method: 'NAT' })(150).replace('192.0.2.21', '198.51.100.31')
@@ -121,15 +131,22 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
   },
   check_ipvs_drift: {
     bases: [{}],
-    worlds: [5, 7, 3].map(servers =>
-      withConfig(recordedHost(ofDirector.toReversed(), saved), scripted(servers)),
-    ),
+    worlds: [
+      ...[5, 7, 3].map(servers =>
+        withConfig(recordedHost(ofDirector.toReversed(), saved), scripted(servers)),
+      ),
+      ...[7, 20].map(withConnections),
+    ],
     samples: {
       config: '/own.conf',
       table: '/saved',
       'pid-file': '/run/checkers.pid',
       warning: '65:',
       critical: '60:',
+      'connections-warning': '5',
+      'connections-critical': '15',
+      'server-connections-warning': '5',
+      'server-connections-critical': '15',
       'virtual-server': '192.0.2.10',
       ignore: '192.0.2.10:443',
     },

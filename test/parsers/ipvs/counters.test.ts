@@ -11,6 +11,9 @@ test('reads each virtual server, with the connections of its real servers', () =
   expect(counters?.get('TCP 10.99.0.100:8081')).toEqual({
     traffic: { connections: 2, packetsIn: 13, packetsOut: 11, bytesIn: 852, bytesOut: 1008 },
     connections: new Map([['10.99.0.21:80', 2]]),
+    servers: new Map([
+      ['10.99.0.21:80', { connections: 2, packetsIn: 13, packetsOut: 11, bytesIn: 852, bytesOut: 1008 }],
+    ]),
   })
   expect(counters?.get('TCP [fd99::100]:80')?.connections.get('[fd99::22]:80')).toBe(5)
   expect([...(counters?.keys() ?? [])].slice(-4)).toEqual([

@@ -1,0 +1,121 @@
+import { fix } from '../../../core/action.ts'
+import { formatService, type Service } from '../../../core/service.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
+import type { VrrpInstance } from '../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { noteGap } from '../../../probe/gaps.ts'
+import { readWhole } from '../../../probe/host/config-model.ts'
+import { readInterfaces } from '../../../probe/host/iproute.ts'
+import { askCounters, readStatistics } from '../../../probe/host/ipvs.ts'
+import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
+import { readLocalAddresses, selectLocal } from '../../../probe/host/local-addresses.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { compareFacts } from '../compare/compare.ts'
+import type { DriftFacts, LoadFacts, TableFacts } from '../facts.ts'
+import { type DriftOptions, isSelected, isWholeTable } from '../options.ts'
+import { hasLowerLimit } from './thresholds.ts'
+
+/** Reads only what the options ask for. undefined if they need nothing but the table. */
+export async function gatherLoad(
+  facts: DriftFacts,
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LoadFacts | undefined> {
+  if (!options.counters && !hasLowerLimit(options)) return undefined
+  // ipvsadm would load a missing module.
+  if (!facts.table.ok || facts.table.value.saved || facts.table.value.noModule) return undefined
+  const table: TableFacts = facts.table.value
+  const services: Service[] = compareFacts(facts)
+    .map(({ expected }) => expected.service)
+    .filter(service => isSelected(service, options))
+  return {
+    ...(options.counters && (await readCounters(services, table, options, probes, deadline))),
+    ...(hasLowerLimit(options) && { standby: await findStandby(services, table, options, probes, deadline) }),
+  }
+}
+
+/** Every user may read the totals of IPVS. Only ipvsadm shows the counters of each server, and only to root. */
+async function readCounters(
+  services: readonly Service[],
+  table: TableFacts,
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<LoadFacts, 'total' | 'counters'>> {
+  const isWhole: boolean = isWholeTable(options) && options.ignore.length === 0 && table.source === 'proc'
+  const whole: Outcome<Forwarded> | undefined = isWhole ? await readStatistics(table.pid, probes) : undefined
+  if (whole?.ok === false) noteGap('the counters of IPVS', whole, probes)
+  const total: Forwarded | undefined = whole?.ok ? whole.value : undefined
+  if (isWhole && !options['per-service'] && !options['per-real-server']) return { total }
+  const { mayAdminister } = await import('../../../probe/host/firewall.ts')
+  const mayAsk: boolean = options.ipvsadm || (await mayAdminister({ ...probes, noteGap: undefined }))
+  const all = mayAsk
+    ? await askCounters(table.enter ?? [], probes, deadline)
+    : failure('denied', 'only root may read them', [fix('Run check_ipvs_drift as root, or use --ipvsadm')])
+  if (!all.ok) {
+    noteGap('the counters of each server', all, probes)
+    return { total }
+  }
+  const counters = services.map(formatService).flatMap(service => {
+    const own = all.value.get(service)
+    return own === undefined
+      ? []
+      : { service, traffic: own.traffic, servers: Object.fromEntries(own.servers) }
+  })
+  return { total, counters }
+}
+
+/** The virtual servers whose clients go to another director. */
+async function findStandby(
+  services: readonly Service[],
+  { pid, enter = [] }: TableFacts,
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<string[]>> {
+  if (enter.length > 0 && pid === undefined)
+    return failure('missing', 'the IPVS table is in another network namespace')
+  const local = await readLocalAddresses(pid === undefined ? '/proc/net' : `/proc/${pid}/net`, probes)
+  if (!local.ok) return local
+  const vips = (await readInstances(options, probes, deadline)).flatMap(({ vips, interface: own }) =>
+    vips.map(({ address, device = own?.value }) => ({ address, device })),
+  )
+  const isHere: boolean = enter.length === 0
+  const read = isHere && vips.length > 0 ? await readInterfaces(probes, deadline) : success([])
+  if (!read.ok) return read
+  const addresses: string[] = services.flatMap(each => (each.kind === 'address' ? each.address : []))
+  const own = new Set([...local.value, ...(isHere ? await selectLocal(addresses, probes) : [])])
+  const held = new Map(vips.map(vip => [vip.address, own.has(vip.address) && !isMisplaced(vip, read.value)]))
+  // Clients of a firewall mark or of a routed address may arrive through any VIP.
+  const holdsAll: boolean = held.values().every(Boolean)
+  const isActive = (service: Service): boolean =>
+    service.kind === 'fwmark'
+      ? holdsAll
+      : (held.get(service.address) ?? (holdsAll && own.has(service.address)))
+  return success(services.filter(each => !isActive(each)).map(formatService))
+}
+
+/** A standby that is also a real server has the VIP on another interface than keepalived would use. */
+function isMisplaced(
+  { address, device }: { readonly address: string; readonly device: string | undefined },
+  interfaces: readonly Interface[],
+): boolean {
+  return interfaces.some(
+    ({ name, addresses }) => name === device && addresses.every(each => each.address !== address),
+  )
+}
+
+/** None on a director without keepalived. */
+async function readInstances(
+  { config, 'config-id': configId, 'pid-file': pidFile }: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly VrrpInstance[]> {
+  const located = await locateConfig({ config, configId, pidFile }, probes)
+  const files = located.ok ? await readLocated(located.value, probes, deadline) : located
+  const read = files.ok ? await readWhole(files.value) : files
+  return read.ok ? read.value.model.instances : []
+}

@@ -1,0 +1,82 @@
+import { fix, look } from '../../../core/action.ts'
+import { type Finding, joinAlike, withoutMetrics } from '../../../core/finding.ts'
+import { formatSize } from '../../../core/limits.ts'
+import { judgeMetric, type Metric } from '../../../core/metric.ts'
+import { hostAt, say } from '../../../core/phrase.ts'
+import { countOmitted, perfdataLimit } from '../../../core/render.ts'
+import { count } from '../../../core/text.ts'
+import { failure } from '../../../probe/outcome.ts'
+import type { ServiceDrift } from '../compare/compare.ts'
+import type { LoadFacts, TableFacts } from '../facts.ts'
+import { aboutServices, describeUp, nameService } from '../names.ts'
+import type { DriftOptions } from '../options.ts'
+import { findOutages } from '../outages/judge/outages.ts'
+import { report } from '../rules.ts'
+import type { Reading } from './readings.ts'
+import { hasLowerLimit, listConnectionRanges } from './thresholds.ts'
+
+export function judgeLoad(
+  services: readonly ServiceDrift[],
+  readings: readonly Reading[],
+  table: TableFacts,
+  load: LoadFacts | undefined,
+  options: DriftOptions,
+): Finding[] {
+  if (readings.length === 0) return []
+  // An outage is CRITICAL already, and explains these numbers.
+  const outages = findOutages(services)
+  const problems: Finding[] = readings
+    .filter(
+      ({ drift, metric }) => !outages.has(drift) && ['WARNING', 'CRITICAL'].includes(judgeMetric(metric)),
+    )
+    .map(reportReading)
+  return [
+    ...joinAlike(
+      problems,
+      ({ rule, state, about }) => `${rule} ${state} ${about?.realServers === undefined}`,
+      number => `${number} more`,
+    ),
+    ...judgeUnknown(table, load, options),
+  ]
+}
+
+function reportReading({ kind, drift, server, metric }: Reading): Finding {
+  const { service } = drift.expected
+  const name: string = nameService(service)
+  const about = aboutServices([drift], server && [server.address])
+  const values = { found: metric.value }
+  const actions = [look('See its real servers', 'ipvsadm -Ln')]
+  const facts = { about, values, actions, metric }
+  // The root of the result has all metrics.
+  if (kind === 'up') return withoutMetrics(report('servers-up', `${name} has ${describeUp(drift)}`, facts))
+  const isUdp: boolean = service.kind === 'address' && service.protocol === 'UDP'
+  const number: string = count(metric.value ?? 0, isUdp ? 'flow' : 'open connection')
+  const text = server
+    ? say`${hostAt(server.address, server.name)} has ${number} in ${name}`
+    : `${name} has ${number}`
+  return withoutMetrics(report('connection-count', text, facts))
+}
+
+function judgeUnknown(table: TableFacts, load: LoadFacts | undefined, options: DriftOptions): Finding[] {
+  if (listConnectionRanges(options).length === 0 || table.services.length === 0) return []
+  const runThere = fix('Run the check on the director, in the network namespace of its table')
+  if (table.source === 'save') {
+    const actions = [table.saved ? fix('Save the table with its connections', 'ipvsadm -Ln') : runThere]
+    const text = `cannot apply the threshold for connections: ${table.from} does not show them`
+    return [report('connections-unknown', text, { actions })]
+  }
+  const standby = load?.standby ?? failure('missing', 'a saved table does not show that')
+  if (!hasLowerLimit(options) || standby.ok) return []
+  const { text, hint = [runThere] } = standby
+  const doubt = `cannot apply the lower limit for connections, because this may be a standby: ${text}`
+  return [report('connections-unknown', doubt, { actions: hint })]
+}
+
+/** @param all the metrics of the whole result */
+export function judgeSize(all: readonly Metric[]): Finding[] {
+  const omitted: number = countOmitted(all)
+  if (omitted === 0) return []
+  const text = `the output omits ${omitted} of ${count(all.length, 'metric')}: more than ${formatSize(perfdataLimit)} of perfdata would not fit into NRPE`
+  const actions = [fix('Split the check into several services with --virtual-server')]
+  return [report('perfdata-too-long', text, { values: { omitted }, actions })]
+}

@@ -1,0 +1,65 @@
+import type { Metric } from '../../../core/metric.ts'
+import { formatService } from '../../../core/service.ts'
+import type { Forwarded } from '../../../parsers/ipvs/statistics.ts'
+import { nameOf, type ServiceDrift } from '../compare/compare.ts'
+import type { LoadFacts, TableFacts } from '../facts.ts'
+import { sum } from '../metrics.ts'
+import { nameService } from '../names.ts'
+import type { DriftOptions } from '../options.ts'
+import { type ListedServer, listAllServers, type Reading } from './readings.ts'
+
+const counterLabels = [
+  ['packetsIn', 'packets_in'],
+  ['packetsOut', 'packets_out'],
+  ['bytesIn', 'bytes_in'],
+  ['bytesOut', 'bytes_out'],
+] as const
+
+type Counter = (typeof counterLabels)[number][0]
+
+/** The most important ones come first, because the output omits the last ones if they do not fit. */
+export function measureLoad(
+  services: readonly ServiceDrift[],
+  readings: readonly Reading[],
+  table: TableFacts,
+  { total, counters }: LoadFacts = {},
+  options: DriftOptions,
+): Metric[] {
+  const byService = new Map(counters?.map(each => [each.service, each]))
+  const findCounters = ({ expected }: ServiceDrift) => byService.get(formatService(expected.service))
+  // A counter that cannot be read keeps its label.
+  const listCounters = (prefix: string, read: (counter: Counter) => number | undefined): Metric[] =>
+    options.counters && !table.saved
+      ? counterLabels.map(([key, label]) => ({ label: prefix + label, value: read(key), unit: 'c', min: 0 }))
+      : []
+  const ofServices = (options['per-service'] ? services : []).flatMap(drift =>
+    listCounters(`${nameService(drift.expected.service)} `, key => findCounters(drift)?.traffic[key]),
+  )
+  const ofServers = (options['per-real-server'] ? services : []).flatMap(drift =>
+    listAllServers(drift).flatMap(server => {
+      const prefix = `${nameService(drift.expected.service)} ${server.name} `
+      const traffic: Forwarded | undefined =
+        server.found && findCounters(drift)?.servers[nameOf(server.found)]
+      return [...measureServer(prefix, server, table), ...listCounters(prefix, key => traffic?.[key])]
+    }),
+  )
+  return [
+    ...listCounters('', key => total?.[key] ?? (counters && sum(counters, ({ traffic }) => traffic[key]))),
+    ...readings.map(({ metric }) => metric),
+    ...ofServices,
+    ...ofServers,
+  ]
+}
+
+/** A real server that is missing from the table keeps its labels, with weight 0. */
+function measureServer(prefix: string, { found }: ListedServer, { source }: TableFacts): Metric[] {
+  const measure = (label: string, value = 0): Metric => ({ label: prefix + label, value, unit: '', min: 0 })
+  const weight: Metric = measure('weight', found?.weight)
+  // ipvsadm -Sn shows no connections.
+  if (source === 'save') return [weight]
+  return [
+    weight,
+    measure('active_connections', found?.active),
+    measure('inactive_connections', found?.inactive),
+  ]
+}

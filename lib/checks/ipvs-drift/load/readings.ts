@@ -1,0 +1,86 @@
+import type { Metric } from '../../../core/metric.ts'
+import { formatService, type Service } from '../../../core/service.ts'
+import type { TableServer } from '../../../parsers/ipvs/table.ts'
+import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
+import type { LoadFacts, TableFacts } from '../facts.ts'
+import { nameService } from '../names.ts'
+import type { DriftOptions } from '../options.ts'
+import { isSuspended } from '../outages/judge/outages.ts'
+import { type LimitKind, type Limits, limitsOf, removeLowerLimits } from './thresholds.ts'
+
+/** A number that the call has a threshold for. Its metric has the thresholds that apply on this host. */
+export interface Reading {
+  readonly kind: LimitKind
+  readonly drift: ServiceDrift
+  readonly server?: ListedServer
+  readonly metric: Metric
+}
+
+/** A real server that is configured, or that the kernel has. */
+export interface ListedServer {
+  readonly name: string
+  readonly address: string
+  readonly found: TableServer | undefined
+}
+
+export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift): ListedServer[] {
+  const configured = expected.servers.map(({ name, real }, at) => ({
+    name,
+    address: real.address,
+    found: pairs[at]?.found,
+  }))
+  // A sorry server may share its entry with a real server.
+  const others = [...strays, ...(sorry ? [sorry] : [])].map(found => ({
+    name: nameOf(found),
+    address: found.address,
+    found,
+  }))
+  return [...new Map([...configured, ...others].map(each => [each.name, each])).values()]
+}
+
+export function listReadings(
+  services: readonly ServiceDrift[],
+  { source }: TableFacts,
+  load: LoadFacts | undefined,
+  options: DriftOptions,
+): Reading[] {
+  const up = limitsOf('up', options)
+  const ofService = limitsOf('connections', options)
+  const ofServer = limitsOf('server-connections', options)
+  const standby = load?.standby?.ok ? new Set(load.standby.value) : undefined
+  const measure = (label: string, value: number | undefined, limits: Partial<Limits>): Metric => ({
+    ...{ label, value, unit: '', min: 0 },
+    ...limits,
+  })
+  return services.flatMap(drift => {
+    const { service } = drift.expected
+    const name: string = nameService(service)
+    const isActive: boolean = standby?.has(formatService(service)) === false
+    const count = (servers: readonly TableServer[]) =>
+      source === 'save' ? undefined : countConnections(service, servers)
+    const readings: Reading[] = []
+    if (up !== undefined) {
+      const metric = measure(`${name} real_servers_up`, countUp(drift), isSuspended(drift) ? {} : up)
+      readings.push({ kind: 'up', drift, metric })
+    }
+    if (ofService !== undefined) {
+      const limits: Limits = isActive ? ofService : removeLowerLimits(ofService)
+      const metric = measure(`${name} connections`, count(drift.found?.servers ?? []), limits)
+      readings.push({ kind: 'connections', drift, metric })
+    }
+    if (ofServer === undefined) return readings
+    for (const server of listAllServers(drift)) {
+      const { found } = server
+      const limits: Limits = isActive && found?.weight ? ofServer : removeLowerLimits(ofServer)
+      const metric = measure(`${name} ${server.name} connections`, count(found ? [found] : []), limits)
+      readings.push({ kind: 'server-connections', drift, server, metric })
+    }
+    return readings
+  })
+}
+
+/** IPVS counts each UDP flow as inactive. With TCP, the inactive connections are not open. */
+function countConnections(service: Service, servers: readonly TableServer[]): number {
+  const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
+  return servers.reduce((total, server) => total + (server[kind] ?? 0), 0)
+}

@@ -1,0 +1,36 @@
+import { alerts, type Range } from '../../../core/range.ts'
+import type { DriftOptions } from '../options.ts'
+
+/** The beginning of a pair of options. */
+export type LimitKind = 'up' | 'connections' | 'server-connections'
+
+export interface Limits {
+  readonly warning: Range | undefined
+  readonly critical: Range | undefined
+}
+
+/** undefined if the call has neither of both options. */
+export function limitsOf(kind: LimitKind, options: DriftOptions): Limits | undefined {
+  const [warning, critical] = [options[`${kind}-warning`], options[`${kind}-critical`]]
+  return (warning ?? critical) === undefined ? undefined : { warning, critical }
+}
+
+export function listConnectionRanges(options: DriftOptions): Range[] {
+  return (['connections', 'server-connections'] as const)
+    .flatMap(kind => [options[`${kind}-warning`], options[`${kind}-critical`]])
+    .filter(range => range !== undefined)
+}
+
+/** True if a server without any connection would alarm. */
+export function hasLowerLimit(options: DriftOptions): boolean {
+  return listConnectionRanges(options).some(range => alerts(range, 0))
+}
+
+/** For a server that should get no clients. */
+export function removeLowerLimits({ warning, critical }: Limits): Limits {
+  const keepUpper = (range: Range | undefined): Range | undefined => {
+    if (range === undefined || !alerts(range, 0)) return range
+    return range.inside || range.end === Number.POSITIVE_INFINITY ? undefined : { ...range, start: 0 }
+  }
+  return { warning: keepUpper(warning), critical: keepUpper(critical) }
+}
