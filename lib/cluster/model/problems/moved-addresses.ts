@@ -104,7 +104,10 @@ function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: rea
   }
   return misplaced(master, say`${isMaster}, but no script has moved ${named} there: it is on ${holder}`, {
     case: 'if clients may still reach it',
-    actions: [rerun, elsewhere(fix(`Remove ${address} from ${holder}`))],
+    actions: [
+      rerun,
+      elsewhere(fix(`Remove ${address} from ${holder}. This cuts off the clients that reach it there`)),
+    ],
   })
 }
 

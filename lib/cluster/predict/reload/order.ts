@@ -109,5 +109,6 @@ function finishSteps(
 
 function command(verb: Verb, { host, file, waiting }: Reload, cluster: Cluster): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `
-  return fitToHost(cluster, host, fix(`On ${host}, ${install}${verb} keepalived`, daemon[verb]))
+  const step = verb === 'stop' || verb === 'restart' ? daemon.planned(verb) : daemon[verb]
+  return fitToHost(cluster, host, fix(`On ${host}, ${install}${verb} keepalived`, step))
 }

@@ -35,7 +35,10 @@ export function judgeTable(view: DirectorView): Finding[] {
   if (keepalived?.arguments.only === 'vrrp') {
     // Another keepalived may run the checkers, but then the table is not empty.
     const text = `keepalived runs without its checkers (option --vrrp), so the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-    const actions = [fix('Remove the option from its service', daemon.cat), fix('Then restart it')]
+    const actions = [
+      fix('Remove the option from its service', daemon.cat),
+      fix('Then restart it', daemon.restart),
+    ]
     const values = { configured, option: '--vrrp' }
     return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }

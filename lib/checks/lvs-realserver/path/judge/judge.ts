@@ -86,7 +86,9 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
   }
   const names = Object.keys(disabled)
   if (Object.values(disabled).every(value => value === undefined)) {
-    const action = fix('Remove ipv6.disable=1 from the kernel command line, then restart this host')
+    const action = fix(
+      'Remove ipv6.disable=1 from the kernel command line, then restart this host. This cuts off its clients',
+    )
     return reportIpv6(say`the kernel has no IPv6 on ${joinWords(names)}: ${effect}`, 'missing', names, action)
   }
   return reportIpv6(

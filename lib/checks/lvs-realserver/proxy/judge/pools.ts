@@ -141,7 +141,11 @@ export function judgeLeaders(
       values: { role: 'proxy', isHeld: hasClients },
       actions: [
         askDatabase,
-        elsewhere(fix('Stop each other one, or make it a follower. Then compare their data')),
+        elsewhere(
+          fix(
+            'Stop each other one, or make it a follower. This cuts off its clients. Then compare their data',
+          ),
+        ),
       ],
     })
   })

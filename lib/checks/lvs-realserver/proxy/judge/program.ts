@@ -34,7 +34,7 @@ function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
       values: { role: 'proxy' },
       actions: [
         look('See when and how each was started', `ps -o pid,lstart,unit,args -p ${pids.join()}`),
-        fix('End the one that should not run, usually the older one'),
+        fix('End the one that should not run, usually the older one. This cuts off its clients'),
       ],
     })
   })
