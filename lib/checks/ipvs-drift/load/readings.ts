@@ -5,7 +5,6 @@ import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
-import { isSuspended } from '../outages/judge/outages.ts'
 import { type LimitKind, type Limits, limitsOf, removeLowerLimits } from './thresholds.ts'
 
 /** A number that the call has a threshold for. Its metric has the thresholds that apply on this host. */
@@ -60,7 +59,8 @@ export function listReadings(
       source === 'save' ? undefined : countConnections(service, servers)
     const readings: Reading[] = []
     if (up !== undefined) {
-      const metric = measure(`${name} real_servers_up`, countUp(drift), isSuspended(drift) ? {} : up)
+      const isWaiting: boolean = drift.pairs.some(({ status }) => status === 'suspended')
+      const metric = measure(`${name} real_servers_up`, countUp(drift), isWaiting ? {} : up)
       readings.push({ kind: 'up', drift, metric })
     }
     if (ofService !== undefined) {
