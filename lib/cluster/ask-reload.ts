@@ -1,4 +1,4 @@
-/** `what-if --reload` reads the new files, and runs their new health checks. Only then can it predict. */
+/** `what-if --reload` reads the new files, runs their new health checks, and asks their new real servers. Only then can it predict. */
 
 import { balancers } from '../balancers/balancers.ts'
 import { fix } from '../core/action.ts'
@@ -13,6 +13,7 @@ import { repeatCheck } from '../probe/host/health/repeat.ts'
 import { makeOutline } from '../simulation/reload/make-outline.ts'
 import { listMistakes } from './agent/describe/mistakes.ts'
 import type { Context } from './agent/run-check.ts'
+import { askNewServers, type EvidenceSources } from './ask-new-servers.ts'
 import type { Asking } from './look/agents.ts'
 import { askDirector } from './look/health-check.ts'
 import type { Cluster } from './model/cluster.ts'
@@ -29,6 +30,7 @@ import {
 } from './predict/reload/health.ts'
 import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
 import { predictReloads } from './predict/reload/predict.ts'
+import { predictRestart } from './predict/restart.ts'
 import { quotePath, Refusal } from './site/options/refusal.ts'
 import { hasKeepalivedBlock } from './site/options/typed-words.ts'
 
@@ -41,17 +43,32 @@ const limits = { checks: 24, atOnce: 6, seconds: 5 }
 export async function askReload(
   cluster: Cluster,
   requests: readonly Request[],
-  context: Reading & { readonly asking?: Asking | undefined },
+  context: Reading & EvidenceSources,
 ): Promise<Prediction[]> {
   const read = await Promise.all(requests.map(each => readPending(each, cluster, context)))
   const { arrived = [], open = [] } = Object.groupBy(
     read.filter(each => 'plan' in each),
     each => (hasArrived(each, cluster) ? 'arrived' : 'open'),
   )
-  const reloads = await Promise.all(
-    open.map(async each => ({ ...each, health: await runHealthChecks(each, cluster, context.asking) })),
-  )
+  const [checked, newServers] = await Promise.all([
+    Promise.all(
+      open.map(async each => ({ ...each, health: await runHealthChecks(each, cluster, context.asking) })),
+    ),
+    askNewServers(open, cluster, context),
+  ])
+  const reloads = checked.map((each, at) => ({ ...each, newServers: newServers[at] ?? [] }))
   return predictReloads(cluster, { obscure: read.filter(each => 'concern' in each), arrived, reloads })
+}
+
+/** A restart loads the edited files too. */
+export async function askRestart(
+  cluster: Cluster,
+  host: string,
+  context: Reading & EvidenceSources,
+): Promise<Prediction> {
+  const edited = cluster.findDirector(host)?.next && (await readPending({ host }, cluster, context))
+  const [newServers] = await askNewServers(edited && 'plan' in edited ? [edited] : [], cluster, context)
+  return predictRestart(cluster, host, newServers)
 }
 
 async function readPending(request: Request, cluster: Cluster, reading: Reading): Promise<Pending | Obscure> {

@@ -30,6 +30,10 @@ export async function gatherCluster(
   }
 
   const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
+  if (options.readiness) {
+    const { answerReadiness } = await import('./agent/readiness.ts')
+    return { ...nothing, description: await answerReadiness(context) }
+  }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
   if (namesCluster(options)) return (await import('./take-look.ts')).takeLook(options, context)
   return (await import('./look-at-own-host.ts')).lookAtOwnHost(options, context)

@@ -7,7 +7,7 @@ import { joinWords, plural, quote } from '../core/text.ts'
 import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
-import { askReload } from './ask-reload.ts'
+import { askReload, askRestart } from './ask-reload.ts'
 import type { AskedCluster } from './look/agents.ts'
 import { askAboutBoot } from './look/boot.ts'
 import { readFiles } from './look/files.ts'
@@ -21,7 +21,6 @@ import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predi
 import type { Prediction } from './predict/prediction.ts'
 import { listUnprovenTrackers } from './predict/programs.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
-import { predictRestart } from './predict/restart.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
 import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
 import type { ClusterOptions } from './site/options/options.ts'
@@ -36,8 +35,17 @@ interface Questions {
   readonly reboot: string | undefined
   readonly restart: string | undefined
   readonly reload: readonly { readonly host: string; readonly file?: string }[]
+  /** New real servers that the user has checked. */
+  readonly confirmed: readonly string[]
   readonly 'files-only': boolean
   readonly 'keepalived-version': string | undefined
+}
+
+/** Where the answers of the hosts come from. */
+interface Sources {
+  readonly look?: Look
+  /** Absent if the hosts get no further question. */
+  readonly found?: AskedCluster | undefined
 }
 
 export interface Predicted {
@@ -54,7 +62,7 @@ export async function askWhatIf(
   if (questions['files-only']) {
     const files = await readFiles(options, questions['keepalived-version'], context)
     const cluster = assumeHealthyHosts(makeCluster(files))
-    return { cluster, predictions: await predict(questions, cluster, undefined, context) }
+    return { cluster, predictions: await predict(questions, cluster, {}, context) }
   }
   const { look, found } = await surveyWhole(options, context)
   const predicted: Predicted = await predictFromLook(questions, look, context, found)
@@ -98,16 +106,16 @@ export async function predictFromLook(
     throw new Refusal('this look does not contain the configuration of the directors', [
       fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save look.json'),
     ])
-  return { cluster, predictions: await predict(questions, cluster, found, context) }
+  return { cluster, predictions: await predict(questions, cluster, { look, found }, context) }
 }
 
 async function predict(
   questions: Questions,
   cluster: Cluster,
-  found: AskedCluster | undefined,
+  sources: Sources,
   context: Context,
 ): Promise<Prediction[]> {
-  const predictions = await answer(questions, cluster, found, context)
+  const predictions = await answer(questions, cluster, sources, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
   // The maintenance mode of its proxy excuses a back end.
   if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
@@ -118,11 +126,12 @@ async function predict(
 }
 
 async function answer(
-  { fail, stop, reboot, restart, reload }: Questions,
+  { fail, stop, reboot, restart, reload, confirmed }: Questions,
   cluster: Cluster,
-  found: AskedCluster | undefined,
+  { look, found }: Sources,
   { probes, deadline }: Context,
 ): Promise<Prediction[]> {
+  const context = { probes, deadline, asking: found?.asking, look, confirmed }
   if (reload.length > 0) {
     const requests = reload.map(each => ({
       ...each,
@@ -130,10 +139,10 @@ async function answer(
     }))
     if (new Set(requests.map(({ host }) => host)).size < requests.length)
       throw new Refusal('--reload names a director twice')
-    return askReload(cluster, requests, { probes, deadline, asking: found?.asking })
+    return askReload(cluster, requests, context)
   }
   if (restart !== undefined)
-    return [predictRestart(cluster, findHost('--restart', restart, cluster, true).name)]
+    return [await askRestart(cluster, findHost('--restart', restart, cluster, true).name, context)]
   const [failing = '', other] = fail
   const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
   if (subject !== undefined) {

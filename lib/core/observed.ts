@@ -27,6 +27,10 @@ export interface Observed {
   readonly vips?: { readonly needed: number; readonly bound?: number; readonly elsewhere: number }
   /** With NAT: the real server routes its answers to a VIP. */
   readonly usesGatewayVip?: boolean
+  /** With NAT: the next hop of its default route, for each family. */
+  readonly defaultGateways?: readonly string[]
+  /** What a real server was checked for. NRPE takes no arguments, so the monitoring host does not know that. */
+  readonly checked?: readonly CheckedVip[]
   /** Sentences about the full file systems that its programs may need. */
   readonly fullDisks?: readonly string[]
 
@@ -35,6 +39,17 @@ export interface Observed {
   /** One through the VIP, and one for each real server that serves. */
   readonly databases?: readonly DatabaseResult[]
 }
+
+export interface CheckedVip {
+  readonly method: 'DR' | 'NAT' | 'TUN'
+  /** Absent for NAT. */
+  readonly vip?: string
+  /** `80`, `53/udp` */
+  readonly ports: readonly string[]
+}
+
+/** The list must fit into the answer of an agent. */
+export const mostChecked: number = 100
 
 export interface DatabaseResult {
   readonly protocol: string

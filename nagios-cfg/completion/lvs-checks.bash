@@ -4,7 +4,7 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --configuration --standby --certificates --generated --shared --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --configuration --standby --certificates --generated --shared --max-hosts --call --agent --describe --with --boot --readiness --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --certificates --generated --shared --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored port-not-monitored not-enabled cannot-store website-failed requests-failing requests-slow server-outlier disk-full no-connections no-files no-ports no-tasks out-of-memory listen-overflows segments-resent standby-failed replica-outdated floating-misplaced vip-not-routed vip-not-announced gateway-apart short-split-brain no-leader two-leaders vip-not-on-leader monitoring-host-cut-off cluster-unreadable'
@@ -158,8 +158,8 @@ _lvs_checks_about() {
         esac
         ;;
     'what-if')
-        options='--fail --stop --reboot --reload --restart --preference --leader-script --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
-        valued=' --fail --stop --reboot --reload --restart --preference --leader-script --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
+        options='--fail --stop --reboot --reload --restart --confirmed --preference --leader-script --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --fail --stop --reboot --reload --restart --confirmed --preference --leader-script --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
         files=' --site --check-nrpe --from '
         rules=''
         operands=files

@@ -222,6 +222,8 @@ need(
       const isAgent = names[at]?.startsWith('lvs_') === true
       if (names[at] === 'lvs_describe') expect(readDescription(stdout, new Map())).toMatchObject({ ok: true })
       else if (names[at] === 'lvs_boot') expect(JSON.parse(stdout)).toBeTypeOf('object')
+      else if (names[at] === 'lvs_readiness')
+        expect(readAnswer(stdout)?.reports.map(({ check }) => check)).toContain('check_lvs_realserver')
       else if (isAgent)
         expect(readAnswer(stdout)?.reports.map(({ check }) => check)).toContain('check_ipvs_drift')
       else expect(stdout).toMatch(new RegExp(`^${service} ${states[exitCode ?? 3]} - `))

@@ -16,15 +16,12 @@ export const operations: readonly Operation[] = [addRealServer, removeRealServer
 export interface Plan {
   readonly operations: readonly Operation[]
   readonly mistakes: readonly Mistake[]
-  /** Also ask `lvs-checks what-if` about each reload. */
-  readonly asksReloads?: true
 }
 export const withRealServer: Plan = { operations: [removeRealServer, addRealServer], mistakes: [] }
 export const withService: Plan = { operations: [addService, removeService], mistakes: [] }
 export const everything: Plan = {
   operations: [...withRealServer.operations, ...withService.operations],
   mistakes,
-  asksReloads: true,
 }
 
 /** The first lines of the checks at a step. */
@@ -71,7 +68,7 @@ export async function walk(cluster: Cluster, plan: Plan, onlooker?: Onlooker): P
     problems.push(...answers.flatMap(({ problem }) => problem ?? []))
   }
   const foresee = async ({ question }: OperationStep) => {
-    if (question === undefined || ('reload' in question && !plan.asksReloads)) return
+    if (question === undefined) return
     const { text, problem } = await askWhatIf(cluster, question)
     onlooker?.prediction(text)
     if (problem !== undefined) problems.push(problem)

@@ -131,8 +131,8 @@ describe.each(releases.filter(release => existsSync(join(fixtures, release, 'ans
       Object.keys(readCall(checkNamed(name), words).options).map(option => `option ${name}: --${option}`),
     )
     expect(used).toContain('option check_lvs_cluster: --call')
-    // Only lvs_describe and lvs_boot have these. If an older agent refuses them, no service fails.
-    expect(used.filter(line => !known.has(line) && !/--(?:describe|boot)$/.test(line))).toEqual([])
+    // Only lvs_describe, lvs_boot and lvs_readiness have these. If an older agent refuses them, no service fails.
+    expect(used.filter(line => !known.has(line) && !/--(?:describe|boot|readiness)$/.test(line))).toEqual([])
   })
 })
 

@@ -3,7 +3,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
-import type { Observed } from '../../core/observed.ts'
+import { type CheckedVip, mostChecked, type Observed } from '../../core/observed.ts'
 import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
 import { count, joinWords, withVerb } from '../../core/text.ts'
 import { describePacketFilter } from '../packet-filter/words.ts'
@@ -11,7 +11,7 @@ import { listUnfiltered } from './arp/exposure.ts'
 import type { LocalFacts, Target } from './facts.ts'
 import type { Listening } from './service/listening.ts'
 import { describeLocation, isReceived, locateVip, type Vip } from './vips/vip-state.ts'
-import { namePorts } from './words.ts'
+import { listPorts, namePorts } from './words.ts'
 
 interface Judged {
   readonly facts: LocalFacts
@@ -51,6 +51,8 @@ export function summarize(judged: Judged): Finding {
     listens: services > 0 && sockets !== undefined ? open > 0 : undefined,
     vips: { needed: vips.length, bound: hasRoutes ? active : undefined, elsewhere: notOnLo },
     usesGatewayVip,
+    defaultGateways: listDefaultGateways(facts),
+    checked: listChecked(targets),
   }
   const details = [
     ...vips.map(vip => describeVip(vip, ports)),
@@ -77,6 +79,22 @@ export function summarize(judged: Judged): Finding {
     ...shownLoad,
   ]
   return state('OK', joinPhrases(words, ', '), { metrics, details, observed })
+}
+
+function listDefaultGateways({ defaultRoutes }: LocalFacts): string[] | undefined {
+  return (
+    defaultRoutes &&
+    Object.values(defaultRoutes).flatMap(routes => (routes?.ok && routes.value[0]?.gateway) || [])
+  )
+}
+
+function listChecked(targets: readonly Target[]): CheckedVip[] {
+  const groups = groupAlike(targets, ({ method, vip }) => (method === 'NAT' ? method : `${method} ${vip}`))
+  return groups.slice(0, mostChecked).map(same => {
+    const [{ method, vip }] = same
+    const ports: string[] = listPorts(same.flatMap(({ service }) => service ?? []))
+    return { method, vip: method === 'NAT' ? undefined : vip, ports }
+  })
 }
 
 function countMetric(label: string, value: number | undefined): Metric {

@@ -80,14 +80,15 @@ async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
   )
   return all.flatMap(each => {
     const isTunnel: boolean = tunnels.includes(each.name)
-    if (each.name !== 'lo' && each.kind !== 'dummy' && !isTunnel) return []
     const words: string[] = listVips(each).flatMap(vip => ['--vip', vip])
     const method: string = isTunnel || hasBareTunnel ? 'TUN' : 'DR'
     return words.length === 0 ? [] : [['check_lvs_realserver', '--method', method, ...words]]
   })
 }
 
-function listVips({ addresses }: Interface): string[] {
+/** Only lo, a dummy interface or a tunnel has any. */
+export function listVips({ name, kind, addresses }: Interface): string[] {
+  if (name !== 'lo' && kind !== 'dummy' && !tunnels.includes(name)) return []
   return addresses.flatMap(({ address, scope }) =>
     scope === 'link' || /^127\.|^::1$/.test(address) ? [] : address,
   )

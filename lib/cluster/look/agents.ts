@@ -203,8 +203,8 @@ async function giveUpIfSilent<Answer>(
 }
 
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
-async function askPort(
-  { name, address }: Agent,
+export async function askPort(
+  { name, address }: Remote,
   { site, options, probes, deadline }: Asking,
 ): Promise<'silent' | 'answers' | undefined> {
   if (site.transport !== 'nrpe') return undefined

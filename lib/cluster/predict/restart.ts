@@ -19,6 +19,8 @@ import {
 } from './prediction.ts'
 import { reportFatal } from './reload/judge-file.ts'
 import { preventsStart } from './reload/pending.ts'
+import type { Readiness } from './reload/readiness.ts'
+import { addNewServers } from './reload/step.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 import { aboutServices, fitToHost, formatSeconds, nameServices } from './words.ts'
 
@@ -27,7 +29,12 @@ const pause = 2
 /** Harm that ends within so many seconds is `degraded`. */
 const brief = 120
 
-export function predictRestart(cluster: Cluster, host: string): Prediction {
+/** @param newServers those of its edited files */
+export function predictRestart(
+  cluster: Cluster,
+  host: string,
+  newServers: readonly Readiness[] = [],
+): Prediction {
   const question: Question = { kind: 'restart', host }
   const { description, next } = cluster.findDirector(host) ?? {}
   const down = assess(cluster, question, [{ kind: 'stops', director: host }])
@@ -41,7 +48,11 @@ export function predictRestart(cluster: Cluster, host: string): Prediction {
           ...down.concerns,
         ],
       }
-    : join(down, assessStart({ ...cluster, situation: down.after }, question, next))
+    : addNewServers(
+        join(down, assessStart({ ...cluster, situation: down.after }, question, next)),
+        { newServers },
+        cluster,
+      )
   const concerns = sortConcerns([
     ...both.concerns,
     ...judgeOtherWork(down, cluster),

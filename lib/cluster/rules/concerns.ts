@@ -26,6 +26,8 @@ export type ConcernId =
   | 'keepalived-would-end'
   | 'kernel-differs'
   | 'lost-at-boot'
+  | 'new-server-not-ready'
+  | 'new-server-unseen'
   | 'not-found-at-boot'
   | 'other-maintenance'
   | 'ports-would-be-reused'

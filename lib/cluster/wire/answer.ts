@@ -333,6 +333,12 @@ export const sentView = z.object({
   tunnels: z.array(sentTunnel).max(100).optional().catch(undefined),
   /** Of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
   tunnelEnds: tunnelEnds.optional().catch(undefined),
+  /** Only for lvs_readiness: all networks whose packets this host accepts. Absent if a rule may redirect others. */
+  accepted: z
+    .array(z.object({ address: name, prefix: z.int().min(0).max(128) }))
+    .max(2_000)
+    .optional()
+    .catch(undefined),
   /** The services that a director serves itself. */
   services: z.array(localService).max(2_000).optional(),
   /** The programs behind them, with their back ends. Absent from agents before 0.11.0. */

@@ -1,5 +1,11 @@
 import * as z from 'zod'
-import type { DirectResult, FailingTracker, Observed, RequestResult } from '../../core/observed.ts'
+import type {
+  CheckedVip,
+  DirectResult,
+  FailingTracker,
+  Observed,
+  RequestResult,
+} from '../../core/observed.ts'
 import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'
 import { databaseSchema } from './replication.ts'
 
@@ -26,6 +32,12 @@ const request = z.object({
   servers: z.array(direct).max(20_000),
 } satisfies KeysOf<RequestResult>)
 
+const checkedVip = z.object({
+  method: z.enum(['DR', 'NAT', 'TUN']),
+  vip: name.optional(),
+  ports: names,
+} satisfies KeysOf<CheckedVip>)
+
 export const observedSchema = z.object({
   isUp: fact,
   isUnresolved: fact,
@@ -44,6 +56,8 @@ export const observedSchema = z.object({
   listens: fact,
   vips: z.object({ needed: amount, bound: amount.optional(), elsewhere: amount }).optional(),
   usesGatewayVip: fact,
+  defaultGateways: names.optional(),
+  checked: z.array(checkedVip).max(2_000).optional(),
   fullDisks: names.optional(),
   requests: z.array(request).max(10).optional(),
   databases: z.array(databaseSchema).max(20_000).optional(),

@@ -38,6 +38,11 @@ export const whatIfOptions = {
     section,
     since: '0.11.0',
   }),
+  confirmed: many(text('HOST', '192.0.2.23'), {
+    help: 'With --reload or --restart: you have checked this new real server yourself, because no agent shows its VIP or its way back. Repeatable.',
+    section,
+    since: '0.13.0',
+  }),
   preference: { ...clusterOptions.preference, section, since: undefined },
   'leader-script': { ...clusterOptions['leader-script'], section },
   planned: {
@@ -97,6 +102,8 @@ export function validateWhatIf(options: WhatIfOptions): string | undefined {
     (options['files-only'] || !['stop', 'reboot', 'restart'].includes(first ?? ''))
   )
     return '--planned requires --stop, --reboot or --restart, without --files-only'
+  if (options.confirmed.length > 0 && first !== 'reload' && first !== 'restart')
+    return '--confirmed requires --reload or --restart'
   if (options.from !== undefined && options['files-only']) return 'use only one of --from and --files-only'
   if (options.at !== undefined && options['files-only']) return 'use only one of --at and --files-only'
   if (!options['files-only'])

@@ -27,7 +27,7 @@ const limits = (...kinds: readonly string[]): string[] =>
  * or a host to ask. A new option is refused until it is listed here.
  */
 const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
-  check_lvs_cluster: ['agent', 'describe', 'boot', 'since', 'call', 'with'],
+  check_lvs_cluster: ['agent', 'describe', 'boot', 'readiness', 'since', 'call', 'with'],
   check_lvs_director: [
     'role',
     'firewall',

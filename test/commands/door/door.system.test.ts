@@ -119,6 +119,14 @@ need(...pairNeeds, 'backEnds')('the door', () => {
       expect(both).toMatch(/^\{(?!.*permission denied)/)
     })
 
+    test('it runs the checks of a new real server without a further permission', async () => {
+      const call = 'check_lvs_realserver --method NAT --vip 192.0.2.12 -p 80 --gateway 192.0.2.1'
+      for (const more of [['--readiness'], ['--call', call]])
+        expect(await knock(d1, 'lvs-checks', ['check_lvs_cluster', '--agent', ...more])).toMatch(
+          /^\{.*"checked":\[\{"method":"NAT"/,
+        )
+    })
+
     test('another user cannot connect, and is told what it does not see', async () => {
       expect(await knock(d1, 'nobody', ['check_lvs_director'])).toContain('Permission denied')
       expect(await runAs(d1, 'nobody', 'check_keepalived_config')).toMatch(/UNKNOWN - .*permission denied/)

@@ -32,10 +32,10 @@ export interface OperationStep {
   readonly expects: readonly Ask[]
 }
 
-/** `next` is the beginning of the step that it proposes. `reload` changes the files of both directors. */
+/** `next` is the beginning of the step that it proposes. `reload` changes the files of both directors. The answer contains `because`. */
 export type Question = { readonly state: State } & (
   | { readonly stop: HostName; readonly next: string }
-  | { readonly reload: Change }
+  | { readonly reload: Change; readonly because?: string }
 )
 
 /** The report that a watch must give at this step, after keepalived and its health checks have reacted. */

@@ -2,18 +2,28 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { askReload } from '../../../lib/cluster/ask-reload.ts'
+import type { Asking } from '../../../lib/cluster/look/agents.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { predictServerStop } from '../../../lib/cluster/predict/services/server.ts'
+import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { findVerdict } from '../../../lib/commands/what-if/output/verdict.ts'
+import { splitWords } from '../../../lib/core/shell-word.ts'
+import { success } from '../../../lib/probe/outcome.ts'
+import type { CommandOutcome } from '../../../lib/probe/programs/command.ts'
+import { commonOptions } from '../../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../../lib/runtime/cli/parse.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
+import { parts } from '../../../plugins/parts.ts'
+import { siteOf } from '../../support/plan.ts'
 import type { Change } from '../changes.ts'
 import type { Cluster } from '../cluster.ts'
 import { directorConfig } from '../config.ts'
-import { directors } from '../network.ts'
+import { addressOf, directors, hostNames } from '../network.ts'
 import { pause } from '../play.ts'
 import { findServer, observe, renderForecast } from '../predictions/observe.ts'
+import { siteYaml } from '../status/site.ts'
 import type { Question } from './operation.ts'
 
 /** Seconds until the answer must be as declared. This allows for a health check and a busy machine. */
@@ -29,16 +39,17 @@ export async function askWhatIf(
     const predictions =
       'stop' in question
         ? [predictServerStop(observed, findServer(observed, question.stop))]
-        : await predictBoth(observed, question.reload)
+        : await predictBoth(cluster, observed, question.reload)
     const text = renderForecast(observed, predictions)
-    if (isDeclared(predictions, question)) return { text }
+    if (isDeclared(predictions, text, question)) return { text }
     if (performance.now() > end)
       return { text, problem: `what-if did not answer ${JSON.stringify(question)}:\n${text}` }
   }
 }
 
-function isDeclared(predictions: readonly Prediction[], question: Question): boolean {
-  if (!('stop' in question)) return findVerdict(predictions) === question.state
+function isDeclared(predictions: readonly Prediction[], text: string, question: Question): boolean {
+  if (!('stop' in question))
+    return findVerdict(predictions) === question.state && text.includes(question.because ?? '')
   return predictions.every(
     each =>
       stateOf(each) === question.state &&
@@ -46,16 +57,33 @@ function isDeclared(predictions: readonly Prediction[], question: Question): boo
   )
 }
 
-/** Without a way to the hosts, the prediction runs no health check. */
-async function predictBoth(observed: Observed, change: Change): Promise<Prediction[]> {
+async function predictBoth(cluster: Cluster, observed: Observed, change: Change): Promise<Prediction[]> {
   const folder = mkdtempSync(join(tmpdir(), 'lab-reload-'))
-  const deadline = startDeadline(patience, new AbortController().signal)
+  const deadline = startDeadline(4 * patience, new AbortController().signal)
   try {
     const requests = directors.map(host => ({ host, file: join(folder, `${host}.conf`) }))
     for (const { host, file } of requests) writeFileSync(file, change(directorConfig(host)))
-    return await askReload(observed, requests, { probes: world, deadline })
+    const asking: Asking = {
+      checks: parts,
+      probes: { ...world, runAsAdmin: (address, line) => runOnHost(cluster, address, line) },
+      deadline,
+      site: { ...siteOf(siteYaml), transport: 'ssh' },
+      options: defaultsOf({ ...commonOptions, ...clusterOptions }),
+      once: (_, work) => work(),
+    }
+    return await askReload(observed, requests, { probes: world, deadline, asking })
   } finally {
     deadline.stop()
     rmSync(folder, { recursive: true })
   }
+}
+
+/** The guest has no sshd. So the agent of the lab runs the line that ssh would send. */
+async function runOnHost({ hosts }: Cluster, address: string, line: string): Promise<CommandOutcome> {
+  const host = hostNames.find(name => addressOf(name) === address)
+  if (host === undefined) throw new Error(`the lab has no host ${address}`)
+  const words: string[] = splitWords(line)
+  const [check = '', ...argv] = words.slice(words.findIndex(word => word.startsWith('check_')))
+  const { exitCode, stdout, stderr } = await hosts[host].agent.check(check, argv)
+  return success({ exitCode, stdout, stderr, signal: null, cut: false })
 }

@@ -1,5 +1,5 @@
 import { startService, stopService } from '../cluster.ts'
-import { outerVips, prefixed } from '../network.ts'
+import { outerVips, prefixed, vips } from '../network.ts'
 import {
   complete,
   drained,
@@ -28,7 +28,8 @@ export const addRealServer: Operation = {
       expects: [isOk('r2 by its own address')],
     },
     {
-      text: 'Set arp_ignore and arp_announce first, then add the VIPs to lo. In the other order the real server answers ARP for the VIPs at once, and takes clients from the director. Make both permanent, so that they survive a reboot.',
+      text: 'Set arp_ignore and arp_announce first, then add the VIPs to lo. In the other order the real server answers ARP for the VIPs at once, and takes clients from the director. Make both permanent, so that they survive a reboot. The health checks pass without the VIPs too, so `what-if --reload` asks the agent of r2.',
+      question: { reload: complete, state: 'CRITICAL', because: `VIP ${vips.web} is missing from r2` },
       ...runOn(
         [replaced],
         ['sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2', ...onLo('add')],

@@ -31,6 +31,7 @@ export const addService: Operation = {
     },
     {
       text: 'Add the VIP to lo on the real servers. They already have arp_ignore and arp_announce. The service must listen on the VIP.',
+      question: { reload: withService, state: 'CRITICAL', because: `VIP ${newVip} is missing from r1` },
       ...runOn(servers, [`ip address add ${newVip}/32 dev lo`]),
       expects: [isOk('r1 with the new VIP'), isFree],
     },

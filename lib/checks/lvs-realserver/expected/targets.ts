@@ -165,7 +165,7 @@ function findCheckPort(
 }
 
 /** The port that must be open. If the kernel balances every port, those of the options or of the health checks. */
-function portsOf(
+export function portsOf(
   { protocol }: DescribedVirtualServer,
   { method, port: own, checkers = [] }: Omit<ExpectedServer, 'address'>,
   service: Service,

@@ -1,4 +1,8 @@
-import { judgeUnpacking, type Tunnelled } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
+import {
+  type Device,
+  judgeUnpacking,
+  type Tunnelled,
+} from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
 import { familyOf } from '../../../core/address.ts'
 import { toOwnReport } from '../../agent/summarize.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
@@ -22,13 +26,18 @@ export function compareTunnels({ reports, views }: Look, { index }: Parts): read
     const sent = byHost.get(report.host)
     const devices = ends.get(report.host)?.devices
     if (sent === undefined || devices === undefined) return report
-    const isGuess = ({ rule, values, about }: SentProblem): boolean =>
-      (rule === 'tunnel-down' ||
-        (rule === 'rp-filter' && devices.some(({ name }) => name === values?.interface))) &&
-      (about?.vips ?? []).every(vip => sent.some(({ vips }) => vips.includes(vip)))
+    const isGuess = (problem: SentProblem): boolean =>
+      dependsOnTunnelType(problem, devices) &&
+      (problem.about?.vips ?? []).every(vip => sent.some(({ vips }) => vips.includes(vip)))
     return { ...report, problems: report.problems.filter(each => !isGuess(each)) }
   }
   return [...reports.map(correct), ...found]
+}
+
+export function dependsOnTunnelType({ rule, values }: SentProblem, devices: readonly Device[]): boolean {
+  return (
+    rule === 'tunnel-down' || (rule === 'rp-filter' && devices.some(({ name }) => name === values?.interface))
+  )
 }
 
 /** Usually all directors send the same. */

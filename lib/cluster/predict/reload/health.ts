@@ -10,6 +10,7 @@ import { type KnownChecker, makeEdition } from '../../../parsers/keepalived/with
 import type { Cluster } from '../../model/cluster.ts'
 import { makeGap } from '../words.ts'
 import type { Pending } from './pending.ts'
+import type { Readiness } from './readiness.ts'
 
 interface CheckFailure {
   /** `HTTP_GET: /health answers 404` */
@@ -28,6 +29,7 @@ export interface Health {
 
 export interface Reload extends Pending {
   readonly health: Health
+  readonly newServers: readonly Readiness[]
 }
 
 export type TrialResult =

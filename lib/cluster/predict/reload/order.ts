@@ -11,8 +11,8 @@ import { scheduleDowntime } from '../planned-work.ts'
 import { isAllowed, type Played, type Step, stateOf } from '../prediction.ts'
 import { fitToHost } from '../words.ts'
 import type { Reload } from './health.ts'
-import { isStopped } from './pending.ts'
-import { listHeld, playReload } from './step.ts'
+import { isStopped, listHeld } from './pending.ts'
+import { playReload } from './step.ts'
 
 export interface Sequence {
   readonly reloads: readonly Reload[]

@@ -167,3 +167,10 @@ export function placeOf({ file, line }: Mark, { host, next }: Pending): string {
 export function isStopped({ situation }: Cluster, host: string): boolean {
   return findSimulated(situation, host)?.keepalived === 'stopped'
 }
+
+export function listHeld({ situation }: Cluster, host: string): string[] {
+  const director = findSimulated(situation, host)
+  return (director?.model.instances ?? []).flatMap(({ name, vips }) =>
+    director?.instances[name]?.role === 'MASTER' ? vips.map(({ address }) => address) : [],
+  )
+}

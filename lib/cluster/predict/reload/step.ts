@@ -20,8 +20,9 @@ import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
+import { judgeNewServers } from './judge-new-servers.ts'
 import { judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
-import { isStopped } from './pending.ts'
+import { isStopped, listHeld } from './pending.ts'
 
 /** @param earlier the directors that have been reloaded before it */
 export function playReload(reload: Reload, cluster: Cluster, earlier: readonly string[]): Played {
@@ -66,18 +67,12 @@ function* describeState({ host, waiting, health: { passed } }: Reload): Generato
   if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
-export function listHeld({ situation }: Cluster, host: string): string[] {
-  const director = findSimulated(situation, host)
-  return (director?.model.instances ?? []).flatMap(({ name, vips }) =>
-    director?.instances[name]?.role === 'MASTER' ? vips.map(({ address }) => address) : [],
-  )
-}
-
 function playLoad(reload: Reload, cluster: Cluster): Played {
   const { host, plan, next } = reload
   // The models of all directors must be comparable: descriptions have checksums instead of passwords.
   const model = (cluster.isFilesOnly && next.whole) || next.model
-  if (isStopped(cluster, host)) return assessStart(cluster, { kind: 'reload', host }, model)
+  if (isStopped(cluster, host))
+    return addNewServers(assessStart(cluster, { kind: 'reload', host }, model), reload, cluster)
   const played = assess(cluster, { kind: 'reload', host }, [{ kind: 'reloads', director: host, model }])
   const director = findSimulated(cluster.situation, host)
   const isActive = findActive(played.vips, host, cluster)
@@ -88,7 +83,7 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
   )
-  return {
+  const loaded: Played = {
     ...played,
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
@@ -104,6 +99,24 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
     ],
     broken: countBroken([played, ...courses]),
     after: changeDirector(played.after, host, applyServices(director ?? {}, pools)),
+  }
+  return addNewServers(loaded, reload, cluster)
+}
+
+/** Adds what is known about the servers that get clients for the first time. */
+export function addNewServers(
+  played: Played,
+  { newServers, health }: Pick<Reload, 'newServers'> & Partial<Pick<Reload, 'health'>>,
+  cluster: Cluster,
+): Played {
+  const { host } = played.question
+  const isActive = findActive(played.vips, host, cluster)
+  const { concerns, notes, unseen } = judgeNewServers(newServers, { host, isActive, health }, cluster)
+  return {
+    ...played,
+    concerns: [...played.concerns, ...concerns],
+    notes: [...played.notes, ...notes],
+    unseen: [...unseen, ...played.unseen],
   }
 }
 

@@ -3,7 +3,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 /**
  * `status` runs all checks of a host. `history` adds the log of a director, and `describe` asks for its configuration.
  * `services` checks what a director serves itself, and `requests` asks these services on its loopback.
- * `boot` asks what the host would restore after a reboot.
+ * `boot` asks what the host would restore after a reboot, and `readiness` which clients it could serve as a real server.
  */
 export const agentCommands = {
   status: 'lvs_status',
@@ -12,6 +12,7 @@ export const agentCommands = {
   services: 'lvs_services',
   requests: 'lvs_requests',
   boot: 'lvs_boot',
+  readiness: 'lvs_readiness',
 } as const
 
 /**
@@ -38,4 +39,9 @@ export function describeWords(call: readonly string[], seconds: number): string[
 /** The options of check_lvs_cluster for what a host would restore after a reboot. */
 export function bootWords(calls: readonly (readonly string[])[], seconds: number): string[] {
   return [...agentWords(calls, seconds), '--boot']
+}
+
+/** The options of check_lvs_cluster for all that a host could serve as a real server. */
+export function readinessWords(seconds: number): string[] {
+  return [...agentWords([], seconds), '--readiness']
 }

@@ -122,6 +122,11 @@ export const clusterOptions = {
     section: 'Agents',
     since: '0.9.0',
   }),
+  readiness: flag({
+    help: 'With --agent: check this host as a real server instead, for each VIP and each open port that it has.',
+    section: 'Agents',
+    since: '0.13.0',
+  }),
   since: single(duration, {
     help: 'Also list what has happened within this time, according to the logs of the directors.',
     section: 'Output',
@@ -176,6 +181,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
     when: 'with --describe or --boot',
     applies: ({ describe, boot }) => describe || boot,
   },
+  { options: ['since', 'with', 'call'], when: 'with --readiness', applies: ({ readiness }) => readiness },
   {
     options: ['cluster'],
     when: 'with --about or --standby',
@@ -220,6 +226,8 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   if (options.with.length > 0 && !options.agent) return '--with requires --agent'
   if (options.boot && (!options.agent || options.describe))
     return '--boot requires --agent, without --describe'
+  if (options.readiness && (!options.agent || options.describe || options.boot))
+    return '--readiness requires --agent, without --describe and --boot'
   if (options.configuration && options.about !== undefined)
     return 'use only one of --about and --configuration'
   if (options.standby && (options.configuration || options.about !== undefined))

@@ -28,6 +28,8 @@ command[lvs_history]=${nrpeCall([...status, '--since', '7d'])}
 command[lvs_describe]=${nrpeCall([...status, '--describe'])}
 # What this host would restore after a reboot, for lvs-checks what-if --reboot
 command[lvs_boot]=${nrpeCall([...status, '--boot'])}
+# Which clients this host could serve as a new real server, for lvs-checks what-if --reload
+command[lvs_readiness]=${nrpeCall([...status, '--readiness'])}
 `
 
 /** NRPE commands without arguments, because Debian's NRPE accepts none. */

@@ -4,6 +4,7 @@ import {
   agentWords,
   bootWords,
   describeWords,
+  readinessWords,
 } from '../../../cluster/site/options/agent-commands.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/options/call.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
@@ -71,10 +72,11 @@ function renderClusterCommands(
     omitIfTooLong(renderLine(command, toWords(calls), folder)) || renderLine(command, toWords([]), folder)
   const status = render(agentCommands.status, named => agentWords(named, seconds))
   const boot = render(agentCommands.boot, named => bootWords(named, seconds))
-  if (description === undefined) return [status, boot]
+  const readiness = renderLine(agentCommands.readiness, readinessWords(seconds), folder)
+  if (description === undefined) return [status, boot, readiness]
   const history = render(agentCommands.history, named => agentWords(named, seconds, week))
   const describe = renderLine(agentCommands.describe, describeWords(description, seconds), folder)
-  return [status, history, omitIfTooLong(describe), boot]
+  return [status, history, omitIfTooLong(describe), boot, readiness]
 }
 
 /** The name of the check, and its options. */

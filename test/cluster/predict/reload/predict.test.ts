@@ -300,6 +300,7 @@ describe('the files on the director', () => {
 })
 
 describe('new health checks', () => {
+  const absent = async () => failure('missing', '')
   const refused: Probes['tcp'] = async () => failure('refused', 'connection refused')
   /** The shell of a director. Without a state, the restricted key refuses the call. */
   function answerBySsh(state: string | undefined, calls: string[] = []): Scene {
@@ -309,13 +310,12 @@ describe('new health checks', () => {
         ? 'LVS SSH UNKNOWN - this key only runs the agent'
         : JSON.stringify({ check: 'check_vip_service', state, text: '', finding })
     const command: Probes['command'] = async (_, words) => {
-      calls.push(words.slice(-2).join(' '))
+      if (words.at(-1)?.includes('check_vip_service')) calls.push(words.slice(-2).join(' '))
       return success({ stdout, stderr: '', exitCode: 2 }) as Awaited<ReturnType<Probes['command']>>
     }
-    const missing = async () => failure('missing', '')
     return {
       transport: 'ssh',
-      probes: { command, tcp: refused, describeFile: missing, environment: () => failure('missing', '') },
+      probes: { command, tcp: refused, describeFile: absent, environment: () => failure('missing', '') },
     }
   }
 
@@ -332,7 +332,7 @@ describe('new health checks', () => {
       'd1 WARNING health-check-would-fail',
     ])
     expect(await predict({ d2: newServer }, answerBySsh('OK'))).toMatchObject([
-      { concerns: [], notes: [expect.stringContaining('192.0.2.23 passes')] },
+      { concerns: [], notes: expect.arrayContaining(['192.0.2.23 passes the new health checks from d2']) },
     ])
   })
 
@@ -344,7 +344,17 @@ describe('new health checks', () => {
   })
 
   test.each([
-    ['NRPE', { probes: { tcp: refused } }],
+    [
+      'NRPE',
+      {
+        probes: {
+          tcp: refused,
+          findProgram: async (path: string) => success(path),
+          recall: absent,
+          command: absent,
+        },
+      },
+    ],
     ['the restricted key', answerBySsh(undefined)],
   ])('with %s they run on this host, and the answer says so', async (_, scene) => {
     const [prediction] = await predict({ d2: newServer }, scene)

@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
-import { askReload } from '../../../../lib/cluster/ask-reload.ts'
+import { askReload, askRestart } from '../../../../lib/cluster/ask-reload.ts'
 import type { Asking } from '../../../../lib/cluster/look/agents.ts'
 import { chooseSource } from '../../../../lib/cluster/look/choose-source.ts'
 import type { Prediction } from '../../../../lib/cluster/predict/prediction.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
-import { emptySite } from '../../../../lib/cluster/site/file/site.ts'
+import { emptySite, type Site } from '../../../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, View } from '../../../../lib/cluster/wire/answer.ts'
@@ -13,6 +13,7 @@ import { readDescription } from '../../../../lib/cluster/wire/description/read.t
 import { success } from '../../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../../lib/probe/probes.ts'
 import type { TableRow } from '../../../../lib/simulation/situation.ts'
+import { parts } from '../../../../plugins/parts.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
 import { describeConfig } from '../../description/support.ts'
 import { clusterOf } from '../../model.ts'
@@ -76,9 +77,10 @@ export const chain =
 /** Each real server by the last number of its address, with its weight and its connections. */
 export function tableOf(
   servers: Readonly<Record<number, readonly [weight: number, connections: number]>>,
+  method: 'DR' | 'NAT' | 'TUN' = 'DR',
 ): TableRow[] {
   const rows = Object.entries(servers).map(
-    ([number, each]) => [`192.0.2.${number}`, 80, 'DR', ...each] as const,
+    ([number, each]) => [`192.0.2.${number}`, 80, method, ...each] as const,
   )
   return [{ key: `TCP ${vip}:80`, scheduler: 'wrr', servers: rows }]
 }
@@ -97,7 +99,14 @@ export interface Scene {
   /** With these, health checks are run. */
   readonly probes?: Partial<Probes>
   readonly transport?: 'ssh' | 'nrpe'
+  readonly site?: Partial<Site>
+  /** Default: all servers that the tests add. */
+  readonly confirmed?: readonly string[]
+  /** Ask about a restart of d2 instead. */
+  readonly isRestart?: boolean
 }
+
+const added: readonly string[] = [21, 23, 29, 31, 32].map(each => `192.0.2.${each}`)
 
 function receive(answer: string) {
   const read = readDescription(answer)
@@ -105,7 +114,7 @@ function receive(answer: string) {
 }
 
 /** d1 is MASTER, d2 BACKUP. A director without a change is asked about its own files. */
-export function predict(
+export async function predict(
   changes: Partial<Record<Name, Change | undefined>>,
   scene: Scene = {},
 ): Promise<Prediction[]> {
@@ -151,7 +160,8 @@ export function predict(
     }
   })
   const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
-  const cluster = clusterOf(sources, { layout, reports: scene.reports ?? [], views })
+  const look = { layout, reports: scene.reports ?? [], views }
+  const cluster = clusterOf(sources, look)
   const configFiles: Probes['configFiles'] = async (path, configId = '') => {
     const name = path.slice(0, 2) as Name
     const text = changes[name]?.(loaded(configOf(name))) ?? ''
@@ -159,13 +169,15 @@ export function predict(
   }
   const deadline = { signal: new AbortController().signal, seconds: 30, elapsed: () => 0, today: () => 0 }
   const context = { probes: { configFiles, ...scene.probes } as Probes, deadline }
-  const site = { ...emptySite, transport: scene.transport ?? 'nrpe' }
-  const asking = scene.probes && ({ ...context, site, options: {} } as unknown as Asking)
+  const site = { ...emptySite, ...scene.site, transport: scene.transport ?? 'nrpe' }
+  const asking =
+    scene.probes && ({ ...context, site, checks: parts, options: { 'max-hosts': 100 } } as unknown as Asking)
   const requests = Object.entries(changes).map(([host, change]) => ({
     host,
     file: change === undefined ? undefined : `${host}.conf`,
   }))
-  return askReload(cluster, requests, { ...context, asking })
+  const all = { ...context, asking, look, confirmed: scene.confirmed ?? added }
+  return scene.isRestart ? [await askRestart(cluster, 'd2', all)] : askReload(cluster, requests, all)
 }
 
 /** `d2 CRITICAL vip-would-split`. Without the advice that the other director needs the change too. */

@@ -20,6 +20,7 @@ describe('commands of NRPE', () => {
       'lvs_history',
       'lvs_describe',
       'lvs_boot',
+      'lvs_readiness',
     ])
   })
 

@@ -1,0 +1,81 @@
+/** NRPE takes no arguments, so a new real server cannot learn its services. It checks all that it could serve instead. */
+
+import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
+import { findSigns } from '../../checks/lvs-realserver/redirect/gather/signs.ts'
+import { listPorts } from '../../checks/lvs-realserver/words.ts'
+import { isOfLoopback } from '../../core/address.ts'
+import { mostChecked } from '../../core/observed.ts'
+import { parseLocalRoutes } from '../../parsers/host/local-route.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
+import { askIp, readInterfaces } from '../../probe/host/iproute.ts'
+import { readSockets } from '../../probe/host/sockets.ts'
+import { emptyLayout } from '../site/plan/layout.ts'
+import type { View } from '../wire/answer.ts'
+import type { Look } from '../wire/look.ts'
+import { writeAnswer } from '../wire/write-answer.ts'
+import { findOwnCalls, listVips } from './own-calls.ts'
+import { type Context, factsOf, runCheck } from './run-check.ts'
+import { describeFailure } from './summarize.ts'
+import { describeTunnelEnds } from './tunnels.ts'
+
+const check = 'check_lvs_realserver'
+/** The check looks at 2,000 services. */
+const most = { vipsOfCall: 20, ports: 100 }
+
+export async function answerReadiness(context: Context): Promise<string> {
+  const began: number = context.deadline.today()
+  const gathered = await checkAll(context)
+  return writeAnswer({ layout: emptyLayout(''), ...gathered, began, ended: context.deadline.today() })
+}
+
+async function checkAll(context: Context): Promise<Pick<Look, 'problem' | 'reports' | 'views'>> {
+  const { probes, deadline } = context
+  const [own, interfaces, sockets] = await Promise.all([
+    findOwnCalls(context),
+    readInterfaces(probes, deadline),
+    readSockets(probes, deadline),
+  ])
+  if (!interfaces.ok)
+    return { problem: describeFailure(interfaces.text, interfaces.hint), reports: [], views: [] }
+  if (!sockets.ok) return { problem: describeFailure(sockets.text, sockets.hint), reports: [], views: [] }
+  const open = sockets.value.sockets.filter(({ address }) => !isOfLoopback(address))
+  // The ports of clients are high.
+  const ports: string[] = listPorts(open.toSorted((one, other) => one.port - other.port))
+  const vips: string[] = interfaces.value.flatMap(listVips)
+  const calls = [
+    // Only these know a VIP that a rule redirects.
+    ...own.filter(words => words[0] === check && !words.includes('--local-service')),
+    ...listCalls(vips, ports),
+  ]
+  const checked = await runInTurns(calls, words => runCheck(words, context))
+  const isWhole: boolean = ports.length <= most.ports && vips.length <= mostChecked
+  const [tunnelEnds, accepted] = await Promise.all([
+    describeTunnelEnds(factsOf<RealServerFacts>(check, checked), context),
+    isWhole ? listAccepted(context) : undefined,
+  ])
+  return {
+    reports: checked.map(({ report }) => ({ ...report, host: '' })),
+    views: [{ host: '', tunnelEnds, accepted }],
+  }
+}
+
+/** Without a rule that redirects clients, the local routes prove that any other VIP is missing. */
+async function listAccepted({ probes, deadline }: Context): Promise<View['accepted']> {
+  if ((await findSigns(undefined, probes, deadline)) !== undefined) return undefined
+  const read = ([4, 6] as const).map(family => {
+    const words: string[] = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
+    return askIp(words, text => parseLocalRoutes(text, family), probes, deadline)
+  })
+  const routes = await Promise.all(read)
+  if (!routes.every(each => each.ok)) return undefined
+  return routes.flatMap(({ value }) => value.map(({ address, prefix }) => ({ address, prefix })))
+}
+
+function listCalls(vips: readonly string[], ports: readonly string[]): string[][] {
+  const portWords: string[] = ports.slice(0, most.ports).flatMap(port => ['-p', port])
+  const groups = Map.groupBy(vips.slice(0, mostChecked), (_, at) => Math.floor(at / most.vipsOfCall))
+  const direct = [...groups.values()].flatMap(group =>
+    ['DR', 'TUN'].map(method => ['--method', method, ...group.flatMap(vip => ['--vip', vip])]),
+  )
+  return [...direct, ['--method', 'NAT']].map(words => [check, ...words, ...portWords])
+}

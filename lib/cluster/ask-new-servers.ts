@@ -1,0 +1,136 @@
+/** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
+
+import { parseAddress } from '../core/address.ts'
+import { runInTurns } from '../probe/concurrency.ts'
+import type { Asking } from './look/agents.ts'
+import { askNewServer } from './look/new-server.ts'
+import { nameTransport } from './look/transport.ts'
+import type { Cluster } from './model/cluster.ts'
+import { listNewServers, listUsedServers, type NewServer } from './predict/reload/new-servers.ts'
+import { listHeld, type Pending } from './predict/reload/pending.ts'
+import { type CheckResult, type Evidence, findReadiness, type Readiness } from './predict/reload/readiness.ts'
+import { listServerCalls } from './predict/reload/server-calls.ts'
+import { listVirtualServices } from './site/file/directors.ts'
+import { emptySite, type Site } from './site/file/site.ts'
+import { listStates } from './site/file/site-options.ts'
+import { listRealServers } from './site/plan/hosts.ts'
+import type { NamedHost } from './wire/layout.ts'
+import type { Look } from './wire/look.ts'
+
+export interface EvidenceSources {
+  /** Absent if no host may be asked. */
+  readonly asking?: Asking | undefined
+  readonly look?: Pick<Look, 'reports' | 'views'> | undefined
+  /** The names or addresses of the servers that the user has checked. */
+  readonly confirmed?: readonly string[]
+}
+
+/** One list for each file. It asks each host once. */
+export async function askNewServers(
+  files: readonly Pending[],
+  cluster: Cluster,
+  sources: EvidenceSources,
+): Promise<Readiness[][]> {
+  const { site = emptySite, options } = sources.asking ?? {}
+  const found = files.map(file => {
+    const servers: NewServer[] = listNewServers(file, cluster, site.services)
+    const findHost = servers.length === 0 ? undefined : indexHosts(file, cluster, site)
+    return servers.map(server => ({
+      server,
+      host: (!server.isLocal && findHost?.(server.address)) || file.source,
+    }))
+  })
+  // If there are too many, those that clients have not proven come first.
+  const urgent = found
+    .flat()
+    .toSorted((one, other) => +one.server.servesAlready - +other.server.servesAlready)
+  const hosts = [...Map.groupBy(urgent, ({ host }) => host.name).values()]
+  const gathered = await runInTurns([...hosts.entries()], async ([at, same]) => {
+    const isTooMany: boolean = options !== undefined && at >= options['max-hosts']
+    const servers: NewServer[] = same.map(({ server }) => server)
+    return same[0] && gatherEvidence(same[0].host, servers, isTooMany, cluster, sources)
+  })
+  const evidence = new Map(gathered.map(each => [each?.name, each]))
+  const working: CheckResult[] = hosts.length === 0 ? [] : listWorkingBehindNat(cluster, sources)
+  return found.map(servers =>
+    servers.flatMap(({ server, host }) => {
+      const own: Evidence | undefined = evidence.get(host.name)
+      return own === undefined ? [] : findReadiness(server, own, working)
+    }),
+  )
+}
+
+/** Finds the host as a run will after the reload: the site file may name it, and its other address may be known. */
+function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): (address: string) => NamedHost {
+  const director = {
+    ...source,
+    given: {},
+    copy: undefined,
+    silence: undefined,
+    address: source.name,
+    model: next.model,
+  }
+  const planned = listRealServers([director], listVirtualServices([director]), site, new Set())
+  const known: NamedHost[] = [...cluster.directors, ...cluster.realServers]
+  return address => {
+    const {
+      name = address,
+      addresses = [address],
+      isUnreachable,
+    } = planned.find(each => each.addresses.includes(address)) ?? {}
+    const isSame = (each: NamedHost): boolean =>
+      each.name === name || each.addresses.some(one => addresses.includes(one))
+    const [first = address] = addresses
+    return (
+      known.find(isSame) ?? {
+        name: name.endsWith(`-rs-${first}`) ? first : name,
+        addresses,
+        ...(isUnreachable && { isUnreachable }),
+      }
+    )
+  }
+}
+
+async function gatherEvidence(
+  { name, addresses, isUnreachable }: NamedHost,
+  servers: readonly NewServer[],
+  isTooMany: boolean,
+  cluster: Cluster,
+  { asking, look, confirmed = [] }: EvidenceSources,
+): Promise<Evidence> {
+  const names: string[] = [name, ...addresses, ...servers.map(({ address }) => address)]
+  const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
+  const host = { name, held: listHeld(cluster, name), isConfirmed }
+  const useLook = (silence: string): Evidence => ({
+    ...host,
+    results: listResults(name, look),
+    tunnelEnds: look?.views.find(each => each.host === name)?.tunnelEnds,
+    silence,
+  })
+  if (asking === undefined) return useLook('the saved look does not contain such a check')
+  if (isUnreachable) return useLook('the site file lists it under unreachable-hosts')
+  if (isTooMany) return useLook('there are more new servers than --max-hosts allows')
+  const calls = listServerCalls(servers).map(each => ({ ...each }))
+  if (calls.length === 0) return useLook('its ports are unknown')
+  const answer = await askNewServer({ name, address: addresses[0] ?? name }, calls, asking)
+  if (!answer.ok) return useLook(`its agent gives no result by ${nameTransport(asking.site)}: ${answer.text}`)
+  const { reports, ...rest } = answer.value
+  // The calls that an agent chooses itself lack the states of the site file.
+  const states = listStates(asking.site, 'check_lvs_realserver')
+  const results: CheckResult[] = reports.map(({ observed, problems }) => ({
+    observed,
+    problems: problems.map(each => ({ ...each, state: states.get(each.rule) ?? each.state })),
+  }))
+  return { ...host, ...rest, results }
+}
+
+function listResults(name: string, look: EvidenceSources['look']): CheckResult[] {
+  return look?.reports.filter(({ host, check }) => host === name && check === 'check_lvs_realserver') ?? []
+}
+
+function listWorkingBehindNat(cluster: Cluster, { look }: EvidenceSources): CheckResult[] {
+  const answered = new Set(cluster.services.flatMap(({ key, answers }) => (answers.or(false) ? key : [])))
+  const used = listUsedServers(cluster).filter(({ key, method }) => method === 'NAT' && answered.has(key))
+  const names = new Set(used.map(({ address }) => cluster.index.nameOf(address)))
+  return [...names].flatMap(name => listResults(name, look))
+}

@@ -1,0 +1,87 @@
+/** Asks the agent of a host whether it is ready for services that it does not have yet. */
+
+import type { CheckedVip } from '../../core/observed.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { secondsLeft } from '../agent/run-check.ts'
+import { agentCommands, agentWords } from '../site/options/agent-commands.ts'
+import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '../site/options/call.ts'
+import { withFirewall } from '../site/plan/firewall.ts'
+import type { View } from '../wire/answer.ts'
+import { readAnswer } from '../wire/read-answer.ts'
+import { type Asking, askPort } from './agents.ts'
+import { callAgent, type Remote } from './transport.ts'
+
+type Answer = NonNullable<ReturnType<typeof readAnswer>>
+
+export interface ServerAnswer extends Pick<Answer, 'reports'>, Pick<View, 'tunnelEnds' | 'accepted'> {
+  /** The agent has chosen the calls: one for each VIP and each open port of its host. */
+  readonly isComplete: boolean
+}
+
+const check = 'check_lvs_realserver'
+/** Seconds that the prediction needs afterwards. */
+const reserved = 1
+
+/** @param calls the options of check_lvs_realserver. NRPE cannot send them. */
+export async function askNewServer(
+  host: Remote,
+  calls: readonly Call['options'][],
+  given: Asking,
+): Promise<Outcome<ServerAnswer>> {
+  const seconds: number = secondsLeft(given.deadline) - reserved
+  if (seconds < 2) return failure('timeout', 'no time was left: use a larger -t')
+  const asking: Asking = { ...given, deadline: withinSeconds(seconds, given.deadline) }
+  return asking.site.transport === 'ssh' ? askBySsh(host, calls, asking) : askByNrpe(host, asking)
+}
+
+async function askBySsh(
+  host: Remote,
+  calls: readonly Call['options'][],
+  asking: Asking,
+): Promise<Outcome<ServerAnswer>> {
+  const { site, checks } = asking
+  const loaded = await checks[check]?.()
+  if (loaded === undefined) throw new RangeError(`unknown check ${check}`)
+  // A copy of keepalived.conf on that host does not have the new services yet.
+  const { config: _, 'config-id': _id, gateway, ...general } = dropSwitchedOff(site.options[check])
+  const lines: string[][] = calls.map(own => {
+    const named: Call['options'] = own.method === 'NAT' && gateway !== undefined ? { gateway } : {}
+    const call: Call = withFirewall({ check, options: { ...general, ...own, ...named } }, site)
+    return [check, ...wordsOf(call, loaded)]
+  })
+  const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
+  const answer = toServerAnswer(await callAgent(host, request, readAnswer, asking), false)
+  if (!answer.ok) return answer
+  // Agents before 0.13.0 do not report what they have checked. Nor does a check that has failed.
+  const reports = answer.value.reports.map((report, at) => {
+    const options = calls[at]
+    return options === undefined
+      ? report
+      : { ...report, observed: { ...report.observed, checked: listChecked(options) } }
+  })
+  return success({ ...answer.value, reports })
+}
+
+function listChecked({ method, vip, port }: Call['options']): CheckedVip[] {
+  const ports: string[] = valuesOf(port)
+  if (method !== 'DR' && method !== 'TUN') return [{ method: 'NAT', ports }]
+  return valuesOf(vip).map(each => ({ method, vip: each, ports }))
+}
+
+async function askByNrpe(host: Remote, asking: Asking): Promise<Outcome<ServerAnswer>> {
+  // check_nrpe would wait for its whole time limit.
+  if ((await askPort(host, asking)) === 'silent') return failure('timeout', 'no answer in time')
+  const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, asking)
+  const run = await ask(agentCommands.readiness)
+  // Files of NRPE from before 0.13.0 lack this command.
+  if (!run.ok && run.cause === 'older-agent') return toServerAnswer(await ask(agentCommands.status), false)
+  return toServerAnswer(run, true)
+}
+
+function toServerAnswer(run: Outcome<Answer>, isComplete: boolean): Outcome<ServerAnswer> {
+  if (!run.ok) return run
+  const { problem, reports, view } = run.value
+  if (problem !== undefined) return failure('missing', problem.text)
+  return success({ reports, tunnelEnds: view?.tunnelEnds, accepted: view?.accepted, isComplete })
+}

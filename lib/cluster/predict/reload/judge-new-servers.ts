@@ -1,0 +1,168 @@
+/** What the state of its new servers means for the clients of a director. */
+
+import { type Action, elsewhere, fix, joinCommands, look } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { spell } from '../../../core/phrase.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import { isServing } from '../../../simulation/ipvs/pool.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import type { SentProblem } from '../../wire/answer.ts'
+import type { Prediction } from '../prediction.ts'
+import { aboutServices, lowerFirst, makeGap, nameServices } from '../words.ts'
+import type { Health } from './health.ts'
+import type { NewServer } from './new-servers.ts'
+import type { Readiness } from './readiness.ts'
+import { listServerCalls, writeServerCall } from './server-calls.ts'
+
+/** The director that loads the file. */
+interface Loader {
+  readonly host: string
+  isActive(service: NewServer['service']): boolean
+  /** Absent if no health check was run. */
+  readonly health: Health | undefined
+}
+
+type Group = readonly [Readiness, ...Readiness[]]
+
+export function judgeNewServers(
+  all: readonly Readiness[],
+  loader: Loader,
+  { isFilesOnly }: Cluster,
+): Pick<Prediction, 'concerns' | 'notes' | 'unseen'> {
+  const failing = new Set(all.filter(({ problems }) => problems.some(isHarmful)).map(({ name }) => name))
+  const doubted: Group[] = groupAlike(
+    all.filter(({ name, doubt }) => doubt !== undefined && !failing.has(name)),
+    ({ name }) => name,
+  )
+  const problems: Problem[] = judgeProblems(all, loader)
+  if (isFilesOnly) return { concerns: problems, notes: [], unseen: doubted.map(describeGap) }
+  const concerns: Problem[] = [...problems, ...doubted.map(each => reportDoubt(each, loader))]
+  return { concerns, notes: [...describeProofs(all)], unseen: [] }
+}
+
+function isHarmful({ state, clients }: SentProblem): boolean {
+  return state === 'CRITICAL' || clients === 'some fail' || clients === 'all fail'
+}
+
+function judgeProblems(all: readonly Readiness[], loader: Loader): Problem[] {
+  const found = all.flatMap(({ server, name, problems }) =>
+    problems.map(problem => ({ server, name, problem, delay: findDelay(server, loader) })),
+  )
+  const alike = groupAlike(found, ({ name, problem, delay }) => `${name} ${problem.text} ${delay}`)
+  return alike.map(same => {
+    const [{ name, problem, delay }] = same
+    const services = same.map(({ server }) => server.service)
+    // The check takes a server without its service and its VIP for one that gets no clients.
+    const hurts: boolean = isHarmful(problem) || problem.rule === 'drained'
+    const text: string = hurts
+      ? `${delay}clients of ${nameServices(services)} go to ${name}, which is not ready for them`
+      : `${name} has a problem as a new server of ${nameServices(services)}`
+    return {
+      rule: 'new-server-not-ready',
+      state: hurts && delay === '' ? 'CRITICAL' : 'WARNING',
+      text,
+      because: describeProblem(problem, name),
+      actions: listFixes(problem).map((each, at) => (at === 0 ? moveTo(name, each) : elsewhere(each))),
+      about: aboutServices(services, loader.host, [...new Set(same.map(({ server }) => server.address))]),
+      values: { rule: problem.rule },
+    }
+  })
+}
+
+/** The words for what must happen before clients go there. Empty if they do at once. */
+function findDelay({ service, member }: NewServer, { host, isActive, health }: Loader): string {
+  const { real, isSorry } = member
+  if (!isActive(service)) return `after a failover to ${host}, `
+  if (isSorry) return isServing(member) ? '' : 'when the real servers fail, '
+  const waits: boolean =
+    real?.checkers.some(({ alpha }) => alpha) === true && health?.failures.has(real) === true
+  return waits || !isServing(member) ? 'when its health check passes, ' : ''
+}
+
+function describeProblem({ phrase, text }: SentProblem, name: string): string {
+  const whole = phrase ?? text
+  const namesHost: boolean = typeof whole === 'object' && whole.parts.some(part => Object(part).of === 'host')
+  const words: string = spell(whole, each =>
+    each.of === 'host' ? name : each.of === 'forecast' ? '' : each.text,
+  )
+  return namesHost ? words : `on ${name}, ${words}`
+}
+
+/** The hints of these rules are for a server that has had its VIP. */
+function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
+  if (rule !== 'vip-not-bound' && rule !== 'drained') return actions
+  const text: string = rule === 'drained' ? 'Start the service, and add the VIP' : 'Add the VIP'
+  const reworded = actions.map(each => (each.command?.includes('ip address add') ? { ...each, text } : each))
+  return rule === 'drained' ? reworded.filter(({ command, isLasting }) => command ?? isLasting) : reworded
+}
+
+function moveTo(name: string, action: Action): Action {
+  return action.isElsewhere
+    ? action
+    : elsewhere({ ...action, text: `On ${name}, ${lowerFirst(action.text)}` })
+}
+
+function reportDoubt(group: Group, { host }: Loader): Problem {
+  const [{ name, doubt }] = group
+  const servers: NewServer[] = group.map(({ server }) => server)
+  const addresses: string[] = [...new Set(servers.map(({ address }) => address))]
+  return {
+    rule: 'new-server-unseen',
+    state: 'UNKNOWN',
+    text: `it is unknown ${describeUnseen(group)}`,
+    because: `a health check does not show that, and ${doubt}`,
+    actions: [adviseCheck(group), elsewhere(fix(`If the result is OK, ask again with --confirmed ${name}`))],
+    about: aboutServices(
+      servers.map(({ service }) => service),
+      host,
+      addresses,
+    ),
+  }
+}
+
+/** Files alone assume that all hosts are healthy. */
+function describeGap(group: Group): Gap {
+  return makeGap(describeUnseen(group), 'a health check does not show that', adviseCheck(group))
+}
+
+function describeUnseen(group: Group): string {
+  const [{ name }] = group
+  const servers: NewServer[] = group.map(({ server }) => server)
+  const { nat = [], direct = [] } = Object.groupBy(servers, ({ method }) =>
+    method === 'NAT' ? 'nat' : 'direct',
+  )
+  const names: string[] = direct.flatMap(({ vips, service }) =>
+    vips.length > 0 ? vips : `the VIP of ${nameServices([service])}`,
+  )
+  const how: string = direct.some(({ method }) => method === 'TUN') ? ' through the tunnel' : ''
+  const parts: string[] = [
+    ...(direct.length > 0 ? [`accepts packets for ${joinWords([...new Set(names)], 3)}${how}`] : []),
+    ...(nat.length > 0 ? ['sends its answers back through the director'] : []),
+  ]
+  return `whether ${name} ${parts.join(', and ')}`
+}
+
+function adviseCheck(group: Group): Action {
+  const calls: string[] = listServerCalls(group.map(({ server }) => server)).map(writeServerCall)
+  const lead: string = `On ${group[0].name}, run`
+  return elsewhere(
+    calls.length > 0
+      ? look(`${lead} as root`, joinCommands(calls))
+      : look(`${lead} check_lvs_realserver with the VIP and the port of the firewall mark`),
+  )
+}
+
+function* describeProofs(all: readonly Readiness[]): Generator<string> {
+  const hosts: Group[] = groupAlike(all, ({ name }) => name)
+  const ready: string[] = hosts
+    .filter(group => group.every(({ proof, problems }) => proof === 'agent' && problems.length === 0))
+    .map(([{ name }]) => name)
+  const confirmed: string[] = hosts
+    .filter(group => group.some(({ proof }) => proof === 'user'))
+    .map(([{ name }]) => name)
+  if (ready.length > 0)
+    yield `${withVerb(ready, 'passes', 'pass', 3)} check_lvs_realserver for the new services`
+  if (confirmed.length > 0) yield `you have confirmed that ${withVerb(confirmed, 'is', 'are', 3)} ready`
+}

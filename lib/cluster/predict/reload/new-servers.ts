@@ -1,0 +1,198 @@
+/** The servers to which a new file sends other clients than the loaded one. A health check does not show that they can serve them. */
+
+import { portsOf } from '../../../checks/lvs-realserver/expected/targets.ts'
+import type { ServicePort } from '../../../checks/lvs-realserver/option-types.ts'
+import { familyOf, isOfLoopback } from '../../../core/address.ts'
+import { type Endpoint, parseEndpoint } from '../../../core/endpoint.ts'
+import type { Service } from '../../../core/service.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import type { Tunnel } from '../../../core/tunnel.ts'
+import type { DescribedModel, DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
+import { gatewaysOf, usualPrefix } from '../../../simulation/ipvs/gateways.ts'
+import { isServing, type Member, poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
+import type { ServicePlan } from '../../../simulation/reload/services.ts'
+import type { Director } from '../../../simulation/situation.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { toSiteKey } from '../../site/file/service-key.ts'
+import type { Site } from '../../site/file/site.ts'
+import { hasKeyword, listHeld, type Pending } from './pending.ts'
+
+/** A real server or a sorry server, as the file has it. */
+type Entry = Pick<DescribedRealServer, 'address' | 'port' | 'method'>
+
+/** One server in one service. */
+export interface NewServer extends Entry {
+  readonly service: Pick<ServicePlan, 'key' | 'vip'>
+  readonly member: Member
+  /** That of its service. For a firewall mark: all that it may stand for. */
+  readonly vips: readonly string[]
+  readonly ports: readonly ServicePort[]
+  /** With NAT: the addresses of the directors to which its answers may return. */
+  readonly gateways: readonly string[]
+  /** With TUN, if the file was read on this host. */
+  readonly tunnel: Tunnel | undefined
+  /** It gets clients of this VIP already, with the same method. With NAT, any VIP counts. */
+  readonly servesAlready: boolean
+  /** It is the director that loads the file, so it only gets these clients while it has the VIP. */
+  readonly isLocal: boolean
+}
+
+/** A server to which a director sends clients now. */
+interface UsedServer {
+  readonly address: string
+  readonly method: string
+  readonly key: string
+  readonly vip: string | undefined
+}
+
+/** @param named the services of the site file */
+export function listNewServers(
+  pending: Pending,
+  cluster: Cluster,
+  named: Site['services'] = {},
+): NewServer[] {
+  const { plan, next, source } = pending
+  const used = Map.groupBy(listUsedServers(cluster), ({ address, method }) => `${method} ${address}`)
+  const own: string[] = listAddresses(source)
+  return plan.services.flatMap(({ key, vip, before, after }) => {
+    const members: Member[] = after === undefined ? [] : listNewMembers(after, before, pending)
+    if (after === undefined || members.length === 0) return []
+    const known = vip === undefined ? cluster.services.find(each => each.key === key) : undefined
+    const { address = known?.vip, port = known?.port } = named[toSiteKey(key)] ?? {}
+    const vips: string[] = [vip ?? address ?? guessVips(key, next.model)].flat()
+    const protocol = known?.isUdpMark ? 'UDP' : 'TCP'
+    const markPorts: ServicePort[] = vip === undefined && port !== undefined ? [{ protocol, port }] : []
+    return members.flatMap((member): NewServer | [] => {
+      const entry: Entry | undefined = findEntry(member, after)
+      if (entry === undefined || (entry.method === 'NAT' && isOfLoopback(entry.address))) return []
+      const { address, method } = entry
+      const isRetunnelled: boolean = changesTunnel(entry, after, pending)
+      const isSame = (each: UsedServer): boolean =>
+        method === 'NAT' || each.key === key || (vips.length === 1 && each.vip === vips[0])
+      return {
+        service: { key, vip },
+        address,
+        port: entry.port,
+        method,
+        member,
+        vips,
+        ports: portsOf(after.block, entry, toService(after), markPorts).flatMap(each => each ?? []),
+        gateways: method === 'NAT' ? listGateways(key, address, next.model, cluster) : [],
+        tunnel: method === 'TUN' ? findTunnel(member, after, pending) : undefined,
+        servesAlready: !isRetunnelled && (used.get(`${method} ${address}`) ?? []).some(isSame),
+        isLocal: own.includes(address) || isOfLoopback(address),
+      }
+    })
+  })
+}
+
+function listNewMembers(after: SimulatedPool, before: SimulatedPool | undefined, pending: Pending): Member[] {
+  const identify = (member: Member, pool: SimulatedPool): string => {
+    const { method, port } = findEntry(member, pool) ?? {}
+    return `${member.address} ${method} ${method === 'NAT' && port} ${member.isSorry}`
+  }
+  // With weight 0 in the table, somebody has drained it with ipvsadm.
+  const hadClients = (member: Member): boolean =>
+    mayGetClients(member) && !(member.weight === 0 && member.real?.inhibitOnFailure === false)
+  const old = new Set(before?.members.filter(hadClients).map(each => identify(each, before)))
+  const drained = new Set(before?.members.flatMap(each => (each.weight === 0 ? each.address : [])))
+  return after.members.filter(member => {
+    const entry: Entry | undefined = findEntry(member, after)
+    if (entry === undefined || !mayGetClients(member)) return false
+    if (member.real !== undefined && member.weight === 0 && drained.has(member.address)) return false
+    return !old.has(identify(member, after)) || changesTunnel(entry, after, pending)
+  })
+}
+
+function mayGetClients({ real, isSorry }: Member): boolean {
+  return isSorry ?? (real !== undefined && real.weight > 0)
+}
+
+function findEntry({ real, isSorry }: Member, { block }: SimulatedPool): Entry | undefined {
+  return isSorry ? block.sorryServer : real
+}
+
+/** A description lacks the type of a tunnel, so only the edited line shows its change. */
+function changesTunnel({ address, method }: Entry, { block }: SimulatedPool, { plan }: Pending): boolean {
+  if (method !== 'TUN') return false
+  return plan.edits.some(
+    ({ within: [service, server], before, after }) =>
+      service?.[1] === block.name &&
+      (server === undefined || server[1].split(' ')[0] === address) &&
+      hasKeyword(
+        [...before, ...after].filter(([, , , inner]) => inner === undefined),
+        /^(?:lb_kind|lvs_method)$/,
+      ),
+  )
+}
+
+function findTunnel({ real }: Member, { block }: SimulatedPool, { next }: Pending): Tunnel | undefined {
+  const whole = next.whole?.virtualServers[next.model.virtualServers.indexOf(block)]
+  const server = real === undefined ? whole?.sorryServer : whole?.realServers[block.realServers.indexOf(real)]
+  return server && (server.tunnel ?? { type: 'ipip' })
+}
+
+function toService({ key, vip, block: { protocol } }: SimulatedPool): Service {
+  if (vip === undefined) return { kind: 'fwmark', family: familyOfMark(key), mark: Number(key.split(' ')[1]) }
+  const port: number = parseKey(key)?.port ?? 0
+  return { kind: 'address', protocol, family: familyOf(vip), address: vip, port }
+}
+
+function familyOfMark(key: string): 4 | 6 {
+  return key.endsWith(' IPv6') ? 6 : 4
+}
+
+/** Only the packet filter names the VIPs of a firewall mark. They are usually those that no other virtual server uses. */
+function guessVips(key: string, model: DescribedModel): string[] {
+  const all: string[] = model.instances
+    .flatMap(({ vips }) => vips)
+    .flatMap(({ family, address }) => (family === familyOfMark(key) ? address : []))
+  const taken = new Set([...poolsOf({ model }).values()].map(({ vip }) => vip))
+  const free: string[] = all.filter(vip => !taken.has(vip))
+  return [...new Set(free.length > 0 ? free : all)]
+}
+
+/** Without a VIP in their network, real servers use an own address of the active director. */
+function listGateways(key: string, server: string, model: DescribedModel, cluster: Cluster): string[] {
+  const family: 4 | 6 = familyOf(server)
+  const own: string[] = cluster.directors.filter(({ isActive }) => isActive).flatMap(listAddresses)
+  const near: string[] = own.filter(each => isInSubnet(each, server, usualPrefix[family]))
+  return [...new Set(gatewaysOf(model).get(key) ?? near)]
+}
+
+function listAddresses({ addresses, description }: Pending['source']): string[] {
+  return [...addresses, ...(description?.addresses ?? [])]
+}
+
+/** The table of a standby proves nothing, because it has no clients. */
+export function listUsedServers(cluster: Cluster): UsedServer[] {
+  const markVips = new Map(cluster.services.map(({ key, vip }) => [key, vip]))
+  return cluster.situation.directors.flatMap(director => {
+    const held = new Set(listHeld(cluster, director.name))
+    const moved = new Set(director.model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+    const isActive = (vip = ''): boolean =>
+      moved.has(vip) ? held.has(vip) : held.size > 0 || moved.size === 0
+    return listServing(director)
+      .map(each => ({ ...each, vip: parseKey(each.key)?.host ?? markVips.get(each.key) }))
+      .filter(({ vip }) => isActive(vip))
+  })
+}
+
+/** The table also has the servers that somebody has added with ipvsadm. */
+function listServing(director: Director): Omit<UsedServer, 'vip'>[] {
+  if (director.table !== undefined)
+    return director.table.flatMap(({ key, servers }) =>
+      servers.flatMap(([address, , method, weight]) => (weight > 0 ? { key, address, method } : [])),
+    )
+  return [...poolsOf(director).values()].flatMap(pool =>
+    pool.members
+      .filter(isServing)
+      .flatMap(member => findEntry(member, pool) ?? [])
+      .map(({ address, method }) => ({ key: pool.key, address, method })),
+  )
+}
+
+/** undefined for a firewall mark. */
+function parseKey(key: string): Endpoint | undefined {
+  return key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
+}

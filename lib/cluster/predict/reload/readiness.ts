@@ -1,0 +1,215 @@
+/** What the results of check_lvs_realserver show about a new server. By NRPE, they may be about other services too. */
+
+import { quietArp } from '../../../checks/kernel/commands.ts'
+import { commandToSet, keepSysctls, keepVips } from '../../../checks/lasting.ts'
+import type { ServicePort } from '../../../checks/lvs-realserver/option-types.ts'
+import { report as reportService } from '../../../checks/lvs-realserver/service/rules.ts'
+import { judgeUnpacking } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
+import { report as reportVip } from '../../../checks/lvs-realserver/vips/rules.ts'
+import { fullLength } from '../../../checks/lvs-realserver/vips/vip-state.ts'
+import { keyOfService, listPorts, namePorts, nameVips } from '../../../checks/lvs-realserver/words.ts'
+import { fix, joinCommands } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Finding } from '../../../core/finding.ts'
+import type { CheckedVip, Observed } from '../../../core/observed.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import type { RuleId } from '../../../core/rule.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import { joinWords, plural } from '../../../core/text.ts'
+import { summarize } from '../../agent/summarize.ts'
+import { dependsOnTunnelType } from '../../model/problems/tunnels.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { SentProblem } from '../../wire/answer.ts'
+import type { TunnelEnds } from '../../wire/tunnels.ts'
+import type { NewServer } from './new-servers.ts'
+
+/** Of one call of check_lvs_realserver. */
+export interface CheckResult {
+  readonly observed?: Observed | undefined
+  readonly problems: readonly SentProblem[]
+}
+
+/** All that is known about the host of a new server. */
+export interface Evidence {
+  readonly name: string
+  readonly results: readonly CheckResult[]
+  readonly tunnelEnds?: TunnelEnds | undefined
+  /** Its agent has checked all VIPs and all open ports that the host has. */
+  readonly isComplete?: boolean
+  /** With `isComplete`: the networks whose packets it accepts. Absent if a rule may redirect clients. */
+  readonly accepted?: readonly { readonly address: string; readonly prefix: number }[] | undefined
+  /** Why its agent has not answered the question. */
+  readonly silence?: string | undefined
+  /** It is a director, and has these VIPs as MASTER. */
+  readonly held: readonly string[]
+  /** The user has checked it. */
+  readonly isConfirmed: boolean
+}
+
+export interface Readiness {
+  readonly server: NewServer
+  /** The name of its host. */
+  readonly name: string
+  /** Who has shown its VIP or its way back. Absent with a doubt. */
+  readonly proof?: 'agent' | 'user' | 'clients'
+  /** WARNING or CRITICAL. */
+  readonly problems: readonly SentProblem[]
+  /** Why its VIP or its way back is unknown. */
+  readonly doubt?: string | undefined
+}
+
+/** @param working the results of the servers behind NAT whose clients get answers */
+export function findReadiness(
+  server: NewServer,
+  evidence: Evidence,
+  working: readonly CheckResult[],
+): Readiness {
+  const { name, isConfirmed } = evidence
+  const results = evidence.results.filter(each => listChecked(server, each).length > 0)
+  const found: SentProblem[] = correctTunnel(
+    results.flatMap(result => result.problems.filter(each => isAbout(server, each, result))),
+    server,
+    evidence,
+  )
+  const way = server.method === 'NAT' ? judgeWayBack(server, results, found, working) : undefined
+  const absent: SentProblem[] = judgeAbsence(server, evidence).filter(
+    ({ rule }) => !found.some(each => each.rule === rule || each.rule === 'drained'),
+  )
+  const all = [...absent, ...(way?.problems ?? found)].map(each => doubtGuessedVip(each, server))
+  const problems = all.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL')
+  const unknown: string | undefined = all.find(({ state }) => state === 'UNKNOWN')?.text
+  const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? way?.doubt
+  const isProven: boolean = server.servesAlready || server.isLocal
+  const doubt = (isProven ? undefined : unseen) ?? doubtPorts(server, evidence)
+  if (doubt === undefined)
+    return { server, name, problems, proof: unseen === undefined ? 'agent' : 'clients' }
+  return isConfirmed ? { server, name, problems, proof: 'user' } : { server, name, problems, doubt }
+}
+
+function listChecked({ method, vips }: NewServer, { observed }: CheckResult): CheckedVip[] {
+  return (observed?.checked ?? []).filter(
+    each => each.method === method && (method === 'NAT' || vips.includes(each.vip ?? '')),
+  )
+}
+
+function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): boolean {
+  const { method, vips, ports, isLocal } = server
+  const { about = {}, values = {} } = problem
+  const rule = problem.rule as RuleId
+  if (isLocal && !hasTrait(rule, 'no socket')) return false
+  if (rule === 'gateway' && (values.family ?? familyOf(server.address)) !== familyOf(server.address))
+    return false
+  const named: readonly string[] | undefined = values.vip === undefined ? about.vips : [`${values.vip}`]
+  if (method !== 'NAT' && named?.some(vip => vips.includes(vip)) === false) return false
+  if (!hasTrait(rule, 'of program') && !rule.startsWith('firewall')) return true
+  const keys: string[] = vips.flatMap(vip => ports.map(port => keyOfService(vip, port)))
+  if (about.services !== undefined) return about.services.some(key => keys.includes(key))
+  const own: string[] = listPorts(ports)
+  if (values.ports !== undefined) return `${values.ports}`.split(' ').some(port => own.includes(port))
+  return listChecked(server, result).every(each => each.ports.every(port => own.includes(port)))
+}
+
+/** The options of the check do not name the type of the tunnel, nor the address that it leads to. */
+function correctTunnel(problems: SentProblem[], server: NewServer, { tunnelEnds }: Evidence): SentProblem[] {
+  const { method, tunnel, vips, address: rip, isLocal } = server
+  if (method !== 'TUN' || isLocal || tunnelEnds === undefined) return problems
+  const { devices, ports } = tunnelEnds
+  const sent = { tunnel, inner: familyOf(vips[0] ?? rip), outer: familyOf(rip), rip, vips, about: { vips } }
+  return [
+    ...problems.filter(each => !dependsOnTunnelType(each, devices)),
+    ...judgeUnpacking(sent, devices, ports).flatMap(each => summarize(each).problems),
+  ]
+}
+
+/** The server may only need some of the VIPs that a firewall mark could stand for. */
+function doubtGuessedVip(problem: SentProblem, { vips, service, method }: NewServer): SentProblem {
+  const lacking: readonly string[] = problem.about?.vips ?? vips
+  if (method === 'NAT' || vips.every(vip => lacking.includes(vip))) return problem
+  const text: string = `the site file does not name the address of ${service.key}, and on this server ${problem.text}`
+  return { ...problem, state: 'UNKNOWN', text }
+}
+
+function findUnchecked(
+  server: NewServer,
+  results: readonly CheckResult[],
+  { name, silence, isComplete, held }: Evidence,
+): string | undefined {
+  const { method, vips, service } = server
+  if (method !== 'NAT' && vips.length === 0)
+    return `the site file does not name the address of ${service.key}`
+  const checked: CheckedVip[] = results.flatMap(each => listChecked(server, each))
+  const missing: string[] = vips.filter(vip => !checked.some(each => each.vip === vip))
+  if (method === 'NAT' ? checked.length === 0 : missing.length > 0) {
+    if (isComplete && method !== 'NAT') return `its agent has not found ${joinWords(missing, 3)} on lo`
+    return silence ?? 'its agent has only checked other services'
+  }
+  const isOnlyOfMaster: boolean =
+    method !== 'NAT' &&
+    vips.some(vip => held.includes(vip)) &&
+    results.every(({ observed }) => (observed?.vips?.elsewhere ?? 0) > 0)
+  return isOnlyOfMaster ? `${name} has the VIP as MASTER, but not on lo` : undefined
+}
+
+function doubtPorts(server: NewServer, evidence: Evidence): string | undefined {
+  const closed: ServicePort[] = listClosedPorts(server, evidence)
+  return closed.length === 0 ? undefined : `its agent has not found a program on ${namePorts(closed)}`
+}
+
+function listClosedPorts({ ports, isLocal }: NewServer, { results, isComplete }: Evidence): ServicePort[] {
+  if (!isComplete || isLocal) return []
+  const checked = new Set(results.flatMap(each => each.observed?.checked ?? []).flatMap(each => each.ports))
+  return ports.filter(port => listPorts([port]).some(each => !checked.has(each)))
+}
+
+/** An agent that chooses its own calls does not check what its host lacks. */
+function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
+  const { accepted } = evidence
+  if (accepted === undefined || server.isLocal) return []
+  const isMissing = (vip: string): boolean =>
+    !accepted.some(each => isInSubnet(vip, each.address, each.prefix))
+  const vips: string[] = server.method === 'NAT' ? [] : server.vips.filter(isMissing)
+  const closed: ServicePort[] = listClosedPorts(server, evidence)
+  const findings: Finding[] = vips.length > 0 ? [reportMissingVips(vips)] : []
+  if (closed.length > 0) {
+    const actions = [fix('Start the service')]
+    findings.push(reportService('service-down', `nothing listens on ${namePorts(closed)}`, { actions }))
+  }
+  return findings.flatMap(each => summarize(each).problems)
+}
+
+function reportMissingVips(vips: readonly string[]): Finding {
+  const settings = vips.some(vip => familyOf(vip) === 4) ? quietArp : []
+  const commands: string[] = [
+    ...(settings.length === 0 ? [] : [commandToSet(settings)]),
+    ...vips.map(vip => `ip address add ${vip}/${fullLength(vip)} dev lo`),
+  ]
+  const text = say`${nameVips(vips)} ${plural(vips.length, 'is', 'are')} missing from ${thisHost}`
+  const actions = [keepVips(keepSysctls(fix('Add the VIP', joinCommands(commands)), settings))]
+  return reportVip('vip-not-bound', text, { about: { vips }, actions })
+}
+
+/** A server cannot see SNAT on the directors. But its answers return if those of a server with the same gateway do. */
+function judgeWayBack(
+  { address, gateways }: NewServer,
+  results: readonly CheckResult[],
+  problems: readonly SentProblem[],
+  working: readonly CheckResult[],
+): Pick<Readiness, 'problems' | 'doubt'> {
+  const listUsed = (some: readonly CheckResult[]): string[] =>
+    some
+      .flatMap(({ observed }) => observed?.defaultGateways ?? [])
+      .filter(each => familyOf(each) === familyOf(address))
+  const [[own], others] = [listUsed(results), listUsed(working)]
+  const mayUseSnat = ({ rule, clients }: SentProblem): boolean => rule === 'gateway' && clients === 'unknown'
+  const certain: SentProblem[] = problems.filter(each => !mayUseSnat(each))
+  const isRouted: boolean =
+    results.some(({ observed }) => observed?.usesGatewayVip) ||
+    (own !== undefined && [...gateways, ...others].includes(own))
+  if (isRouted || certain.some(({ rule }) => rule === 'gateway')) return { problems: certain }
+  if (problems.some(mayUseSnat) && others.length > 0 && others.every(each => gateways.includes(each)))
+    return { problems: problems.map(each => (mayUseSnat(each) ? { ...each, clients: 'some fail' } : each)) }
+  const found: string =
+    own === undefined ? 'its agent has not shown a default route' : `its default route leads to ${own}`
+  const expected: string = gateways.length === 0 ? 'the director' : joinWords(gateways, 3)
+  return { problems: certain, doubt: `${found}, expected ${expected} unless the directors use SNAT` }
+}
