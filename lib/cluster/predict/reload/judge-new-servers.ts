@@ -113,7 +113,7 @@ function reportDoubt(group: Group, { host }: Loader): Problem {
     state: 'UNKNOWN',
     text: `it is unknown ${describeUnseen(group)}`,
     because: `a health check does not show that, and ${doubt}`,
-    actions: [adviseCheck(group), elsewhere(fix(`If the result is OK, ask again with --confirmed ${name}`))],
+    actions: [adviseCheck(group), elsewhere(fix(`If all is well, ask again with --confirmed ${name}`))],
     about: aboutServices(
       servers.map(({ service }) => service),
       host,
@@ -145,6 +145,10 @@ function describeUnseen(group: Group): string {
 }
 
 function adviseCheck(group: Group): Action {
+  if (group.some(({ isMaster }) => isMaster))
+    return elsewhere(
+      fix(`Make sure that ${group[0].name} accepts the VIP as standby too: on lo, or by a rule`),
+    )
   const calls: string[] = listServerCalls(group.map(({ server }) => server)).map(writeServerCall)
   const lead: string = `On ${group[0].name}, run`
   return elsewhere(

@@ -50,8 +50,10 @@ export interface Readiness {
   readonly server: NewServer
   /** The name of its host. */
   readonly name: string
-  /** Who has shown its VIP or its way back. Absent with a doubt. */
-  readonly proof?: 'agent' | 'user' | 'clients'
+  /** It is a director, and has the VIP anyway. So a check does not show what it has after a failover. */
+  readonly isMaster: boolean
+  /** Who has shown its VIP or its way back. */
+  readonly proof?: 'agent' | 'user'
   /** WARNING or CRITICAL. */
   readonly problems: readonly SentProblem[]
   /** Why its VIP or its way back is unknown. */
@@ -81,9 +83,14 @@ export function findReadiness(
   const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? way?.doubt
   const isProven: boolean = server.servesAlready || server.isLocal
   const doubt = (isProven ? undefined : unseen) ?? doubtPorts(server, evidence)
-  if (doubt === undefined)
-    return { server, name, problems, proof: unseen === undefined ? 'agent' : 'clients' }
-  return isConfirmed ? { server, name, problems, proof: 'user' } : { server, name, problems, doubt }
+  const known = { server, name, problems, isMaster: holdsVip(server, evidence) }
+  if (doubt !== undefined) return isConfirmed ? { ...known, proof: 'user' } : { ...known, doubt }
+  // Only a part of the results counts for the director itself.
+  return unseen === undefined && !server.isLocal ? { ...known, proof: 'agent' } : known
+}
+
+function holdsVip({ method, vips }: NewServer, { held }: Evidence): boolean {
+  return method !== 'NAT' && vips.some(vip => held.includes(vip))
 }
 
 function listChecked({ method, vips }: NewServer, { observed }: CheckResult): CheckedVip[] {
@@ -132,8 +139,9 @@ function doubtGuessedVip(problem: SentProblem, { vips, service, method }: NewSer
 function findUnchecked(
   server: NewServer,
   results: readonly CheckResult[],
-  { name, silence, isComplete, held }: Evidence,
+  evidence: Evidence,
 ): string | undefined {
+  const { name, silence, isComplete } = evidence
   const { method, vips, service } = server
   if (method !== 'NAT' && vips.length === 0)
     return `the site file does not name the address of ${service.key}`
@@ -144,9 +152,7 @@ function findUnchecked(
     return silence ?? 'its agent has only checked other services'
   }
   const isOnlyOfMaster: boolean =
-    method !== 'NAT' &&
-    vips.some(vip => held.includes(vip)) &&
-    results.every(({ observed }) => (observed?.vips?.elsewhere ?? 0) > 0)
+    holdsVip(server, evidence) && results.every(({ observed }) => (observed?.vips?.elsewhere ?? 0) > 0)
   return isOnlyOfMaster ? `${name} has the VIP as MASTER, but not on lo` : undefined
 }
 

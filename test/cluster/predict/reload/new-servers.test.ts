@@ -91,6 +91,11 @@ describe('without an agent, it cannot tell about', () => {
     expect(await listCommands(third, { loaded })).toHaveLength(1)
   })
 
+  test('a MASTER that the standby would use: its check passes anyway', async () => {
+    const [prediction] = await predict({ d2: add('service', server('192.0.2.2')) }, { confirmed: [] })
+    expect(prediction?.concerns[0]?.actions[0]?.text).toContain('d1 accepts the VIP as standby too')
+  })
+
   test('the edited files that a restart loads', async () => {
     const predictions = await predict({}, { edited: third, isRestart: true, confirmed: [] })
     expect(listConcerns(predictions)).toContain('d2 UNKNOWN new-server-unseen')
