@@ -10,10 +10,10 @@ import { listNewServers, listUsedServers, type NewServer } from './predict/reloa
 import { listHeld, type Pending } from './predict/reload/pending.ts'
 import { type CheckResult, type Evidence, findReadiness, type Readiness } from './predict/reload/readiness.ts'
 import { listServerCalls } from './predict/reload/server-calls.ts'
-import { listVirtualServices } from './site/file/directors.ts'
+import { type Director, listVirtualServices } from './site/file/directors.ts'
 import { emptySite, type Site } from './site/file/site.ts'
 import { listStates } from './site/file/site-options.ts'
-import { listRealServers } from './site/plan/hosts.ts'
+import { listRealServers, type RealServerHost } from './site/plan/hosts.ts'
 import type { NamedHost } from './wire/layout.ts'
 import type { Look } from './wire/look.ts'
 
@@ -34,11 +34,10 @@ export async function askNewServers(
   const { site = emptySite, options } = sources.asking ?? {}
   const found = files.map(file => {
     const servers: NewServer[] = listNewServers(file, cluster, site.services)
-    const findHost = servers.length === 0 ? undefined : indexHosts(file, cluster, site)
-    return servers.map(server => ({
-      server,
-      host: (!server.isLocal && findHost?.(server.address)) || file.source,
-    }))
+    if (servers.length === 0) return []
+    const hosts: Map<string, NamedHost> = indexHosts(file, cluster, site)
+    // A server on the loopback is the director itself.
+    return servers.map(server => ({ server, host: hosts.get(server.address) ?? file.source }))
   })
   // If there are too many, those that clients have not proven come first.
   const urgent = found
@@ -61,33 +60,39 @@ export async function askNewServers(
 }
 
 /** Finds the host as a run will after the reload: the site file may name it, and its other address may be known. */
-function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): (address: string) => NamedHost {
-  const director = {
-    ...source,
-    given: {},
-    copy: undefined,
-    silence: undefined,
-    address: source.name,
-    model: next.model,
-  }
-  const planned = listRealServers([director], listVirtualServices([director]), site, new Set())
-  const known: NamedHost[] = [...cluster.directors, ...cluster.realServers]
-  return address => {
-    const {
-      name = address,
-      addresses = [address],
-      isUnreachable,
-    } = planned.find(each => each.addresses.includes(address)) ?? {}
-    const isSame = (each: NamedHost): boolean =>
-      each.name === name || each.addresses.some(one => addresses.includes(one))
-    const [first = address] = addresses
-    return (
-      known.find(isSame) ?? {
-        name: name.endsWith(`-rs-${first}`) ? first : name,
-        addresses,
-        ...(isUnreachable && { isUnreachable }),
-      }
-    )
+function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): Map<string, NamedHost> {
+  const { name, addresses } = source
+  const directors: Director[] = [{ given: {}, name, address: name, addresses, model: next.model }]
+  const known = new Map<string, NamedHost>(
+    [...cluster.realServers, ...cluster.directors].flatMap(host =>
+      [host.name, ...host.addresses].map(key => [key, host] as const),
+    ),
+  )
+  const planned: RealServerHost[] = listRealServers(
+    directors,
+    listVirtualServices(directors),
+    site,
+    new Set(),
+  )
+  return new Map(
+    planned.flatMap(server => {
+      const host: NamedHost | undefined = [...server.addresses, server.name]
+        .map(key => known.get(key))
+        .find(each => each !== undefined)
+      return server.addresses.map(
+        address => [address, known.get(address) ?? host ?? nameHost(server)] as const,
+      )
+    }),
+  )
+}
+
+/** People know a real server without a name in the site file by its address. */
+function nameHost({ name, addresses, isUnreachable }: RealServerHost): NamedHost {
+  const [first = name] = addresses
+  return {
+    name: name.endsWith(`-rs-${first}`) ? first : name,
+    addresses,
+    isUnreachable: isUnreachable || undefined,
   }
 }
 
