@@ -85,5 +85,5 @@ async function runOnHost({ hosts }: Cluster, address: string, line: string): Pro
   const words: string[] = splitWords(line)
   const [check = '', ...argv] = words.slice(words.findIndex(word => word.startsWith('check_')))
   const { exitCode, stdout, stderr } = await hosts[host].agent.check(check, argv)
-  return success({ exitCode, stdout, stderr, signal: null, cut: false })
+  return success({ exitCode: exitCode ?? undefined, stdout, stderr, signal: undefined, cut: false })
 }

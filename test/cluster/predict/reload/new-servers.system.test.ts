@@ -27,14 +27,14 @@ function reach(host: Host, transport: 'ssh' | 'nrpe', without?: string): Scene {
         stdout: `NRPE: Command '${last}' not defined`,
         stderr: '',
         exitCode: 3,
-        signal: null,
+        signal: undefined,
         cut: false,
       })
     const line: string = commands[last] ?? ''
     const { exitCode, stdout, stderr } = await (transport === 'ssh'
       ? host.check('lvs-checks', ['ssh-command'], { env: { SSH_ORIGINAL_COMMAND: last } })
       : host.check('check_lvs_cluster', splitWords(line.slice(line.indexOf('--agent')))))
-    return success({ exitCode, stdout, stderr, signal: null, cut: false })
+    return success({ exitCode: exitCode ?? undefined, stdout, stderr, signal: undefined, cut: false })
   }
   const probes: Partial<Probes> = {
     command,

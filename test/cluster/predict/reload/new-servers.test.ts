@@ -194,7 +194,7 @@ describe('the way back with NAT', () => {
         confirmed: [],
         transport: 'ssh',
         probes: {
-          runAsAdmin: async () => success({ stdout, stderr: '', exitCode: 0, signal: null, cut: false }),
+          runAsAdmin: async () => success({ stdout, stderr: '', exitCode: 0, signal: undefined, cut: false }),
           describeFile: async () => failure('missing', ''),
           environment: () => failure('missing', ''),
         },
