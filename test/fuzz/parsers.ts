@@ -27,6 +27,7 @@ import { findMismatch, formats } from '../../lib/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../lib/parsers/host/journald-config.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
+import { isRulesFile, parseRulesFile } from '../../lib/parsers/ipvs/rules-file.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
 import { errors, keepalivedLines } from '../secrets/plant.ts'
@@ -207,6 +208,7 @@ const savedFile: Target = {
     const bytes = Buffer.from(input, 'latin1')
     findSecret(bytes, 'secret')
     parseTable(removePasted(decodeSavedText(bytes)))
+    if (isRulesFile(input)) parseRulesFile(input)
   },
 }
 

@@ -79,6 +79,7 @@ export const directReaders: readonly string[] = [
   'probe/host/keepalived-pid-files.ts',
   'probe/host/keepalived-family.ts',
   'probe/host/unit-log.ts',
+  'probe/host/ipvs-rules.ts',
   'probe/host/keepalived-service.ts',
   'probe/host/keepalived.ts',
   'probe/host/link.ts',

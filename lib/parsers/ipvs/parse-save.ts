@@ -131,7 +131,12 @@ function readServer(options: Options, service: Service): TableServer {
   const [method, another] = methods.filter(([name]) => options.has(name))
   if (another !== undefined) throw new TableError(`expected only one of ${method?.[0]} and ${another[0]}`)
   const weight = readNumber(options.get('-w'), 'weight', 1)
-  return { ...endpoint, forward: method?.[1] ?? 'DR', tunnel: readTunnel(options), weight }
+  // ipvsadm does not save the thresholds, but people write them.
+  const thresholds = options.has('-x') && {
+    upper: readNumber(options.get('-x'), 'upper threshold', 0),
+    lower: readNumber(options.get('-y'), 'lower threshold', 0),
+  }
+  return { ...endpoint, forward: method?.[1] ?? 'DR', tunnel: readTunnel(options), weight, ...thresholds }
 }
 
 /** Before 1.30, ipvsadm does not show tunnels. */

@@ -194,11 +194,16 @@ export interface NamedInterface {
 
 export type Method = 'DR' | 'NAT' | 'TUN'
 
+/** The other sources of a virtual server: a file for ipvsadm-restore, or only the table of the kernel. */
+export type Origin = 'rules file' | 'table'
+
 /** A virtual_server block: one service, or one for each entry of its group. */
 export interface VirtualServer {
   /** As written: `192.0.2.10 80`, `fwmark 5`, `group WEB`. */
   readonly name: string
   readonly mark: Mark
+  /** Absent for a virtual server of keepalived.conf. */
+  readonly origin?: Origin
   /** An address or a mark has one target. A group has one for each entry, and a range stays one target. */
   readonly targets: readonly Target[]
   readonly protocol: Protocol

@@ -8,7 +8,7 @@ import type { Probes } from '../probes.ts'
 import type { Reader } from '../programs/keepalived-version.ts'
 
 /**
- * The content of keepalived.conf, for checks that need its names and addresses. Its errors are reported by
+ * The content of keepalived.conf or of a rules file, for checks that need its names and addresses. Its errors are reported by
  * check_keepalived_config. The parser is loaded here, so that a check without --config starts faster.
  * @param configId keepalived's -i
  * @param reader by default the installed keepalived reads its usual file. Any other file may be a copy from another host.
@@ -22,6 +22,8 @@ export async function readModel(
 ): Promise<Outcome<Model>> {
   const files = await probes.configFiles(path, configId, deadline, reader, 'unknown')
   if (!files.ok) return files
+  const rules = (await import('./ipvs-rules.ts')).readIfRules(files.value)
+  if (rules !== undefined) return rules
   const read = await readWhole(files.value)
   return read.ok ? success(read.value.model) : read
 }

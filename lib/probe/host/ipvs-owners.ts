@@ -21,14 +21,23 @@ const programs = [
 /** The default range of Kubernetes. */
 const nodePorts = { first: 30_000, last: 32_767 } as const
 
+async function findProgram(probes: Pick<Probes, 'readFile'>): Promise<(typeof programs)[number] | undefined> {
+  const devices = await readDevices('/proc/self/net', probes)
+  return programs.find(({ device }) => devices.ok && devices.value.has(device))
+}
+
+/** True if a program of Kubernetes writes to the IPVS table of this host. */
+export async function hasKubernetes(probes: Pick<Probes, 'readFile'>): Promise<boolean> {
+  return (await findProgram(probes)) !== undefined
+}
+
 /** Finds the virtual servers of another program, in the network namespace of the check. Other hosts cost no process. */
 export async function findOtherOwner(
   services: readonly TableService[],
   probes: Pick<Probes, 'readFile' | 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<OtherOwner | undefined> {
-  const devices = await readDevices('/proc/self/net', probes)
-  const owner = programs.find(({ device }) => devices.ok && devices.value.has(device))
+  const owner = await findProgram(probes)
   const interfaces = owner && (await readInterfaces(probes, deadline))
   if (owner === undefined || interfaces?.ok !== true) return undefined
   const { addresses = [] } = interfaces.value.find(({ name }) => name === owner.device) ?? {}
