@@ -1,4 +1,4 @@
-import { type Kind, many, type Single, single } from '../runtime/cli/option.ts'
+import { flag, type Kind, many, type Single, single } from '../runtime/cli/option.ts'
 import { file, text } from '../runtime/cli/option-types.ts'
 
 /** A keepalived.conf, as for keepalived -f. */
@@ -50,3 +50,10 @@ export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
   section: 'On the director',
   since: '0.11.0',
 })
+
+export const noKeepalivedOption = (section: string) =>
+  flag({
+    help: 'This director has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',
+    section,
+    since: '0.13.0',
+  })

@@ -12,10 +12,14 @@ import type { RealServer, SyncDaemon, VirtualServer } from '../parsers/keepalive
 import { granularityOf } from '../parsers/keepalived/services.ts'
 
 /** A virtual server as ipvsadm(8) names it: `-t 192.0.2.10:80`, `-f 5 -6`. */
-function nameTarget(service: Service): string {
+export function nameTarget(service: Service): string {
   if (service.kind === 'fwmark') return `-f ${service.mark}${service.family === 6 ? ' -6' : ''}`
   const letter = { TCP: '-t', UDP: '-u', SCTP: '--sctp-service' }[service.protocol]
   return `${letter} ${formatEndpoint(service.address, service.port)}`
+}
+
+export function addService(service: Service, block: VirtualServer): string {
+  return editService(service, block).replace(' -E ', ' -A ')
 }
 
 export function editService(service: Service, block: VirtualServer): string {

@@ -17,6 +17,7 @@ import type { Director, RealServer } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
 import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
 import { findSimulated } from './predict/moves.ts'
+import { hasKeepalived } from './predict/other-servers.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { listUnprovenTrackers } from './predict/programs.ts'
@@ -135,14 +136,14 @@ async function answer(
   if (reload.length > 0) {
     const requests = reload.map(each => ({
       ...each,
-      host: findHost('--reload', each.host, cluster, true).name,
+      host: findKeepalived('--reload', each.host, cluster),
     }))
     if (new Set(requests.map(({ host }) => host)).size < requests.length)
       throw new Refusal('--reload names a director twice')
     return askReload(cluster, requests, context)
   }
   if (restart !== undefined)
-    return [await askRestart(cluster, findHost('--restart', restart, cluster, true).name, context)]
+    return [await askRestart(cluster, findKeepalived('--restart', restart, cluster), context)]
   const [failing = '', other] = fail
   const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
   if (subject !== undefined) {
@@ -179,6 +180,13 @@ async function answer(
     ...each,
     unseen: [...each.unseen, ...(unproven.get(each.question.host) ?? [])],
   }))
+}
+
+/** The name of a director whose keepalived the question is about. */
+function findKeepalived(option: string, word: string, cluster: Cluster): string {
+  const { name } = findHost(option, word, cluster, true)
+  if (hasKeepalived(cluster.findDirector(name))) return name
+  throw new Refusal(`cannot tell: ${option} is about keepalived, but ${name} has none`)
 }
 
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {

@@ -4,7 +4,7 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --configuration --standby --certificates --generated --shared --max-hosts --call --agent --describe --with --boot --readiness --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='--relay --config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --configuration --standby --certificates --generated --shared --max-hosts --call --agent --describe --with --boot --readiness --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --memory --alarm --preference --leader-script --certificates --generated --shared --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored port-not-monitored not-enabled cannot-store website-failed requests-failing requests-slow server-outlier disk-full no-connections no-files no-ports no-tasks out-of-memory listen-overflows segments-resent standby-failed replica-outdated floating-misplaced vip-not-routed vip-not-announced gateway-apart short-split-brain no-leader two-leaders vip-not-on-leader monitoring-host-cut-off cluster-unreadable'
@@ -26,7 +26,7 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_failover')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --preference --leader-script --planned --downtimes --shared --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --preference --leader-script --planned --downtimes --shared --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --preference --leader-script --planned --downtimes --shared --max-hosts -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='vip-would-stay vip-would-vanish vip-would-split failover-slow service-would-fail service-would-be-missing no-server-would-remain sorry-server-would-answer quorum-would-be-lost fewer-servers-would-remain failure-would-go-unnoticed clients-would-be-refused clients-would-stay gateway-would-part dead-server-would-be-used servers-would-come-late drained-server-would-be-used sync-would-not-help service-untracked weight-is-preference cannot-predict table-unknown cluster-unreadable'
@@ -46,7 +46,7 @@ _lvs_checks_about() {
         esac
         ;;
     'check_ipvs_drift')
-        options='-f --config -i --config-id --table --ipvsadm --pid-file --no-health-checks --run-scripts -w --warning -c --critical --up-warning --up-critical --connections-warning --connections-critical --server-connections-warning --server-connections-critical --virtual-server --ignore --per-service --per-real-server --counters -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='-f --config -i --config-id --no-keepalived --table-only --table --ipvsadm --pid-file --no-health-checks --run-scripts -w --warning -c --critical --up-warning --up-critical --connections-warning --connections-critical --server-connections-warning --server-connections-critical --virtual-server --ignore --per-service --per-real-server --counters -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' -f --config -i --config-id --table --pid-file -w --warning -c --critical --up-warning --up-critical --connections-warning --connections-critical --server-connections-warning --server-connections-critical --virtual-server --ignore -t --timeout --state --output --extra-opts '
         files=' -f --config --table --pid-file '
         rules='virtual-server-missing no-real-server sorry-server-active quorum-lost clients-refused failed-server-used real-server-missing real-server-inhibited virtual-server-stray real-server-stray forward-differs scheduler-differs persistence-differs netmask-differs flags-differ port-differs weight-differs threshold-differs sorry-server-differs timeouts-differ sync-daemon-differs share-uneven drained-for-long servers-up connection-count connections-unknown perfdata-too-long config-error nothing-configured config-unreadable table-unreadable door-failed'
@@ -56,7 +56,7 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_director')
-        options='-f --config -i --config-id --pid-file --role --leader-script --firewall --no-ping --since --loaded-within --log --no-log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port --nrpe --ping-first -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='-f --config -i --config-id --no-keepalived --pid-file --role --leader-script --firewall --no-ping --since --loaded-within --log --no-log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port --nrpe --ping-first -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' -f --config -i --config-id --pid-file --role --leader-script --since --loaded-within --log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port -t --timeout --state --output --extra-opts '
         files=' -f --config --pid-file --log '
         rules='keepalived-not-running keepalived-unknown keepalived-stopped started-twice child-missing child-respawning config-unreadable nothing-configured config-elsewhere config-not-loaded vip-bound-without-keepalived interface-down vip-partly-bound sync-group-torn vip-missing-on-master vip-missing vip-bound-on-backup vip-duplicate vrid-taken vips-differ no-takeover script-failed instance-fault instance-stuck addresses-unreadable role-unexpected no-such-instance ip-vs-missing table-empty table-unreadable ip-forward-off sync-daemon-missing quiescent-template conntrack-full conntrack-drops bond-link-lost firewall-refuses firewall firewall-limit firewall-unreadable firewall-drops-fin adverts-only-as-answers mark-missing real-server-filtered interface-without-ipv6 vip-misplaced clients-unanswered vip-without-arp vmac-setting vmac-arp-mixed pings-ignored clients-filtered real-server-off-link real-server-unroutable real-server-neighbour slow-link packets-lost link-silent nat-answers-lost packets-delayed large-packets-lost large-packets-rejected ipvs-drops real-servers-full ipvs-timeout few-local-ports director-address-twice real-server-restless nodest-blackhole log-errors flapping priority-lowered log-repeats log-unreadable log-silent host-down host-silent no-ping-reply port-closed cannot-ask door-failed'
@@ -77,7 +77,7 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_conflict')
-        options='-H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        options='-H --hostname --config --config-id --no-keepalived -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
         valued=' -H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout --state --output --extra-opts '
         files=' --config --peer --neighbour --arping --ndisc6 '
         rules='vip-unanswered split-brain realserver-answers address-conflict duplicate-on-holder stale-neighbour unexpected-owner hand-over director-unknown no-such-director vrid-twice no-adverts not-permitted no-program cannot-ask off-link no-link-to-vip nothing-to-ask file-unreadable door-failed'
@@ -147,7 +147,7 @@ _lvs_checks_about() {
         esac
         ;;
     'status')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --history --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --history --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --every --output '
         files=' --site --check-nrpe --html --save --from '
         rules=''
@@ -158,7 +158,7 @@ _lvs_checks_about() {
         esac
         ;;
     'what-if')
-        options='--fail --stop --reboot --reload --restart --confirmed --preference --leader-script --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--fail --stop --reboot --reload --restart --confirmed --preference --leader-script --planned --config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --fail --stop --reboot --reload --restart --confirmed --preference --leader-script --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
         files=' --site --check-nrpe --from '
         rules=''
@@ -178,14 +178,14 @@ _lvs_checks_about() {
         esac
         ;;
     'init')
-        options='--director --cluster --ssh --nrpe --ssh-option --check-nrpe -o --out --replace -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--director --cluster --no-keepalived --ssh --nrpe --ssh-option --check-nrpe -o --out --replace -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --director --cluster --ssh-option --check-nrpe -o --out -t --timeout '
         files=' --check-nrpe -o --out '
         rules=''
         operands=
         ;;
     'diff')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output '
         files=' --site --check-nrpe --from '
         rules=''
@@ -195,7 +195,7 @@ _lvs_checks_about() {
         esac
         ;;
     'objects')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --remove --main --verify --replace --textfile-folder -t --timeout -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --remove --main --verify --replace --textfile-folder -t --timeout -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe -o --out --main --textfile-folder -t --timeout '
         files=' --site --check-nrpe -o --out --main --textfile-folder '
         rules=''

@@ -2,7 +2,7 @@ import type { RunningDaemon, Timeouts } from '../../parsers/ipvs/limits.ts'
 import type { Forwarded } from '../../parsers/ipvs/statistics.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
-import type { GlobalModel, SyncDaemon, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '../../parsers/keepalived/model.ts'
 import { isVaultStandby } from '../../parsers/role.ts'
 import type { Verdict } from '../../probe/host/health/verdict.ts'
 import type { OtherOwner } from '../../probe/host/ipvs-owners.ts'
@@ -12,7 +12,7 @@ import type { NotifyScript } from '../standby-script.ts'
 
 /** What was read, as plain JSON without passwords and scripts: the facts of an incident can become a test. */
 export interface DriftFacts {
-  /** The path of keepalived.conf. */
+  /** The path of keepalived.conf, or of the rules file. */
   readonly config: string
   /** undefined for a plain keepalived.service. */
   readonly manager?: Manager
@@ -129,6 +129,8 @@ export interface ClientFact {
 }
 
 export interface ExpectedFacts {
+  /** Where the virtual servers come from. Absent for keepalived.conf. */
+  readonly origin?: Origin
   /** The id that lines with `@ID` were compared with, and whether there are such lines. */
   readonly configId: string
   readonly conditional: boolean

@@ -1,8 +1,10 @@
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
+import type { VirtualServer } from '../../parsers/keepalived/model.ts'
 import { readFiles } from '../../parsers/keepalived/read-config.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { findOtherOwner, type OtherOwner } from '../../probe/host/ipvs-owners.ts'
+import { readIfRules } from '../../probe/host/ipvs-rules.ts'
 import {
   type ConfigLocation,
   findKeepalivedOf,
@@ -15,14 +17,21 @@ import { readNetwork } from '../../probe/host/processes.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
+import { kernelTable, lacksKeepalived, leavesTableToOthers, noKeepalived } from '../other-servers/find.ts'
+import { findOtherKeepalived } from '../other-servers/other-keepalived.ts'
 import { findScript, findStandbyScript } from '../standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
-import { findOtherKeepalived } from './differences/gather.ts'
-import type { DriftFacts } from './facts.ts'
+import type { DriftFacts, ExpectedFacts } from './facts.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
+import {
+  expectOthers,
+  expectScripted,
+  expectServers,
+  expectTable,
+} from './inputs/gather/without-keepalived.ts'
 import { gatherLoad } from './load/gather.ts'
 import { type DriftOptions, isSelected } from './options.ts'
 import { gatherShares } from './shares/gather.ts'
@@ -98,33 +107,74 @@ async function examineSavedTable(
 }
 
 async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadline): Promise<DriftFacts> {
+  const isDeclared: boolean = options['no-keepalived'] && options.config === undefined
+  if (options['table-only'] || (await lacksKeepalived(isDeclared, probes)))
+    return readOwnTable(undefined, options, probes, deadline)
   const located = await locate(options, probes)
   if (!located.ok) return { config: defaultConfigs[0], expected: located, table: located }
   const config = located.value.path
   const files = await readLocated(located.value, probes, deadline)
   if (!files.ok) return { config, expected: files, table: files }
+  const rules = readIfRules(files.value)
+  if (rules?.ok === false) return { config, expected: rules, table: rules }
+  if (rules !== undefined) return readOwnTable(rules.value.virtualServers, options, probes, deadline)
   const parsed = readFiles(files.value)
   const value = readExpected(files.value, parsed)
-  const expected = success(value)
   // A saved table may be that of another host, whose addresses are unknown.
   if (options.table !== undefined) {
-    return { config, expected, table: await readTableFile(options.table, probes) }
+    return { config, expected: success(value), table: await readTableFile(options.table, probes) }
   }
   // The located process may belong to another file, and a hint must never end that one.
   const own = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
-  const manager = findManager(located.value, value.global, own.ok ? own.value.running : undefined)
+  const running = own.ok ? own.value.running : undefined
+  const manager = findManager(located.value, value.global, running)
   const table = await readLiveTable(options, located.value, value, probes, deadline)
-  const { instances } = parsed.read.model
-  const isEmpty: boolean = table.ok && table.value.services.length === 0 && !table.value.enter?.length
-  if (isEmpty && own.ok && own.value.running !== undefined && findScript(instances) !== undefined) {
+  if (!table.ok) return { config, manager, expected: success(value), table }
+  const { model } = parsed.read
+  const { instances } = model
+  const isLeft: boolean =
+    instances.length > 0 && value.errors.length === 0 && leavesTableToOthers({ model, running })
+  const others = isLeft ? await expectOthers(table.value, { model, running }, probes, deadline) : undefined
+  const hasOthers: boolean = others !== undefined && (!others.ok || others.value.virtualServers.length > 0)
+  const expected = others && hasOthers ? others : success(expectScripted(value, table.value, model))
+  const facts: DriftFacts = nameSource({ config, manager, expected, table })
+  const isEmpty: boolean = table.value.services.length === 0 && !table.value.enter?.length
+  if (isEmpty && running !== undefined && findScript(instances) !== undefined) {
     const interfaces = await readInterfaces(probes, deadline)
     const standbyScript = interfaces.ok ? findStandbyScript(instances, interfaces.value) : undefined
-    if (standbyScript !== undefined) return { config, manager, expected, table, standbyScript }
+    if (standbyScript !== undefined) return { ...facts, standbyScript }
   }
-  if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return { config, manager, expected, table }
-  const pid = table.ok ? table.value.pid : undefined
+  if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return facts
+  const { pid } = table.value
   const addresses = await readLocalAddresses(pid === undefined ? '/proc/net' : `/proc/${pid}/net`, probes)
-  return { config, manager, expected, table, addresses }
+  return { ...facts, addresses }
+}
+
+/** @param rules those of the file that --config names */
+async function readOwnTable(
+  rules: readonly VirtualServer[] | undefined,
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DriftFacts> {
+  const config: string = options.config ?? options.table ?? kernelTable
+  const given: ExpectedFacts = expectServers(rules ?? [], 'rules file')
+  const table =
+    options.table === undefined
+      ? await readLiveTable(options, undefined, given, probes, deadline)
+      : await readTableFile(options.table, probes)
+  if (rules !== undefined || !table.ok) return nameSource({ config, expected: success(given), table })
+  const expected =
+    options['table-only'] || table.value.saved
+      ? success(await expectTable(table.value, probes, deadline))
+      : await expectOthers(table.value, noKeepalived, probes, deadline)
+  return nameSource({ config, expected, table })
+}
+
+/** A rules file replaces keepalived.conf in all sentences. */
+function nameSource(facts: DriftFacts): DriftFacts {
+  const { origin, files: [file] = [] } = facts.expected.ok ? facts.expected.value : {}
+  return origin === 'rules file' && file !== undefined ? { ...facts, config: file } : facts
 }
 
 async function locate(

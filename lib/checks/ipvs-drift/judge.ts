@@ -40,6 +40,7 @@ import { driftRules } from './rules.ts'
 import { judgeShares } from './shares/judge.ts'
 import { summarize } from './summary.ts'
 import { enterNamespace } from './undo.ts'
+import { fitToOrigin } from './without-keepalived.ts'
 
 export function judgeDrift(facts: DriftFacts, options: DriftOptions): Finding {
   const finding = fitHints(judgeFacts(facts, options), facts.manager)
@@ -68,11 +69,14 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   }
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)
   const configured = all.services.map(each => each.expected.service)
+  const rules: string | undefined = expected.value.origin === 'rules file' ? config : undefined
   const globals =
     isWholeTable(options) && table.value.services.length > 0 ? judgeGlobals(expected.value, table.value) : []
   const readings = listReadings(drift.services, table.value, facts.load, options)
   const findings = [
-    ...problems.map(each => blameOwner(each, facts.otherOwner, configured)),
+    ...problems
+      .map(each => fitToOrigin(each, drift.services, rules))
+      .map(each => blameOwner(each, facts.otherOwner, configured)),
     ...globals,
     ...errors,
     ...judgeShares(drift.services, facts.shares),
@@ -84,7 +88,8 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const ofLoad = measureLoad(drift.services, readings, table.value, facts.load, options)
   const metrics = [...metricsOf(drift, table.value, globals.length, options), ...ofLoad]
   if (ofLoad.length > 0) findings.push(...judgeSize(metrics))
-  const summary = summarize(drift.services, findings, config, table.value)
+  const compared: string | undefined = expected.value.origin === 'table' ? undefined : config
+  const summary = summarize(drift.services, findings, compared, table.value)
   const observed: Observed = {
     countsConnections: table.value.source !== 'save',
     withOtherRole: drift.services.flatMap(listWithOtherRole),

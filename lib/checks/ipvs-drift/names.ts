@@ -38,9 +38,9 @@ export function serversWithVerb(names: readonly Phrase[], one = 'is', several = 
   return say`${listPhrases(names)} ${plural(names.length, one, several)}`
 }
 
-/** `/etc/keepalived/keepalived.conf:42` */
+/** `/etc/keepalived/keepalived.conf:42`. The virtual servers of a rules file have no line. */
 export function placeOf({ file, line }: Mark): string {
-  return `${file}:${line}`
+  return line === 0 ? file : `${file}:${line}`
 }
 
 /** @param addresses of the real servers; none if a problem concerns the virtual servers as a whole */

@@ -7,7 +7,7 @@ import { familyIdle, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, file, range } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configIdOption, pidFile } from '../config-options.ts'
+import { configDefault, configFile, configIdOption, noKeepalivedOption, pidFile } from '../config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
 type ServiceFilter =
@@ -15,7 +15,7 @@ type ServiceFilter =
   | { readonly network: string; readonly prefix: number }
   | Endpoint
 
-const serviceFilter: Kind<ServiceFilter> = {
+export const serviceFilter: Kind<ServiceFilter> = {
   placeholder: 'VIP[:PORT]',
   expected:
     'a VIP with an optional port such as 192.0.2.10 or [2001:db8::10]:80, a network such as 198.51.100.0/24, or a firewall mark such as fwmark:5',
@@ -42,11 +42,17 @@ const tableFile: Kind<string> = { ...file, example: '/var/tmp/ip_vs' }
 export const driftOptions = {
   config: single(configFile, {
     short: 'f',
-    help: `The keepalived.conf to compare with, and its included files. ${configDefault}`,
+    help: `The keepalived.conf to compare with, or a rules file of ipvsadm-save. ${configDefault}`,
     section: 'Configuration',
     main: true,
   }),
   'config-id': configIdOption('Configuration', 'i'),
+  'no-keepalived': noKeepalivedOption('Configuration'),
+  'table-only': flag({
+    help: 'Compare with no file: each virtual server of the table needs a usable real server. Default if no file has a virtual server.',
+    section: 'Configuration',
+    since: '0.13.0',
+  }),
   table: single(tableFile, {
     help: 'Read a saved table instead of the kernel: a copy of /proc/net/ip_vs, or the output of ipvsadm -Sn or -Ln.',
     section: 'IPVS table',
@@ -157,6 +163,8 @@ export const driftIdle: readonly Idle<DriftOptions>[] = [
 
 export function validateDrift(options: DriftOptions): string | undefined {
   const { table, ipvsadm, 'pid-file': pid, warning, critical } = options
+  if (options['table-only'] && options.config !== undefined)
+    return 'use only one of --table-only and --config'
   if (table !== undefined && ipvsadm) return 'use only one of --table and --ipvsadm'
   if (table !== undefined && pid !== undefined) return 'use only one of --table and --pid-file'
   if (options['no-health-checks'] && options['run-scripts']) {

@@ -5,11 +5,14 @@ import type { TableFacts } from './facts.ts'
 import { countServers, sum } from './metrics.ts'
 import { describeUp, nameService, placeOf } from './names.ts'
 
-/** The result of the check: its problems, and an overview of the table for -v. */
+/**
+ * The result of the check: its problems, and an overview of the table for -v.
+ * @param config undefined if the check has judged the table alone
+ */
 export function summarize(
   services: readonly ServiceDrift[],
   findings: readonly Finding[],
-  config: string,
+  config: string | undefined,
   table: TableFacts,
 ): Finding {
   const source = describeSource(table)
@@ -18,11 +21,17 @@ export function summarize(
   const overview = services.flatMap(describeService)
   const details = [source, ...overview]
   const [only] = findings
-  if (only === undefined) return state('OK', `the IPVS table matches ${config}: ${all}`, { details })
+  const good: string =
+    config === undefined
+      ? `each virtual server has a usable real server: ${all}, according to the IPVS table alone`
+      : `the IPVS table matches ${config}: ${all}`
+  if (only === undefined) return state('OK', good, { details })
   if (findings.length === 1 && only.state !== 'OK') return { ...only, details }
   const same = `${services.filter(isAsConfigured).length} of ${count(services.length, 'virtual server')}`
-  const rest = state('OK', `${same} as configured`, { details: overview })
-  const text = `${count(services.length, 'virtual server')} in ${config}, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
+  const rest = state('OK', `${same} ${config === undefined ? 'without a problem' : 'as configured'}`, {
+    details: overview,
+  })
+  const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
   return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
 }
 
@@ -64,7 +73,7 @@ function describeService(drift: ServiceDrift): string[] {
     describeUp(drift),
     found?.scheduler ?? 'missing',
     ...new Set(pairs.flatMap(pair => pair.found?.forward ?? [])),
-    ...(found?.persistence === undefined || timeout === undefined ? [] : [`persistent for ${timeout} s`]),
+    ...(found?.persistence === undefined || !timeout ? [] : [`persistent for ${timeout} s`]),
     ...(block.haSuspend ? ['checked only while its VIP is on this host (ha_suspend)'] : []),
   ]
   const isFine = pairs.every(({ differences, status }) => differences.length === 0 && status !== 'standby')

@@ -32,7 +32,7 @@ export interface DirectorView {
   readonly options: DirectorOptions
   readonly expected: ExpectedFacts | undefined
   readonly keepalived: Keepalived | undefined
-  /** keepalived does not run: the check could see all processes. */
+  /** keepalived should run, but does not: the check could see all processes. */
   readonly absent: boolean
   /** Seconds since the start of keepalived. */
   readonly age: number | undefined
@@ -72,7 +72,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
     options,
     expected,
     keepalived,
-    absent: facts.keepalived.ok && keepalived === undefined,
+    absent: facts.keepalived.ok && keepalived === undefined && !facts.needsNoKeepalived,
     age: started === undefined ? undefined : (facts.now - started) / 1000,
     started,
     loaded: findLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),

@@ -30,6 +30,8 @@ export interface LocalFacts {
   readonly config: string
   readonly expected: Outcome<ExpectedFacts>
   readonly keepalived: Outcome<KeepalivedReading>
+  /** With --no-keepalived, unless one runs. */
+  readonly needsNoKeepalived?: true
   /** undefined for a plain keepalived.service. */
   readonly manager?: Manager
   /** The file that keepalived runs with, if it is another one than `config`. */
@@ -91,6 +93,10 @@ export interface ExpectedFacts {
   readonly includesNull?: true
   /** Number of virtual_server blocks that keepalived accepts. */
   readonly virtualServers: number
+  /** If it has none: the number of those that a rules file or another program provides. The other keys then describe these. */
+  readonly otherServers?: number
+  /** The rules file that the boot loads for them. */
+  readonly rulesFile?: string
   /** Virtual servers with persistence and inhibit_on_failure, with the seconds of persistence. */
   readonly lingering?: readonly {
     readonly name: string

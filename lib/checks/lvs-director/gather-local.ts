@@ -17,10 +17,16 @@ import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
 import { findLosses } from '../kernel/losses.ts'
+import { lacksKeepalived } from '../other-servers/find.ts'
 import type { FirewallFacts } from '../packet-filter/facts.ts'
 import { mayReadPacketFilter, readPacketFilter } from '../packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
-import { findOriginal, findOtherConfig, gatherExpected } from './daemon/gather/expected.ts'
+import {
+  findOriginal,
+  findOtherConfig,
+  gatherExpected,
+  gatherWithoutKeepalived,
+} from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import type { LocalFacts } from './facts.ts'
@@ -37,7 +43,7 @@ import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findElsewhere, findStoppedPrograms, findStuck } from './roles/gather/troubles.ts'
 import { addRunning, renameVmacs } from './running/gather.ts'
-import { addressesOf } from './words.ts'
+import { addressesOf, countServers } from './words.ts'
 
 /** Milliseconds until keepalived has ended. */
 const settling = 1_000
@@ -68,7 +74,15 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const located = await locateConfig(given, probes)
   const config = located.ok ? located.value.path : usual.config
   const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
-  const { expected: written, read, judged } = await gatherExpected(located, isPrivileged, probes, deadline)
+  const needsNoKeepalived: boolean = await lacksKeepalived(options['no-keepalived'], probes)
+  const {
+    expected: written,
+    model,
+    read,
+    judged,
+  } = needsNoKeepalived
+    ? await gatherWithoutKeepalived(isPrivileged, probes, deadline)
+    : await gatherExpected(located, isPrivileged, probes, deadline)
   const expected = await renameVmacs(written, probes, deadline)
   const known = expected.ok ? expected.value : undefined
   const firewall: FirewallFacts = isPrivileged
@@ -122,14 +136,15 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const isChanged = modified !== undefined && started !== undefined && modified > started
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded] = await Promise.all([
-    options['no-log'] || isAmbiguous
+    options['no-log'] || isAmbiguous || needsNoKeepalived
       ? undefined
       : gatherLog(options, present, started, owner, lastRun, selectAdopted, probes, deadline).then(addFiles),
     isChanged && unit !== undefined ? readLastReload(unit, probes, deadline) : undefined,
   ])
   const canAsk = running !== undefined && vrrp === undefined && known !== undefined
-  const isFiltered = known !== undefined && (known.virtualServers > 0 ? table : vrrp) === undefined
-  const hasServers = known === undefined || known.virtualServers > 0
+  const isBalancing: boolean = countServers(known) > 0 || needsNoKeepalived
+  const isFiltered = known !== undefined && (isBalancing ? table : vrrp) === undefined
+  const hasServers = known === undefined || isBalancing
   const scripts = running?.contained ? [] : (read?.model.scripts ?? [])
   const [elsewhere, senders, stopped, stuck] =
     canAsk && network.ok && log?.ok === true
@@ -169,10 +184,11 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
         : undefined,
     expected,
     keepalived,
+    needsNoKeepalived: needsNoKeepalived || undefined,
     manager,
     rivals,
     network,
-    ownVips: read && table === undefined ? await gatherOwnVips(read.model, probes, deadline) : undefined,
+    ownVips: model && table === undefined ? await gatherOwnVips(model, probes, deadline) : undefined,
     ipvs,
     path: !hasServers && canAsk ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path,
     vmacs:

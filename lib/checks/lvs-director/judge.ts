@@ -68,7 +68,8 @@ function summarize(view: DirectorView): string {
   // The file may be a mistake, and nobody has named it.
   const file = options.config === undefined && facts.config !== usual.config ? ` with ${facts.config}` : ''
   const place = keepalived?.contained ? ' in a container' : ''
-  if (facts.keepalived.ok)
+  if (facts.needsNoKeepalived) shown.push('no keepalived')
+  else if (facts.keepalived.ok)
     shown.push(`keepalived is ${keepalived === undefined ? 'not running' : `running${place}${file}`}`)
   if (facts.ipvs?.ok === true && !facts.ipvs.value.noModule)
     shown.push(count(facts.ipvs.value.services, 'virtual server'))

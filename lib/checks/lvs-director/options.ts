@@ -3,7 +3,14 @@ import { families, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { duration, file, host, port, range } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configIdOption, leaderScriptOption, pidFile } from '../config-options.ts'
+import {
+  configDefault,
+  configFile,
+  configIdOption,
+  leaderScriptOption,
+  noKeepalivedOption,
+  pidFile,
+} from '../config-options.ts'
 import { conntrackLimits } from '../kernel/facts.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 
@@ -52,6 +59,7 @@ export const directorOptions = {
     main: true,
   }),
   'config-id': configIdOption(onDirector, 'i'),
+  'no-keepalived': noKeepalivedOption(onDirector),
   'pid-file': single(pidFile, {
     help: 'Pid file of the keepalived to check, if several run. Default: its usual pid files in /run, then all processes.',
     section: onDirector,

@@ -6,7 +6,7 @@ import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
-import type { ExpectedInstance, ExpectedVip, HeldVip } from './facts.ts'
+import type { ExpectedFacts, ExpectedInstance, ExpectedVip, HeldVip } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 
 export interface LastRole {
@@ -84,4 +84,9 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
 
 export function describeLeaderHint(script: string): string {
   return `If only a database leader passes ${quoteWord(script)}, add it to leader-scripts: in the site file, or use --leader-script`
+}
+
+/** The virtual servers that this director should have, whoever provides them. */
+export function countServers(expected: ExpectedFacts | undefined): number {
+  return (expected?.virtualServers ?? 0) + (expected?.otherServers ?? 0)
 }

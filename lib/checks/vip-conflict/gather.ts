@@ -33,7 +33,8 @@ export async function gatherConflict(
   const files = await readConfigFiles(options, probes, deadline)
   if (!files.ok) return { ...nothing, problem: files }
   const { model, peer, peerProblem, otherClusters, instances, isOwn, namespace } = files.value
-  const own = isOwn && model !== undefined ? listVipsWithoutVrrp(model) : undefined
+  const listed = isOwn && model !== undefined ? listVipsWithoutVrrp(model) : undefined
+  const own = files.value.isOfTable ? (listed ?? []) : listed
   const sorted = own && (await sortOwnVips(selectFamily(own, options), probes, deadline))
   if (sorted?.ok === false) return { ...nothing, problem: sorted }
   const vips = listVips(options, sorted?.value.announced ?? instances.flatMap(allVipsOf))

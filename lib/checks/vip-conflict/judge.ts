@@ -84,7 +84,10 @@ function describeRouted(routed: readonly RoutedVip[]): Finding[] {
 
 function describeWithoutVrrp(vips: readonly string[]): Finding {
   if (vips.length === 0)
-    return state('OK', say`${thisHost} uses no VRRP, and its file names no VIP: there is nothing to ask for`)
+    return state(
+      'OK',
+      say`${thisHost} uses no VRRP, and no virtual server names a VIP: there is nothing to ask for`,
+    )
   const text = say`${thisHost} uses no VRRP, so other directors may have ${nameVips(vips)} too: the check sent no request`
   const details = [
     'the check only asks for a VIP that is on an interface in its network, or that -H names',

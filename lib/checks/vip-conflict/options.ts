@@ -5,7 +5,7 @@ import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
-import { checkConfigId, configFile, configIdOption } from '../config-options.ts'
+import { checkConfigId, configFile, configIdOption, noKeepalivedOption } from '../config-options.ts'
 import { planRound, usualCount } from './plan.ts'
 
 /** A host with its MAC, or with an address in this network that leads to its MAC. */
@@ -62,6 +62,10 @@ export const conflictOptions = {
     section: 'Target',
   }),
   'config-id': configIdOption('Target'),
+  'no-keepalived': {
+    ...noKeepalivedOption('Target'),
+    help: 'This director has no keepalived: check the VIPs of its IPVS table.',
+  },
   interface: single(interfaceName, {
     short: 'I',
     help: 'Interface in the network of the VIPs. Default: the one that the kernel would use.',
@@ -109,14 +113,19 @@ export const conflictOptions = {
 
 export type ConflictOptions = Given<typeof conflictOptions>
 
+/** The check finds VIPs itself. */
+function hasOwnVips(options: ConflictOptions): boolean {
+  return options.config !== undefined || options['no-keepalived']
+}
+
 /** True if the check certainly asks for no VIP of this family. */
 function lacksFamily(options: ConflictOptions, family: 4 | 6): boolean {
-  if (options.config === undefined) return options.hostname.every(each => familyOf(each) !== family)
+  if (!hasOwnVips(options)) return options.hostname.every(each => familyOf(each) !== family)
   return (chosenFamily(options) ?? family) !== family
 }
 
 export const conflictIdle: readonly Idle<ConflictOptions>[] = [
-  { options: families, when: 'without --config', applies: ({ config }) => config === undefined },
+  { options: families, when: 'without --config', applies: options => !hasOwnVips(options) },
   { options: ['arping'], when: 'without an IPv4 VIP', applies: options => lacksFamily(options, 4) },
   { options: ['ndisc6'], when: 'without an IPv6 VIP', applies: options => lacksFamily(options, 6) },
 ]
@@ -128,7 +137,8 @@ export function validateConflict(options: ConflictOptions): string | undefined {
 function validateTargets(options: ConflictOptions): string | undefined {
   const { hostname, config, peer, neighbour } = options
   if (config === undefined) {
-    if (hostname.length === 0) return 'no VIP is given: use -H VIP or --config FILE'
+    if (hostname.length === 0 && !options['no-keepalived'])
+      return 'no VIP is given: use -H VIP or --config FILE'
     if (peer !== undefined) return '--peer requires --config FILE'
     if (neighbour.length > 0) return '--neighbour requires --config FILE'
   }

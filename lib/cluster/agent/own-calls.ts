@@ -1,3 +1,4 @@
+import { listOtherServers, noKeepalived } from '../../checks/other-servers/find.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
@@ -15,9 +16,12 @@ type Context = { readonly checks: object; readonly probes: Probes; readonly dead
 
 type Calls = readonly (readonly string[])[]
 
+const withoutKeepalived: readonly string[] = ['check_lvs_director', 'check_ipvs_drift', 'check_vip_conflict']
+
 /** The checks of this host: those of its NRPE agent, or else the usual ones for a director or a real server. */
-export async function findOwnCalls(context: Context): Promise<Calls> {
+export async function findOwnCalls(context: Context, hasNoKeepalived = false): Promise<Calls> {
   const { checks, probes } = context
+  if (hasNoKeepalived) return withoutKeepalived.map(check => [check, '--no-keepalived'])
   const { commands } = await readNrpe(probes)
   // The sample file has commands for all kinds of hosts, under the names of the checks.
   const own = Object.entries(commands).filter(
@@ -37,9 +41,12 @@ async function chooseUsualCalls(context: Context): Promise<Calls> {
   const { path, source, configId } = located.value
   const model = await readModel(source, configId, probes, deadline)
   if (model.ok) return chooseByConfig(model.value, located.value, context)
-  return model.kind === 'missing' && !hasKeepalived(located.value)
-    ? chooseByVips(context)
-    : listCallsOfDirector(path)
+  if (model.kind !== 'missing' || hasKeepalived(located.value)) return listCallsOfDirector(path)
+  const isDirector: boolean = (await listOtherServers(noKeepalived, probes, deadline)).length > 0
+  // The first check reports the missing keepalived, and names the option for a director without one.
+  return isDirector
+    ? [['check_lvs_director'], ['check_ipvs_drift', '--no-keepalived']]
+    : chooseByVips(context)
 }
 
 function isSample(line: string, check: string): boolean {
@@ -47,7 +54,11 @@ function isSample(line: string, check: string): boolean {
 }
 
 /** A real server may have a copy of the file, and a director may be its own real server. */
-async function chooseByConfig(model: Model, location: ConfigLocation, { probes }: Context): Promise<Calls> {
+async function chooseByConfig(
+  model: Model,
+  location: ConfigLocation,
+  { probes, deadline }: Context,
+): Promise<Calls> {
   const { instances, virtualServers } = model
   const addresses = await readLocalAddresses('/proc/net', probes)
   const own = new Set(addresses.ok ? addresses.value : [])
@@ -59,8 +70,9 @@ async function chooseByConfig(model: Model, location: ConfigLocation, { probes }
   const asRealServer = isRealServer ? [['check_lvs_realserver', '--config', source, ...id]] : []
   if (isRealServer && !hasKeepalived(location) && !(await probes.findProgram('keepalived')).ok)
     return asRealServer
+  const others = await listOtherServers({ model, running }, probes, deadline)
   const needless = [
-    virtualServers.length === 0 && instances.length > 0 && 'check_ipvs_drift',
+    virtualServers.length + others.length === 0 && instances.length > 0 && 'check_ipvs_drift',
     instances.length === 0 && listVipsWithoutVrrp(model) === undefined && 'check_vip_conflict',
     // Its requests would leave from the wrong network namespace.
     running?.network === 'other' && 'check_vip_conflict',

@@ -47,7 +47,10 @@ const nothing = describeFailure(
 export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {
   const name = await readTextFile('/proc/sys/kernel/hostname', 1_000, context.probes)
   const host = (name.ok ? name.value.trim().split('.', 1)[0] : undefined) || 'localhost'
-  const calls = options.call.length > 0 ? options.call.map(splitWords) : await findOwnCalls(context)
+  const calls =
+    options.call.length > 0
+      ? options.call.map(splitWords)
+      : await findOwnCalls(context, options['no-keepalived'])
   if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
   const before = await readLocalAddresses('/proc/net', context.probes)
   // The checks of two directors take different times, but both agents start at the same moment.

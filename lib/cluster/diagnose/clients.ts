@@ -66,7 +66,12 @@ export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harm
 
 /** The services that were asked through their VIP, with or without success. */
 export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
-  return services.filter(({ test }) => test === 'asked')
+  return services.filter(each => each.test === 'asked' && !isLeftOver(each))
+}
+
+/** An entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */
+export function isLeftOver({ isUnused, answers }: Service): boolean {
+  return isUnused === true && !answers.or(true)
 }
 
 /** True if this statement leaves open whether the clients of a service are served. */

@@ -1,3 +1,4 @@
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '../site/file/directors.ts'
@@ -6,6 +7,7 @@ import { hasTimedService } from '../site/file/site-options.ts'
 import { agentCommands, describeWords } from '../site/options/agent-commands.ts'
 import type { DirectorsOptions } from '../site/options/directors-options.ts'
 import { callOfDescription } from '../site/plan/director-calls.ts'
+import { selectOtherServers } from '../site/plan/other-servers.ts'
 import type { PlanHost } from '../site/plan/plan.ts'
 import type { Description } from '../wire/description/description.ts'
 import { type ModelCache, readDescription } from '../wire/description/read.ts'
@@ -68,6 +70,7 @@ export class Survey {
   readonly #surveying: Surveying
   readonly #urgency: Urgency
   #seeksPeers = false
+  #selection: Record<'before' | 'after', readonly DescribedModel[]> = { before: [], after: [] }
 
   constructor(surveying: Surveying, urgency: Urgency) {
     this.#surveying = surveying
@@ -86,13 +89,26 @@ export class Survey {
   }
 
   listSources(): DirectorSource[] {
-    const sources = this.#listKnown()
+    const sources = this.#selectOthers(this.#listKnown())
     const current = sources.flatMap(({ isCurrent, model }) => (isCurrent ? model : []))
     return sources.map(each =>
       each.silence === undefined
         ? each
         : { ...each, model: narrowModel(each.model, current, each.description?.addresses) },
     )
+  }
+
+  /** The same models give the same objects, so that a caller sees at once that nothing has changed. */
+  #selectOthers(sources: readonly DirectorSource[]): DirectorSource[] {
+    const { site, options } = this.#surveying
+    const models: DescribedModel[] = sources.map(({ model }) => model)
+    const { before } = this.#selection
+    if (models.length !== before.length || models.some((each, at) => each !== before[at]))
+      this.#selection = {
+        before: models,
+        after: selectOtherServers(models, site, options.site !== undefined),
+      }
+    return sources.map((each, at) => ({ ...each, model: this.#selection.after[at] ?? each.model }))
   }
 
   /** A peer only counts if it is known. Its address may be in a network that only the directors reach. */

@@ -6,6 +6,7 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
 import { addServers, assess, assessStart, combine } from './assess.ts'
 import { findSimulated, hasMoved } from './moves.ts'
+import { hasKeepalived } from './other-servers.ts'
 import {
   describeQuestion,
   isAllowed,
@@ -126,6 +127,8 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
 /** @param whole with the return of the director. No step may begin the work unless its verdict allows that */
 function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): Step[] {
   const { host } = down.question
+  // Only the admin knows how to stop and start the programs of such a director.
+  if (!hasKeepalived(cluster.findDirector(host))) return []
   const { keepalived } = findSimulated(cluster.situation, host) ?? {}
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
   const [isReplaced, isReady] = [isAllowed(down), isAllowed(whole)]

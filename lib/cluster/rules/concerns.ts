@@ -55,6 +55,7 @@ export type ReasonId =
   | 'load unseen'
   | 'not loaded'
   | 'outdated'
+  | 'other program'
   | 'own address'
   | 'servers unseen'
   | 'table'

@@ -39,6 +39,14 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
     const subject: string = withVerb(names, 'does not describe itself', 'do not describe themselves')
     throw new Refusal(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
   }
+  const doubtful = nameDirectors(sources, new Set()).find(
+    ({ given, description }) => given.keepalived === false && description?.withoutKeepalived !== 'no trace',
+  )
+  if (doubtful !== undefined)
+    throw new Refusal(`${doubtful.name} has a process, an enabled unit or a configuration of keepalived`, [
+      fix('Remove --no-keepalived'),
+      orElse(fix('Remove what is left of keepalived there')),
+    ])
   const [peer] = nameDirectors(silentPeers, new Set())
   if (peer !== undefined)
     throw new Refusal(`the unicast peer ${peer.address} does not describe itself: ${peer.silence?.text}`, [

@@ -21,7 +21,11 @@ type FoundVip = SiteEntry<Site['vips'][string]>
 /** The content of a new site file. */
 export interface Draft {
   readonly settings: Readonly<Record<string, unknown>>
-  readonly directors: readonly { readonly name: string; readonly address?: string }[]
+  readonly directors: readonly {
+    readonly name: string
+    readonly address?: string
+    readonly keepalived?: false
+  }[]
   readonly vips: readonly FoundVip[]
   readonly realServers: readonly SiteEntry<readonly string[]>[]
   /** The names of the real servers that only the directors reach. */
@@ -96,7 +100,11 @@ export async function draftSite(
   ])
   return {
     settings: listSettings(site, monitoring),
-    directors: directors.map(({ name, address }) => (address === name ? { name } : { name, address })),
+    directors: directors.map(({ name, address, description }) => ({
+      name,
+      ...(address !== name && { address }),
+      ...(description?.withoutKeepalived === 'no trace' && { keepalived: false as const }),
+    })),
     vips: examined,
     realServers,
     unreachable,

@@ -12,6 +12,10 @@ export const initOptions = {
     help: 'Name of the cluster. Default: that of the file in -o, or lvs.',
     section: 'Cluster',
   }),
+  'no-keepalived': {
+    ...directorsOptions['no-keepalived'],
+    help: 'The directors have no keepalived. init only needs this if the IPVS table of one is empty.',
+  },
   ssh: directorsOptions.ssh,
   nrpe: flag({
     help: 'With --ssh: ask by ssh this time, but write a site file for NRPE.',

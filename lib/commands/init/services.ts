@@ -55,6 +55,12 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
   const { hostname, url, realserver = [] } = callOverTcp(virtual, endpoint, { check: 'http' }).options
   const door: Door = { ...endpoint, hostname: hostname?.toString(), url: url?.toString() }
   const responder: Responder = await identify(door, context)
+  if (responder.kind === 'silent' && block.isUnused)
+    return {
+      key,
+      value: { check: 'none' },
+      note: `No client has used it, and it did not answer: ${responder.reason}. Remove check: none if it should work.`,
+    }
   if (responder.kind === 'silent') return { key, value: {}, note: `It did not answer: ${responder.reason}.` }
   // The health checks ask for a page, so this is a web server with a fault.
   if (!('status' in responder) && findPath(block) !== undefined && asksForPage(virtual, endpoint.port))

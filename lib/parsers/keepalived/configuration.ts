@@ -14,6 +14,7 @@ export type DescribedInstance = TypeOf<typeof instance>
 export type DescribedHmac = TypeOf<typeof hmac>
 export type DescribedVip = TypeOf<typeof vip>
 export type DescribedVirtualServer = TypeOf<typeof virtualServer>
+export type OtherServer = TypeOf<typeof otherServer>
 export type DescribedRealServer = TypeOf<typeof realServer>
 export type DescribedChecker = TypeOf<typeof checker>
 /** The question of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
@@ -235,6 +236,17 @@ const virtualServer = z.object({
   ...balancing.virtualServer.shape,
 })
 
+/** It has left the IPVS table. `recently`: a run has seen it within the last hour. */
+const gone = z.enum(['recently', 'long ago']).optional()
+
+const otherServer = virtualServer.extend({
+  origin: z.enum(['rules file', 'table']),
+  /** No run has seen a client of it. */
+  isUnused: flag,
+  gone,
+  realServers: list(realServer.extend({ gone }), 20_000),
+})
+
 const syncDaemon = z.object({
   interface: word,
   instance: word.optional(),
@@ -262,6 +274,8 @@ export const configurationSchema = z.object({
   instances: list(instance, 5_000),
   syncGroups: list(z.object({ name: word, mark, members: list(sourced(word), 5_000), ...tracking }), 5_000),
   virtualServers: list(virtualServer, 20_000).refine(isWithinLimits, tooManyServices),
+  /** The virtual servers that a rules file or another program provides, not keepalived. Absent before 0.13.0. */
+  otherServers: list(otherServer, 20_000).refine(isWithinLimits, tooManyServices).optional(),
   /** It comes from an agent before 0.9.0, or from a description that was too long. */
   isAbridged: flag,
 })

@@ -1,6 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import type { Protocol, Service } from '../../core/service.ts'
-import type { DescribedVirtualServer } from './configuration.ts'
+import type { DescribedModel, DescribedVirtualServer, OtherServer } from './configuration.ts'
 import type { Model, SyncDaemon } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
 
@@ -26,6 +26,15 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
   }
 }
 
+/** All virtual servers of a director, whoever provides them. */
+export function listAllServers({
+  virtualServers,
+  otherServers,
+}: Pick<DescribedModel, 'virtualServers' | 'otherServers'>): readonly (DescribedVirtualServer &
+  Partial<OtherServer>)[] {
+  return otherServers === undefined ? virtualServers : [...virtualServers, ...otherServers]
+}
+
 /** The checks look at so many services. A range may contain millions. */
 const mostServices = 20_000
 
@@ -37,15 +46,19 @@ export function listVipsWithoutVrrp({
   instances,
   mayHideInstances,
   virtualServers,
-}: Pick<Model, 'instances' | 'mayHideInstances' | 'virtualServers'>): string[] | undefined {
+}: Pick<DescribedModel, 'instances' | 'virtualServers'> & Pick<Model, 'mayHideInstances'>):
+  | string[]
+  | undefined {
   if (instances.length > 0 || mayHideInstances || virtualServers.length === 0) return undefined
   const services = virtualServers.values().flatMap(servicesOf).take(mostServices)
   return [...new Set(services.flatMap(each => (each.kind === 'address' ? [each.address] : [])))]
 }
 
-/** Those of them that the director needs all the time. With ha_suspend, another program moves a VIP, such as Pacemaker. */
+/** Those of them that the director needs all the time. With ha_suspend or ldirectord, another program may move a VIP, such as Pacemaker. */
 export function listNeededVips(model: Model): string[] {
-  const virtualServers = model.virtualServers.filter(({ haSuspend }) => !haSuspend)
+  const virtualServers = model.virtualServers.filter(
+    ({ haSuspend, origin }) => !haSuspend && origin !== 'table',
+  )
   return listVipsWithoutVrrp({ ...model, virtualServers }) ?? []
 }
 

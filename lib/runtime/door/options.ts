@@ -18,6 +18,7 @@ const common: readonly string[] = [
   'verbose',
   'version',
   'config-id',
+  'no-keepalived',
 ]
 const limits = (...kinds: readonly string[]): string[] =>
   kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
@@ -39,6 +40,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
   ],
   check_ipvs_drift: [
     'ipvsadm',
+    'table-only',
     'no-health-checks',
     'virtual-server',
     'ignore',

@@ -38,6 +38,7 @@ import {
 } from './situations.ts'
 import { sorryServers } from './sorry-servers.ts'
 import { standbys } from './standbys.ts'
+import { withoutKeepalived } from './without-keepalived.ts'
 
 const server = (host: string) => `  -> C00002${host}:0050      Route   1      2          3\n`
 const proc = (...hosts: string[]) => `${titles}TCP  C000020A:0050 rr\n${hosts.map(server).join('')}`
@@ -61,6 +62,7 @@ testScenarios(check, import.meta.dirname, {
   ...sorryServers,
   ...removals,
   ...load,
+  ...withoutKeepalived,
   '--per-service': { ...withTable(web, proc('0B', '0C'), '--per-service'), state: 'OK' },
 })
 

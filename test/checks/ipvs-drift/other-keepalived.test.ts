@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findOtherKeepalived } from '../../../lib/checks/ipvs-drift/differences/gather.ts'
+import { findOtherKeepalived } from '../../../lib/checks/other-servers/other-keepalived.ts'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import { makeHost } from '../../support/drift.ts'
 import { type Made, processProbes } from '../../support/processes.ts'

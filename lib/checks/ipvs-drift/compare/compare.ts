@@ -150,7 +150,9 @@ function guessKey(
 
 function timeoutsOf({ service, block }: ExpectedService, found: TableService | undefined) {
   const [seconds, jiffies] = [block.persistence?.timeout, found?.persistence?.timeout]
-  return seconds === undefined || jiffies === undefined ? [] : [{ service, seconds, jiffies }]
+  return seconds === undefined || jiffies === undefined || block.origin === 'table'
+    ? []
+    : [{ service, seconds, jiffies }]
 }
 
 function pairServers(
@@ -189,7 +191,7 @@ function pairServers(
     }
     return { expected: server, found: real, status, differences: compareServer(server, real, status) }
   })
-  const differences = compareService(expected, found, rate)
+  const differences = expected.block.origin === 'table' ? [] : compareService(expected, found, rate)
   const isCompared = sorry !== undefined || !(isShared || isWaiting)
   const sorryDifferences = expected.sorry && isCompared ? compareSorry(expected.sorry, sorry) : []
   return { expected, found, pairs, strays: [...left.values()], sorry, sorryDifferences, twin, differences }

@@ -28,12 +28,17 @@ export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[
 
 export function judgeNothing(
   config: string,
-  { conditional, configId }: ExpectedFacts,
+  { conditional, configId, origin }: ExpectedFacts,
   options: DriftOptions,
 ): Finding {
   const isFiltered = options['virtual-server'].length > 0 || options.ignore.length > 0
-  const text = `${config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
-  const actions = conditional ? [look(`Check --config-id: lines with @ID were read for ${configId}`)] : []
+  const text = `${origin === 'table' ? 'the IPVS table' : config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
+  const actions = [
+    ...(conditional ? [look(`Check --config-id: lines with @ID were read for ${configId}`)] : []),
+    ...(origin === 'table' && !isFiltered
+      ? [look('Check the program that fills the table, such as ldirectord')]
+      : []),
+  ]
   return report('nothing-configured', text, { values: { config, isFiltered }, actions })
 }
 

@@ -73,7 +73,7 @@ export const daemonRules = {
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],
-    when: 'keepalived.conf contains neither an instance nor a virtual server',
+    when: 'keepalived.conf contains neither an instance nor a virtual server, or a director without keepalived has no virtual server',
     reads: ['keepalived.conf'],
   },
   'config-elsewhere': {

@@ -12,6 +12,7 @@ import type { Probes } from '../../../probe/probes.ts'
 import { readConntrack } from '../../kernel/gather.ts'
 import type { TableLocation } from '../daemon/gather/namespace.ts'
 import type { ExpectedFacts } from '../facts.ts'
+import { countServers } from '../words.ts'
 import type { IpvsFacts, SettingsFacts } from './facts.ts'
 
 const socketLimit = 64 * 1024 * 1024
@@ -70,7 +71,7 @@ export async function gatherSettings(
   return {
     forward4: await askIf(expected?.natServers[4], 'ipv4', 'ip_forward'),
     forward6: await askIf(expected?.natServers[6], 'ipv6', 'conf', 'all', 'forwarding'),
-    expireNodest: await askIf(expected?.virtualServers, 'ipv4', 'vs', 'expire_nodest_conn'),
+    expireNodest: await askIf(countServers(expected), 'ipv4', 'vs', 'expire_nodest_conn'),
     expireQuiescent: await askIf(expected?.lingering?.length, 'ipv4', 'vs', 'expire_quiescent_template'),
     conntrackCount: conntrack?.count,
     conntrackMax: conntrack?.max,

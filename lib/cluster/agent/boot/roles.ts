@@ -2,6 +2,7 @@ import { directorOptions } from '../../../checks/lvs-director/options.ts'
 import { listExpected } from '../../../checks/lvs-realserver/expected/gather.ts'
 import type { Target } from '../../../checks/lvs-realserver/facts.ts'
 import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
+import { lacksKeepalived, listOtherServers } from '../../../checks/other-servers/find.ts'
 import { fix } from '../../../core/action.ts'
 import type { Protocol } from '../../../core/service.ts'
 import { splitWords } from '../../../core/shell-word.ts'
@@ -89,6 +90,12 @@ async function readKeepalived(
 ): Promise<Outcome<OwnKeepalived>> {
   const parsed = await parseCall('check_lvs_director', directorOptions, words, probes)
   if (!parsed.ok) return parsed
+  if (await lacksKeepalived(parsed.value['no-keepalived'], probes))
+    return failure(
+      'missing',
+      'it has no keepalived, and its agent does not know which programs restore the VIPs',
+      [fix('Reboot it once at a quiet time, and then run lvs-checks status')],
+    )
   const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.value
   const location = await locateConfig({ config, configId, pidFile }, probes)
   if (!location.ok) return location
@@ -101,5 +108,12 @@ async function readKeepalived(
   const lines: Line[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
     listLines(text.replace(/[!#].*/g, ''), path),
   )
-  return success({ location: location.value, model: read.value.model, lines })
+  const { model } = read.value
+  // These need the same settings and openings as the virtual servers of keepalived.
+  const others = await listOtherServers({ model, running: location.value.running }, probes, deadline)
+  return success({
+    location: location.value,
+    model: { ...model, virtualServers: [...model.virtualServers, ...others] },
+    lines,
+  })
 }

@@ -1,42 +1,38 @@
 import { resolve } from 'node:path'
 import { listWithoutDefault } from '../../../balancers/proxy/defaults.ts'
 import { listEntrances, listProxiedPorts } from '../../../balancers/proxy/running.ts'
-import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
-import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
 import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
+import { kernelTable, lacksKeepalived, noKeepalived } from '../../../checks/other-servers/find.ts'
 import { fix, look } from '../../../core/action.ts'
 import { isOfLoopback } from '../../../core/address.ts'
 import { quoteWord, splitWords } from '../../../core/shell-word.ts'
 import { networkOf } from '../../../core/subnet.ts'
-import type { Model } from '../../../parsers/keepalived/model.ts'
+import type { DescribedModel, OtherServer } from '../../../parsers/keepalived/configuration.ts'
 import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
-import { filesOf } from '../../../parsers/keepalived/read-config.ts'
+import { listVipsWithoutVrrp } from '../../../parsers/keepalived/services.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import type { LogLine } from '../../../parsers/log/event.ts'
-import { findReloads, reloadOf } from '../../../parsers/log/reloads.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
 import { readDevices } from '../../../probe/host/devices.ts'
-import type { KeepalivedReading } from '../../../probe/host/keepalived.ts'
+import { findKeepalived } from '../../../probe/host/keepalived.ts'
 import {
+  type ConfigLocation,
   findKeepalivedOf,
   findManager,
   locateConfig,
   readLocated,
 } from '../../../probe/host/keepalived-config.ts'
-import { readLogOf } from '../../../probe/host/keepalived-log.ts'
-import type { Manager } from '../../../probe/host/keepalived-manager.ts'
+import { startsAtBoot } from '../../../probe/host/keepalived-service.ts'
 import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
-import { readUptime } from '../../../probe/host/processes.ts'
 import { readSockets } from '../../../probe/host/sockets.ts'
-import { readLastReload } from '../../../probe/host/systemd.ts'
 import { readTextFile } from '../../../probe/host/text-file.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
 import { parseCall } from '../../../runtime/extra-opts/expand.ts'
-import type { Description } from '../../wire/description/description.ts'
 import { mostListed } from '../../wire/description/most-listed.ts'
+import { findLoad } from './load.ts'
+import { describeOthers } from './other-servers.ts'
 import { reuseDescription } from './reuse.ts'
 import type { Self } from './write-self.ts'
 
@@ -65,40 +61,91 @@ async function readSelf(
   const { config, 'config-id': configId, 'pid-file': pidFile } = options.value
   const location = await locateConfig({ config, configId, pidFile }, probes)
   if (!location.ok) return location
-  const { running, other } = location.value
-  const file = resolve(location.value.path)
+  if (await lacksKeepalived(options.value['no-keepalived'], probes))
+    return success(await readTable(await hasNoTrace(location.value, probes), probes, deadline))
+  const self: Outcome<Self> = await readKeepalived(location.value, options.value, probes, deadline)
+  if (self.ok || !(await hasNoTrace(location.value, probes))) return self
+  // check_lvs_director reports the missing keepalived. The services of the table need their checks anyway.
+  const ofTable: Self = await readTable(true, probes, deadline)
+  return ofTable.otherServers?.some(({ gone }) => gone === undefined) ? success(ofTable) : self
+}
+
+async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline): Promise<Self> {
+  const otherServers: OtherServer[] = (await describeOthers(noKeepalived, true, probes, deadline)) ?? []
+  const host = await describeHost({ instances: [], virtualServers: otherServers }, probes, deadline)
+  const vips = new Set(listVipsWithoutVrrp({ instances: [], virtualServers: otherServers }))
+  return {
+    file: otherServers[0]?.mark.file ?? kernelTable,
+    loaded: 'yes',
+    withoutKeepalived: isAbsent ? 'no trace' : 'as declared',
+    ...host,
+    // Another program may move the VIPs.
+    addresses: host.addresses.filter(each => !vips.has(each)),
+    otherServers,
+  }
+}
+
+/** True if this host has no process, no enabled unit and no configuration of keepalived. */
+async function hasNoTrace({ path, origin }: ConfigLocation, probes: Probes): Promise<boolean> {
+  if (origin !== 'default') return false
+  const [file, processes] = await Promise.all([probes.describeFile(path), findKeepalived({}, probes)])
+  const { running, elsewhere = [] } = processes.ok ? processes.value : {}
+  const hasNoProcess: boolean = processes.ok && running === undefined && elsewhere.length === 0
+  return !file.ok && file.kind === 'missing' && hasNoProcess && !(await startsAtBoot(probes))
+}
+
+async function readKeepalived(
+  location: ConfigLocation,
+  options: DirectorOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Self>> {
+  const { running, other } = location
+  const file = resolve(location.path)
   const mismatch =
     running === undefined || other === undefined
       ? undefined
       : failure('missing', `keepalived runs with ${other}, not with ${file}`, [
           fix('Correct or remove this path in the site file'),
         ])
-  const [files, sockets, addresses, name] = await Promise.all([
-    readLocated({ ...location.value, source: resolve(location.value.source) }, probes, deadline),
-    readSockets(forFirstLook(probes), deadline),
-    readLocalAddresses('/proc/net', probes),
-    readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
-  ])
+  const files = await readLocated({ ...location, source: resolve(location.source) }, probes, deadline)
   if (!files.ok) return mismatch ?? files
   const read = await readComplete(file, files.value)
   if (!read.ok) return mismatch ?? read
   const { model } = read.value
-  const keepalived = await findKeepalivedOf(location.value, pidFile, model.global, probes)
+  const host = await describeHost(model, probes, deadline)
+  const keepalived = await findKeepalivedOf(location, options['pid-file'], model.global, probes)
   const own = keepalived.ok ? keepalived.value.running : undefined
   // With `instance`, the other keepalived runs beside this one.
   if (mismatch !== undefined && own !== undefined) return mismatch
-  const manager = findManager(location.value, model.global, own)
-  const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const manager = findManager(location, model.global, own)
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
-  const interfaces =
-    devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
+  const load = await findLoad(files.value, keepalived, manager, options, probes, deadline)
+  return success({
+    file,
+    configId: location.configId,
+    ...load,
+    ...host,
+    interfaces: devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined,
+    files: { ...files.value, read: read.value },
+    otherServers: await describeOthers({ model, running: own }, load.loaded === 'yes', probes, deadline),
+  })
+}
+
+type Addressed = Pick<DescribedModel, 'instances' | 'virtualServers'>
+type DescribedHost = Pick<Self, 'hostName' | 'addresses' | 'listening' | 'proxied' | 'withoutDefault'>
+
+async function describeHost(model: Addressed, probes: Probes, deadline: Deadline): Promise<DescribedHost> {
+  const [sockets, addresses, name] = await Promise.all([
+    readSockets(forFirstLook(probes), deadline),
+    readLocalAddresses('/proc/net', probes),
+    readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
+  ])
+  const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
   const entrances = await listEntrances(probes, deadline)
   const [proxied, withoutDefault] = [listProxiedPorts(entrances), listWithoutDefault(entrances)]
   const isPublic = (address: string) => !isOfLoopback(address) && !address.startsWith('fe80:')
-  return success({
-    file,
-    configId: location.value.configId,
-    ...(await findLoad(files.value, keepalived, manager, options.value, probes, deadline)),
+  return {
     hostName: name.ok ? name.value.trim() : '',
     addresses: selectAddresses(
       (addresses.ok ? addresses.value : []).filter(each => isPublic(each) && !vips.has(each)),
@@ -110,9 +157,7 @@ async function readSelf(
       .slice(0, mostListed.listening),
     proxied: proxied.length === 0 ? undefined : proxied.slice(0, mostListed.listening),
     withoutDefault: withoutDefault.length === 0 ? undefined : withoutDefault.slice(0, mostListed.listening),
-    interfaces,
-    files: { ...files.value, read: read.value },
-  })
+  }
 }
 
 /** The monitoring host must not forget a part of the cluster because this user cannot read it. */
@@ -129,93 +174,10 @@ export async function readComplete(file: string, files: ConfigFiles): Promise<Ou
   return failure('malformed', `${file} contains neither an instance nor a virtual server`, lint)
 }
 
-/** Reads the log only if a file is newer than the process. */
-async function findLoad(
-  { sources }: ConfigFiles,
-  keepalived: Outcome<KeepalivedReading>,
-  manager: Manager | undefined,
-  options: Pick<DirectorOptions, 'log' | 'no-log'>,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager' | 'refusedFor'>> {
-  if (keepalived.ok && keepalived.value.running === undefined) return { loaded: 'stopped' }
-  const newest = await findNewest(
-    filesOf(sources).map(({ path }) => path),
-    probes,
-  )
-  const known = {
-    keepalived,
-    manager,
-    expected: success({ newest }),
-    uptime: await readUptime(probes),
-    now: deadline.today(),
-  }
-  const since = findStartTime(known)
-  if (since === undefined) return { loaded: 'unknown' }
-  if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
-  const owner = { running: keepalived.ok ? keepalived.value.running : undefined, manager }
-  const unit = manager === undefined ? 'keepalived.service' : manager.unit
-  const [log, reloaded] = await Promise.all([
-    options['no-log']
-      ? undefined
-      : readLogOf(owner, { since, kernel: false, file: options.log }, probes, deadline),
-    unit === undefined ? undefined : readLastReload(unit, probes, deadline),
-  ])
-  const facts = {
-    ...known,
-    reloaded,
-    log: log?.ok ? success({ ...log.value, reloads: findReloads(log.value.lines) }) : log,
-  }
-  const refusal = log?.ok ? findRefusal(log.value.lines, newest?.modified ?? 0) : undefined
-  if (refusal !== undefined) {
-    const loadedAgo = (facts.now - Math.max(since, refusal.lastLoad)) / 1000
-    return { loaded: 'no', manager, loadedAgo, refusedFor: refusal.reason }
-  }
-  const loaded = findLoaded(facts, 0)
-  if (loaded !== 'no') return { loaded: loaded === 'yes' ? loaded : 'unknown' }
-  return { loaded, manager, loadedAgo: (facts.now - Math.max(...listLoads(facts))) / 1000 }
-}
-
-interface Refusal {
-  readonly reason: NonNullable<Description['refusedFor']>
-  /** When keepalived last accepted a configuration, in milliseconds since the epoch. 0 if the log does not show it. */
-  readonly lastLoad: number
-}
-
-/** A time in the log is exact to a second. */
-const tolerance = 2_000
-
-/**
- * Whether keepalived has refused its last reload. It logs `Reloading ...` before it finds a setting that it cannot change.
- * @param modified the time of the newest file: an earlier refusal was about other files
- */
-export function findRefusal(lines: readonly LogLine[], modified: number): Refusal | undefined {
-  const loads: number[] = []
-  let last: { readonly reason: Refusal['reason']; readonly time: number } | undefined
-  let isReloading = false
-  for (const line of lines) {
-    const { source, text, time = 0 } = line
-    const kind = reloadOf(line)
-    if (kind === 'start' || kind === 'reload') {
-      loads.push(time)
-      last = undefined
-      isReloading = kind === 'reload'
-    } else if (source === 'keepalived' && /^Cannot change .{1,60} at a reload/.test(text)) {
-      if (isReloading) loads.pop()
-      isReloading = false
-      last = { reason: 'setting', time }
-    } else if (source === 'keepalived' && text.startsWith('New config failed validation')) {
-      last = { reason: 'test', time }
-    }
-  }
-  if (last === undefined || last.time + tolerance < modified) return undefined
-  return { reason: last.reason, lastLoad: loads.at(-1) ?? 0 }
-}
-
 /** The addresses for a description. Of too many, it keeps those that keepalived.conf names, and then their neighbours. */
 export function selectAddresses(
   addresses: readonly string[],
-  { instances, virtualServers }: Model,
+  { instances, virtualServers }: Addressed,
 ): readonly string[] {
   if (addresses.length <= mostListed.addresses) return addresses
   const named = new Set([

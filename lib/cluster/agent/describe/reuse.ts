@@ -15,12 +15,20 @@ const keptMs: number = 3_600_000
  * @param now milliseconds since the epoch
  */
 export async function reuseDescription(
-  { files: { read: _, sources, ...aboutFiles }, ...host }: Self,
+  { files, ...host }: Self,
   write: () => Promise<string>,
   store: Store,
   now: number,
 ): Promise<string> {
-  const parts = [version, Math.floor(now / keptMs), host, aboutFiles, sources.main, [...sources.includes]]
+  const { read: _, sources, ...aboutFiles } = files ?? {}
+  const parts = [
+    version,
+    Math.floor(now / keptMs),
+    host,
+    aboutFiles,
+    sources?.main,
+    [...(sources?.includes ?? [])],
+  ]
   const head: string = `${makeFingerprint(JSON.stringify(parts))} `
   const stored: Outcome<string> = await store.read(file, sizeLimit)
   if (stored.ok && stored.value.startsWith(head) && stored.value.endsWith('\n'))

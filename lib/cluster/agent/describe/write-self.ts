@@ -1,3 +1,5 @@
+import { toModel } from '../../../parsers/ipvs/virtual-servers.ts'
+import type { OtherServer } from '../../../parsers/keepalived/configuration.ts'
 import type { KnownFiles } from '../../../parsers/keepalived/read.ts'
 import { readFiles } from '../../../parsers/keepalived/read-config.ts'
 import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
@@ -9,17 +11,21 @@ import { listMistakes } from './mistakes.ts'
 
 /** All that a description is made of. The files contain secrets. */
 export interface Self extends Omit<OwnDescription, 'model' | 'mistakes' | 'lines'> {
-  readonly files: KnownFiles
+  /** Absent without keepalived. */
+  readonly files?: KnownFiles
+  readonly otherServers?: readonly OtherServer[] | undefined
 }
 
 /** The result must only depend on the argument, because reuse.ts keeps it. */
 export function writeSelf(self: Outcome<Self>): string {
   if (!self.ok) return writeDescription(self)
-  const { files, ...host } = self.value
+  const { files, otherServers, ...host } = self.value
+  if (files === undefined)
+    return writeDescription(success({ ...host, model: { ...toModel([]), otherServers } }))
   return writeDescription(
     success({
       ...host,
-      model: withoutSecrets(files.read.model),
+      model: withoutSecrets({ ...files.read.model, otherServers }),
       mistakes: listMistakes(readFiles(files), host.interfaces, false),
       lines: makeOutline(files.read.parsed.trees),
     }),

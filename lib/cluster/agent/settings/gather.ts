@@ -54,7 +54,7 @@ export async function gatherSettings(
 async function gatherKeepalived(checked: readonly Checked[], context: OwnContext): Promise<Section[]> {
   const { probes, deadline } = context
   const own = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
-  if (own?.local === undefined) return []
+  if (own?.local === undefined || own.local.needsNoKeepalived) return []
   const facts = own.local
   const options = checked.find(each => each.facts === own)?.options as DirectorOptions
   const given = { config: options.config, configId: options['config-id'], pidFile: options['pid-file'] }

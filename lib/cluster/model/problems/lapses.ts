@@ -50,7 +50,8 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
       return report('site-outdated', text, { actions: [renew] })
     }
     case 'lost entries': {
-      const text: string = `no director has ${joinWords(lapse.entries, 3)} in its keepalived.conf, although the site file does`
+      const isOfTable = look.sources?.some(({ description }) => description?.withoutKeepalived)
+      const text: string = `no director has ${joinWords(lapse.entries, 3)} in its ${isOfTable ? 'IPVS table' : 'keepalived.conf'}, although the site file does`
       const actions = lapse.actions ?? [
         fix('Restore the configuration of the directors'),
         orElse(fix('If the change was intended, remove the entry from the site file')),

@@ -68,12 +68,18 @@ export function listStatements(
       const isPrivate: boolean =
         rule === 'stale-neighbour' && data.values.entry === 'permanent' && kinds.has(host)
       const links = isPrivate ? { breaks: [] } : findLinks(check, problem)
-      return [
-        believeAnswers({ ...reported, ...data, ...subjects, ...own, ...links }, cluster, states.has(rule)),
-      ]
+      const statement: Statement = { ...reported, ...data, ...subjects, ...own, ...links }
+      return [limitToUsed(believeAnswers(statement, cluster, states.has(rule)))]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
+}
+
+/** Somebody may have left an entry in the IPVS table long ago. Its failure hurts no client. */
+function limitToUsed(statement: Statement): Statement {
+  const { services, state } = statement
+  if (!services?.size || !services.values().every(({ isUnused }) => isUnused)) return statement
+  return { ...statement, state: state === 'CRITICAL' ? 'WARNING' : state, clients: 'nothing yet' }
 }
 
 /** For a problem that only the whole cluster shows, as if a check had reported it. */

@@ -1,6 +1,7 @@
 /** Some directors get their virtual servers from a notify script, when they become MASTER. */
 
 import { findScript, type NotifyScript } from '../../../checks/standby-script.ts'
+import { listAllServers } from '../../../parsers/keepalived/services.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
 
@@ -10,8 +11,10 @@ export function findTableScript(
   table?: readonly unknown[],
 ): NotifyScript | undefined {
   if (director === undefined || director.isActive) return undefined
-  const { virtualServers, instances } = director.model
-  return virtualServers.length === 0 || table?.length === 0 ? findScript(instances) : undefined
+  const { instances } = director.model
+  return listAllServers(director.model).length === 0 || table?.length === 0
+    ? findScript(instances)
+    : undefined
 }
 
 /** The file of such a standby rightly lacks the virtual servers of the MASTER. */

@@ -6,9 +6,10 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
-import type { Mistake } from '../../wire/description/description.ts'
+import type { Description, Mistake } from '../../wire/description/description.ts'
 import type { Change } from '../prediction.ts'
 import { findTestFailure, preventsStart } from '../reload/pending.ts'
+import { aboutServices, nameServices } from '../words.ts'
 
 interface Judged {
   readonly concerns: Problem[]
@@ -20,7 +21,7 @@ interface Judged {
 /** keepalived starts with the file on the disk, not with the one that it has loaded. */
 export function judgeConfiguration(cluster: Cluster, host: string, strict: BootAnswer['strict']): Judged {
   const description = cluster.findDirector(host)?.description
-  if (description === undefined) return { concerns: [], changes: [] }
+  if (description === undefined || description.withoutKeepalived) return { concerns: [], changes: [] }
   const { file, loaded, mistakes = [], refusedFor } = description.edited ?? description
   const about = { host }
   const subject = 'the loaded configuration'
@@ -66,12 +67,37 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
   }
 }
 
-/** After a boot, the IPVS table certainly has only what keepalived.conf contains. */
+function findRulesFile({ model }: Description): string | undefined {
+  return model.otherServers?.find(({ origin }) => origin === 'rules file')?.mark.file
+}
+
+/** The boot loads a rules file. For any other entry, nobody knows whether its program starts. */
+function judgeOthers({ services }: Cluster, host: string, description: Description): Judged {
+  const file: string | undefined = findRulesFile(description)
+  const restored: Change[] = file
+    ? [{ effect: 'restored', subject: 'the IPVS table', detail: `by ${file}` }]
+    : []
+  const unknown = services.filter(({ origin, isUnused }) => origin === 'table' && !isUnused)
+  if (unknown.length === 0) return { concerns: [], changes: restored }
+  const subject: string = nameServices(unknown.map(({ key }) => ({ key })))
+  const concern: Problem = {
+    rule: 'boot-unknown',
+    state: 'UNKNOWN',
+    text: `${subject} may be missing from the IPVS table`,
+    because: 'the checks do not know which program fills the table',
+    actions: [elsewhere(look(`Check on ${host} that the boot starts this program`))],
+    about: aboutServices(unknown, host),
+  }
+  return { concerns: [concern], changes: [...restored, { effect: 'not found', subject }] }
+}
+
+/** After a boot, the IPVS table certainly lacks what somebody has set by hand. */
 export function judgeTable(cluster: Cluster, host: string): Judged {
   const description = cluster.findDirector(host)?.description
   // Otherwise the file explains the differences.
   if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
-  const { concerns, changes }: Judged = { concerns: [], changes: [] }
+  const { concerns, changes }: Judged = judgeOthers(cluster, host, description)
+  const rules: string | undefined = findRulesFile(description)
   for (const problem of cluster.problems) {
     const { check, rule, about, values } = problem
     const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
@@ -86,8 +112,8 @@ export function judgeTable(cluster: Cluster, host: string): Judged {
       state: 'WARNING',
       text: `${subject} may be gone`,
       because: spell(problem.text),
-      actions: [fix('To keep it, write it into keepalived.conf on all directors')],
-      location: `${host}:${description.file}`,
+      actions: [fix(`To keep it, write it into ${rules ?? 'keepalived.conf'} on all directors`)],
+      location: `${host}:${rules ?? description.file}`,
       about: { ...about, host },
       values: { kind: 'table', name: rule },
     })

@@ -9,6 +9,7 @@ import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { isForNames } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
+import { doubtRemoval } from '../other-servers.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { judgeSuccessors, listUnseenSuccessors } from '../replicas.ts'
 import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
@@ -32,9 +33,14 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
   const first: Placed[] = listActivePlaces(cluster, host)
   const services: ServiceCourse[] = loseSubject(cluster, host)
   const question: Question = { kind: 'fail', host: host.name }
+  const doubts: Problem[] = doubtRemoval(cluster, host, false)
   return makePrediction(question, {
-    outcome: describeLoss(services, host, cluster),
+    outcome:
+      services.length === 0 && doubts.length > 0
+        ? 'no known health check notices it'
+        : describeLoss(services, host, cluster),
     concerns: [
+      ...doubts,
       ...judgeOutcomes(cluster, services, host.name),
       ...judgeSuccessors(services, host, cluster),
       ...judgeFlows(services, host.name),
@@ -50,7 +56,11 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
 export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   const { name, addresses } = host
   const { isFilesOnly } = cluster
+  const question: Question = { kind: 'stop', host: name }
   const progress = findProgress(cluster, host)
+  const doubts: Problem[] = doubtRemoval(cluster, host, true)
+  if (doubts.length > 0 && progress.uses.length === 0)
+    return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
   const { services, concerns, unseen } = predictServerFailure(cluster, host)
   const ask = look('Ask the directors: run the command without --files-only')
   const unread = isFilesOnly
@@ -64,10 +74,10 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
     (progress.binding !== 'unknown' && progress.service !== 'unknown')
   const check = elsewhere(look(`On ${name}, run`, 'check_lvs_realserver'))
   const gap = makeGap(`the service and the VIPs on ${name}`, 'no agent has reported them', check)
-  const question: Question = { kind: 'stop', host: name }
   return makePrediction(question, {
     outcome: describeProgress(progress, isSeen),
     concerns: [
+      ...doubts,
       ...judgeOrder(progress),
       ...judgeLeading(progress),
       ...concerns.filter(each => !isJudgedAgain(each, progress)),
@@ -99,7 +109,12 @@ function isJudgedAgain(concern: Problem, { serving, leading }: Progress): boolea
   const isOfLeader: boolean =
     values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
   // After a drain, judgeClients() counts the UDP flows that are left.
-  return rule === 'table-unknown' || isOfLeader || (isOfFlows(concern) && serving.length === 0)
+  return (
+    rule === 'table-unknown' ||
+    values?.reason === 'other program' ||
+    isOfLeader ||
+    (isOfFlows(concern) && serving.length === 0)
+  )
 }
 
 function isOfFlows({ rule, values }: Problem): boolean {

@@ -1,6 +1,7 @@
 /** The evidence for each hop at a director. Without any, a hop is unknown. */
 
 import { hasServer, type Pool } from '../../../balancers/tree.ts'
+import { findScript } from '../../../checks/standby-script.ts'
 import { type Action, daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
@@ -115,14 +116,23 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
     const why: string = withoutSocket[socket] ?? whyNoServices ?? 'its agent has not reported its sockets'
     return cannotTest(name, 'untested', `${name} was not tested: ${why}`)
   }
-  const script = findTableScript(director, after.table)
+  if (service.isUnused) return yes
+  const table = findTable(director, after, service)
+  if (service.origin === 'table' && (hasEntry(table, service) || findScript(director.model.instances))) {
+    const because: string = `the checks do not know which program fills the IPVS table of ${name}`
+    return cannotTest(name, 'other program', because)
+  }
+  const script = findTableScript(director, table)
   if (script !== undefined) {
     const because: string = `${name} has no virtual server as standby. Only a failover shows whether ${script.keyword} ${script.program} adds it`
     return cannotTest(name, 'table by script', because)
   }
   // A keepalived that starts fills its table from its file.
-  const isUnread: boolean = after.table === undefined && !cluster.isFilesOnly
-  if (isUnread && findSimulated(cluster.situation, name)?.keepalived === 'running')
+  const isUnread: boolean = table === undefined && !cluster.isFilesOnly
+  if (
+    isUnread &&
+    (service.origin !== undefined || findSimulated(cluster.situation, name)?.keepalived === 'running')
+  )
     return doubt(name, 'table unseen', `the agent of ${name} has not sent its IPVS table`, {
       rule: 'table-unknown',
       actions: [checkDrift(name)],
@@ -143,7 +153,9 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
       ? checkPools(visit, service)
       : cannotTest(name, 'own address', `${name} fails the request at its own address`)
   // checkService() has the doubt: the real servers come with the virtual server.
-  if (findTableScript(director, after.table) !== undefined) return yes
+  const table = findTable(director, after, service)
+  const lacksEntry: boolean = service.origin !== undefined && !hasEntry(table, service)
+  if (service.isUnused || lacksEntry || findTableScript(director, table) !== undefined) return yes
   const outcome: Outcome = findOutcome(visit, service, course)
   if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
   if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
@@ -209,19 +221,28 @@ function mayNeedSnat({ cluster, director, after, from }: Visit, service: Service
   return cluster.realServers.some(each => names.includes(each.name) && !each.usesGatewayVip.or(true))
 }
 
+/** A stop, a start or a reload of keepalived leaves the entries of others as they are. */
+function findTable(director: Director, after: Visit['after'], { origin }: Service): Visit['after']['table'] {
+  return origin === undefined ? after.table : director.table.or(undefined)?.values().toArray()
+}
+
+function hasEntry(table: Visit['after']['table'], { key }: Service): boolean {
+  return table?.some(row => row.key === key) === true
+}
+
 /** The prediction of a reload judges the table of a director that loads another file. */
 function findOutcome(
   { cluster, director, after }: Visit,
   service: Service,
   course: ServiceCourse | undefined,
 ): Outcome {
-  if (after.model !== director.model) return 'served'
+  if (after.model !== director.model && service.origin === undefined) return 'served'
   const key: string = translateKey(service.key, after, cluster.situation)
   const pool = poolsOf(after).get(key)
   if (course !== undefined) return course.outcome
   if (pool !== undefined) return serve(pool).outcome
   // The kernel also serves a virtual server that the file lacks.
-  const row = after.table?.find(each => each.key === key)
+  const row = findTable(director, after, service)?.find(each => each.key === key)
   if (row === undefined) return 'missing'
   return row.servers.some(([, , , weight]) => weight > 0) ? 'served' : 'no server'
 }

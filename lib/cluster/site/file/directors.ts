@@ -7,8 +7,9 @@ import type {
   DescribedModel,
   DescribedRealServer,
   DescribedVirtualServer,
+  OtherServer,
 } from '../../../parsers/keepalived/configuration.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { listAllServers, servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { Description } from '../../wire/description/description.ts'
 import type { FloatingAddress } from '../../wire/layout.ts'
@@ -148,7 +149,8 @@ export interface VirtualService {
   /** As in the site file: `192.0.2.10:80`, `[2001:db8::10]:80/udp`, `fwmark 1`, `fwmark 1 IPv6`. */
   readonly key: string
   readonly service: Service
-  readonly block: Pick<DescribedVirtualServer, 'protocol' | 'realServers' | 'sorryServer' | 'persistence'>
+  readonly block: Pick<DescribedVirtualServer, 'protocol' | 'realServers' | 'sorryServer' | 'persistence'> &
+    Partial<Pick<OtherServer, 'origin' | 'isUnused'>>
   /** A program on the directors answers, such as HAProxy. */
   readonly isLocal?: true
 }
@@ -159,7 +161,7 @@ const serviceLimit = 20_000
 export function listVirtualServices(directors: readonly Director[]): VirtualService[] {
   const found = new Map<string, VirtualService>()
   for (const { name, model } of directors) {
-    for (const block of model.virtualServers) {
+    for (const block of listAllServers(model)) {
       for (const service of servicesOf(block)) {
         const key = toSiteKey(formatService(service))
         const known = found.get(key)?.block

@@ -47,7 +47,9 @@ export async function readCluster<Options extends DirectorsOptions>(
   const site = addLogins(addTransport({ ...written, cluster: cluster ?? written.cluster }, options), words)
   const folder = written.directors === undefined || path === undefined ? undefined : dirname(path)
   const named: DirectorSource[] = []
-  for (const { director } of words) named.push(await addCopy(director, folder, probes, deadline))
+  const declared = options['no-keepalived'] && { keepalived: false }
+  for (const { director } of words)
+    named.push(await addCopy({ ...director, ...declared }, folder, probes, deadline))
   return { site, options, named }
 }
 

@@ -42,6 +42,12 @@ const director = z.strictObject({
   file: remotePath
     .optional()
     .describe('Path of keepalived.conf on this director. Default: the file of its running keepalived.'),
+  keepalived: z
+    .boolean()
+    .optional()
+    .describe(
+      'Use false if it has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',
+    ),
   config: localPath
     .optional()
     .describe(

@@ -1,4 +1,4 @@
-import { configId } from '../../../checks/config-options.ts'
+import { configId, noKeepalivedOption } from '../../../checks/config-options.ts'
 import { flag, type Kind, many, single, type Values } from '../../../runtime/cli/option.ts'
 import { file, text } from '../../../runtime/cli/option-types.ts'
 
@@ -35,6 +35,10 @@ export const directorsOptions = {
     help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
     section: 'Cluster',
   }),
+  'no-keepalived': {
+    ...noKeepalivedOption('Cluster'),
+    help: 'The directors have no keepalived: ipvsadm, ldirectord or another program fills their IPVS tables.',
+  },
   ssh: flag({
     help: 'Ask the directors and real servers by ssh instead of NRPE. It must work without a password.',
     section: 'Agents',

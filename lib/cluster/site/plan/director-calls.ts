@@ -15,8 +15,10 @@ export function optionsOfFile(
   { given, description }: Pick<Director, 'given' | 'description'>,
   site: Site,
 ): Call['options'] {
+  if (given.keepalived === false && check !== 'check_lvs_realserver') return { 'no-keepalived': true }
   const general = dropSwitchedOff(site.options[check])
-  const described = description?.file === usualFile ? undefined : description?.file
+  const described =
+    description?.file === usualFile || description?.withoutKeepalived ? undefined : description?.file
   const config =
     given.file ?? general.config ?? described ?? (check === 'check_vip_conflict' ? usualFile : undefined)
   const id = given['config-id'] ?? general['config-id'] ?? description?.configId
@@ -39,7 +41,7 @@ export function optionsOfLeader(
   // This key of the description came with the same version.
   const isKnown = description?.model.global.dynamicInterfaces !== undefined
   if (!isKnown && tracked.length > 0 && tracked.every(({ value }) => declared.includes(value)))
-    return excuse('check_lvs_director', 'script-failed', site)
+    return excuse('check_lvs_director', ['script-failed'], site)
   return isKnown || (description === undefined && !isForRun) ? { 'leader-script': declared } : {}
 }
 
@@ -58,7 +60,9 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
   return words.length === 0 ? [] : [check, ...words]
 }
 
-/** The option that switches a rule off. The states of the site file stay. */
-export function excuse(check: string, rule: string, site: Site): Call['options'] {
-  return { state: [`${rule}=ok`, ...valuesOf(dropSwitchedOff(site.options[check]).state)] }
+/** The option that switches some rules off. The states of the site file stay. */
+export function excuse(check: string, rules: readonly string[], site: Site): Call['options'] {
+  return {
+    state: [...rules.map(rule => `${rule}=ok`), ...valuesOf(dropSwitchedOff(site.options[check]).state)],
+  }
 }

@@ -1,6 +1,6 @@
 import { formatService } from '../../../core/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from '../../../parsers/keepalived/configuration.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { listAllServers, servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '../../wire/layout.ts'
 
 const serviceLimit = 20_000
@@ -10,9 +10,11 @@ export function emptyLayout(name: string): Layout {
 }
 
 /** The virtual servers of some directors, each once. */
-export function listServices(models: readonly Pick<DescribedModel, 'virtualServers'>[]): VirtualService[] {
+export function listServices(
+  models: readonly Pick<DescribedModel, 'virtualServers' | 'otherServers'>[],
+): VirtualService[] {
   const found = new Map<string, VirtualService>()
-  for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
+  for (const block of models.flatMap(listAllServers)) {
     for (const service of servicesOf(block)) {
       if (found.size >= serviceLimit) return [...found.values()]
       const key = formatService(service)
@@ -22,6 +24,8 @@ export function listServices(models: readonly Pick<DescribedModel, 'virtualServe
         key,
         ...endpoint,
         scheduler: block.scheduler,
+        ...(block.origin && { origin: block.origin }),
+        ...(block.isUnused && { isUnused: true }),
         servers: listServers(block, endpoint?.port ?? 0),
       })
     }

@@ -92,7 +92,11 @@ export function makePlan(
   }
 
   const services = [
-    ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site, isForRun)),
+    ...directors.flatMap(director =>
+      director.given.keepalived === false
+        ? servicesWithoutKeepalived(director, directors.length > 1, site)
+        : servicesOfDirector(director, balanced.length > 0, site, isForRun),
+    ),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
     ...vips
@@ -202,6 +206,22 @@ const checkAgent = (host: string, groups: readonly string[] = []): PlanService =
   groups,
 })
 
+function checkOnDirector(
+  director: Director,
+  name: string,
+  check: string,
+  site: Site,
+  more?: Call['options'],
+): PlanService {
+  return {
+    host: director.name,
+    name,
+    groups: [],
+    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
+    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
+  }
+}
+
 /** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
 function servicesOfDirector(
   director: Director,
@@ -209,20 +229,31 @@ function servicesOfDirector(
   site: Site,
   isForRun: boolean,
 ): PlanService[] {
-  const { name: host } = director
-  const service = (name: string, check: string, more?: Call['options']): PlanService => ({
-    host,
-    name,
-    groups: [],
-    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
-    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
-  })
   return [
-    checkAgent(host),
-    service('Director', 'check_lvs_director', optionsOfLeader(director, site, isForRun)),
-    ...(hasVirtualServers ? [service('IPVS table', 'check_ipvs_drift')] : []),
-    service('keepalived.conf', 'check_keepalived_config'),
-    service('VIP holders', 'check_vip_conflict'),
+    checkAgent(director.name),
+    checkOnDirector(
+      director,
+      'Director',
+      'check_lvs_director',
+      site,
+      optionsOfLeader(director, site, isForRun),
+    ),
+    ...(hasVirtualServers ? [checkOnDirector(director, 'IPVS table', 'check_ipvs_drift', site)] : []),
+    checkOnDirector(director, 'keepalived.conf', 'check_keepalived_config', site),
+    checkOnDirector(director, 'VIP holders', 'check_vip_conflict', site),
+  ]
+}
+
+/** @param mayBeStandby a program such as Pacemaker may keep the VIPs and the IPVS table on another director */
+function servicesWithoutKeepalived(director: Director, mayBeStandby: boolean, site: Site): PlanService[] {
+  const plan = (name: string, check: string, excused: readonly string[]): PlanService =>
+    checkOnDirector(director, name, check, site, excused.length > 0 ? excuse(check, excused, site) : {})
+  // Only check_ipvs_drift reports an empty table.
+  return [
+    checkAgent(director.name),
+    plan('Director', 'check_lvs_director', ['nothing-configured', ...(mayBeStandby ? ['vip-missing'] : [])]),
+    plan('IPVS table', 'check_ipvs_drift', mayBeStandby ? ['nothing-configured'] : []),
+    plan('VIP holders', 'check_vip_conflict', []),
   ]
 }
 
@@ -292,7 +323,11 @@ function checkMarks(director: Director, site: Site): PlanService {
 /** The options with which check_lvs_realserver reads the file of a director, and does not report this rule. */
 function readOwnFile(director: Director, rule: string, site: Site): Call['options'] {
   const check = 'check_lvs_realserver'
-  return { config: defaultConfigs[0], ...optionsOfFile(check, director, site), ...excuse(check, rule, site) }
+  return {
+    config: defaultConfigs[0],
+    ...optionsOfFile(check, director, site),
+    ...excuse(check, [rule], site),
+  }
 }
 
 function pingVip({ name: host, address }: PlanHost, inner: ReadonlySet<string>): PlanService {

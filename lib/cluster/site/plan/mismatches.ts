@@ -1,8 +1,9 @@
-import { fix, type Hint } from '../../../core/action.ts'
+import { fix, type Hint, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { advise } from '../../../core/nearest.ts'
-import { quote } from '../../../core/text.ts'
+import { plural, quote, withVerb } from '../../../core/text.ts'
+import { listAllServers } from '../../../parsers/keepalived/services.ts'
 import {
   type Director,
   listFloating,
@@ -30,8 +31,7 @@ export function findMismatches(
   site: Site,
 ): Mismatch[] {
   const toAddresses = (texts: readonly string[]) => texts.map(text => parseAddress(text)?.text ?? text)
-  const blocks = directors.flatMap(({ model }) => model.virtualServers)
-  const servers = blocks.flatMap(serversOf).map(({ address }) => address)
+  const blocks = directors.flatMap(({ model }) => listAllServers(model))
   const vips = new Set([
     ...listMoving(directors, site),
     ...services.flatMap(({ key, service }) =>
@@ -56,7 +56,7 @@ export function findMismatches(
   const aboutNames = { isAboutNames: true } as const
   return [
     ...attempt(() => refuseUnknownServices(services, directors, site), { lost }).map(addHint),
-    ...attempt(() => refuseUnknown('real-servers', namedServers, servers), aboutNames),
+    ...attempt(() => refuseUnknownServers(namedServers, blocks), aboutNames),
     ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(addHint),
     ...attempt(() => refuseUnclearFloating(directors, site)),
     ...attempt(() => refuseUnknownPreferences(directors, site.preferences, 'preferences')),
@@ -64,6 +64,21 @@ export function findMismatches(
     ...attempt(() => refuseUnknown('existing-hosts', site['existing-hosts'], hostNames), aboutNames),
     ...attempt(() => refuseUnknown('unreachable-hosts', site['unreachable-hosts'], serverNames), aboutNames),
   ]
+}
+
+/** Without a file, a failed real server and a removed one look the same. */
+function refuseUnknownServers(named: readonly string[], blocks: readonly VirtualService['block'][]): void {
+  const known = new Set(blocks.flatMap(serversOf).map(({ address }) => address))
+  const missing: string[] = named.filter(each => !known.has(each))
+  if (missing.length > 0 && blocks.some(({ origin }) => origin === 'table'))
+    throw new Refusal(
+      `the real ${plural(missing.length, 'server', 'servers')} ${withVerb(missing, 'is', 'are', 3)} missing from the IPVS table`,
+      [
+        look(`Check the service on ${missing[0]}: a program such as ldirectord removes a failed real server`),
+        fix('If you have removed it on purpose, remove it from the site file too'),
+      ],
+    )
+  refuseUnknown('real-servers', named, known)
 }
 
 function refuseUnknownServices(

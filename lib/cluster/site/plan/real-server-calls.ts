@@ -3,6 +3,7 @@ import type { Target } from '../../../checks/lvs-realserver/facts.ts'
 import { familyOf } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import { listAllServers } from '../../../parsers/keepalived/services.ts'
 import { findPrefix } from '../../../simulation/ipvs/gateways.ts'
 import { type Director, serversOf } from '../file/directors.ts'
 import type { Call } from '../options/call.ts'
@@ -20,16 +21,15 @@ export function indexModels(
   directors: readonly Director[],
 ): (addresses: readonly string[]) => DescribedModel[] {
   const indexes = directors.map(({ model }) => {
-    const places = model.virtualServers.flatMap((block, at) =>
-      serversOf(block).map(({ address }) => ({ address, at })),
-    )
-    return { model, places: Map.groupBy(places, ({ address }) => address) }
+    const blocks = listAllServers(model)
+    const places = blocks.flatMap((block, at) => serversOf(block).map(({ address }) => ({ address, at })))
+    return { model, blocks, places: Map.groupBy(places, ({ address }) => address) }
   })
   return addresses =>
-    indexes.map(({ model, places }) => {
+    indexes.map(({ model, blocks, places }) => {
       const own = new Set(addresses.flatMap(address => places.get(address) ?? []).map(({ at }) => at))
       const sorted = [...own].toSorted((one, other) => one - other)
-      return { ...model, virtualServers: sorted.flatMap(at => model.virtualServers[at] ?? []) }
+      return { ...model, virtualServers: sorted.flatMap(at => blocks[at] ?? []) }
     })
 }
 

@@ -5,7 +5,7 @@ import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import { listAsked } from '../../diagnose/clients.ts'
+import { isLeftOver, listAsked } from '../../diagnose/clients.ts'
 import type { Harm, Target } from '../../diagnose/fault.ts'
 import { hasDoubtfulTraffic } from '../../diagnose/traffic-doubts.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -156,7 +156,8 @@ export function onlyConnects(cluster: Cluster): boolean {
 }
 
 /** The evidence for describeServed(). */
-export function describeAsked({ services, problems }: Cluster): string {
+export function describeAsked({ services: all, problems }: Cluster): string {
+  const services: Service[] = all.filter(each => !isLeftOver(each))
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
   const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
   const isExcused = (service: Service): boolean =>

@@ -28,16 +28,22 @@ export async function readTableFile(path: string, probes: Probes): Promise<Outco
   return found.ok ? success(toFacts(found.value, { saved: true })) : found
 }
 
-/** Reads the table that keepalived maintains in this kernel. */
+/**
+ * Reads the table that keepalived maintains in this kernel.
+ * @param location undefined without keepalived: then the table is that of the check's own network namespace
+ */
 export async function readLiveTable(
   options: DriftOptions,
-  location: ConfigLocation,
+  location: ConfigLocation | undefined,
   expected: ExpectedFacts,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<TableFacts>> {
   const mayAsk = options.ipvsadm || (await mayRunIpvsadm(probes))
-  const place = await findPlace(options, mayAsk, location, expected.global, probes)
+  const place: Outcome<TablePlace> =
+    location === undefined
+      ? success({ isElsewhere: false })
+      : await findPlace(options, mayAsk, location, expected.global, probes)
   if (!place.ok) return place
   const seen = await readProc(place.value, probes)
   if (!seen.ok) return seen

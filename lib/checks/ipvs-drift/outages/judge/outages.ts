@@ -48,7 +48,9 @@ function findOutage(drift: ServiceDrift): OutageKind | undefined {
   if (found === undefined) return 'virtual-server-missing'
   if (isSuspended(drift)) return undefined
   if (sorry !== undefined && sorry.weight > 0) return 'sorry-server-active'
-  if (pairs.length > 0 && findDown(drift).length === pairs.length) return 'no-real-server'
+  // keepalived ignores a block without real servers.
+  const needsServers: boolean = pairs.length > 0 || drift.expected.block.origin !== undefined
+  if (needsServers && findDown(drift).length === pairs.length) return 'no-real-server'
   return pairs.length === 0 || hasQuorum(drift) ? undefined : 'quorum-lost'
 }
 

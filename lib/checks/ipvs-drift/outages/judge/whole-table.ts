@@ -1,12 +1,12 @@
 import { type Action, daemon, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import type { Service } from '../../../../core/service.ts'
-import { count } from '../../../../core/text.ts'
+import { count, listSome } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { keepModules } from '../../../lasting.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
 import type { TableFacts } from '../../facts.ts'
-import { aboutServices, nameService, placeOf } from '../../names.ts'
+import { aboutServices, nameService, nameServices, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
 
 /**
@@ -51,9 +51,12 @@ function targetOf(service: Service): string {
 /** An empty table is one problem, however many virtual servers are missing. */
 export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts, config: string): Finding {
   const only = services.length === 1 ? services[0]?.expected : undefined
-  const expected = only
-    ? `${nameService(only.service)} (${placeOf(only.block.mark)})`
-    : `${count(services.length, 'virtual server')} from ${config}`
+  const expected =
+    services[0]?.expected.block.origin === 'table'
+      ? `${listSome(nameServices(services))}, which clients have used`
+      : only
+        ? `${nameService(only.service)} (${placeOf(only.block.mark)})`
+        : `${count(services.length, 'virtual server')} from ${config}`
   const reason = table.noModule === true ? 'the kernel module ip_vs is not loaded' : 'the IPVS table is empty'
   return report('virtual-server-missing', `${reason}, expected ${expected}`, {
     about: aboutServices(services),

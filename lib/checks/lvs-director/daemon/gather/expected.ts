@@ -12,6 +12,7 @@ import { findDefaultConfig, resolveConfig } from '../../../../probe/host/keepali
 import type { Keepalived } from '../../../../probe/host/keepalived-process.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { listOtherServers, readWithoutKeepalived } from '../../../other-servers/find.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 import { listServices } from '../../packet-filter/gather/packet-filter.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
@@ -59,11 +60,30 @@ export async function readExpected(
     netNamespace,
     ipvsNamespace,
     virtualServers: model.virtualServers.length,
-    lingering: model.virtualServers.flatMap(listLingering),
-    ...(withServices ? { services: listServices(model.virtualServers) } : {}),
-    realServers: listRealServers(model.virtualServers),
-    natServers: { 4: countNat(model.virtualServers, 4), 6: countNat(model.virtualServers, 6) },
+    ...describeServers(model.virtualServers, withServices),
   }
+}
+
+type ServerFacts = Pick<ExpectedFacts, 'lingering' | 'services' | 'realServers' | 'natServers'>
+
+function describeServers(blocks: readonly VirtualServer[], withServices: boolean): ServerFacts {
+  return {
+    lingering: blocks.flatMap(listLingering),
+    ...(withServices ? { services: listServices(blocks) } : {}),
+    realServers: listRealServers(blocks),
+    natServers: { 4: countNat(blocks, 4), 6: countNat(blocks, 6) },
+  }
+}
+
+/** Adds the virtual servers that keepalived does not provide. Their way through this host needs the same settings. */
+function addOthers(
+  own: ExpectedFacts,
+  others: readonly VirtualServer[],
+  withServices: boolean,
+): ExpectedFacts {
+  if (others.length === 0) return own
+  const rulesFile: string | undefined = others.find(({ origin }) => origin === 'rules file')?.mark.file
+  return { ...own, ...describeServers(others, withServices), otherServers: others.length, rulesFile }
 }
 
 /** What each instance tracks. The members of a sync group change their role together, so they share everything. */
@@ -118,26 +138,57 @@ function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
 }
 
 /** The configuration itself is too long for the facts, and contains passwords. */
+interface GatheredConfig {
+  readonly expected: Outcome<ExpectedFacts>
+  readonly model?: Model
+  readonly read?: ReadConfig
+  readonly judged?: JudgedConfig
+}
+
+export async function gatherWithoutKeepalived(
+  withServices: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<GatheredConfig> {
+  const model: Model = await readWithoutKeepalived(probes, deadline)
+  const nothing: ExpectedFacts = {
+    configId: '',
+    conditional: false,
+    newest: undefined,
+    instances: [],
+    syncDaemon: undefined,
+    netNamespace: undefined,
+    ipvsNamespace: undefined,
+    virtualServers: 0,
+    ...describeServers([], withServices),
+  }
+  return { expected: success(addOthers(nothing, model.virtualServers, withServices)), model }
+}
+
 export async function gatherExpected(
   located: Outcome<ConfigLocation>,
   withServices: boolean,
   probes: Probes,
   deadline: Deadline,
-): Promise<{
-  readonly expected: Outcome<ExpectedFacts>
-  readonly read?: ReadConfig
-  readonly judged?: JudgedConfig
-}> {
+): Promise<GatheredConfig> {
   if (!located.ok) return { expected: located }
-  const { namespace } = located.value
+  const { namespace, running } = located.value
   const files = await readLocated(located.value, probes, deadline)
   if (!files.ok) return { expected: files }
   const read = await readWhole(files.value)
   if (!read.ok) return { expected: read }
-  const expected = await readExpected(files.value, read.value, withServices, probes)
+  const { model } = read.value
+  const others =
+    model.instances.length > 0 ? await listOtherServers({ model, running }, probes, deadline) : []
+  const expected = addOthers(
+    await readExpected(files.value, read.value, withServices, probes),
+    others,
+    withServices,
+  )
   const { judgeLines } = await import('../../../../parsers/keepalived/judged-lines.ts')
   return {
     expected: success({ ...expected, netNamespace: namespace ?? expected.netNamespace }),
+    model,
     read: read.value,
     judged: {
       judgeLine: judgeLines({ ...files.value, read: read.value }),

@@ -6,6 +6,7 @@ import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
 export function judgeConfig(view: DirectorView): Finding[] {
+  if (view.facts.needsNoKeepalived) return []
   return [...(judgeNextBoot(view) ?? judgeOldCopy(view)), ...judgeFile(view)]
 }
 

@@ -16,6 +16,7 @@ import { report } from '../rules.ts'
 
 export function judgeProcesses(view: DirectorView): Finding[] {
   const { facts, keepalived } = view
+  if (facts.needsNoKeepalived) return []
   if (!facts.keepalived.ok) {
     const { text, hint: actions, kind } = facts.keepalived
     const problem = `cannot tell whether keepalived is running: ${text}`
@@ -55,9 +56,16 @@ function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   if (hasTrouble(view, 'gave-up'))
     return [look('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   const start = runCommand(daemon.start)
+  if (other === undefined && mayHaveNone(view))
+    return [start, fix('If another program fills the IPVS table of this director, use --no-keepalived')]
   if (other === undefined) return [start, look('Find out why it ended', daemon.log('-n 50'))]
   const enter = `nsenter -t ${other} -n check_lvs_director`
   return [start, look(`If you mean process ${other} in another network namespace`, enter)]
+}
+
+/** The IPVS table has virtual servers, although keepalived.conf does not exist. */
+function mayHaveNone({ facts: { expected, ipvs } }: DirectorView): boolean {
+  return !expected.ok && expected.kind === 'missing' && ipvs?.ok === true && ipvs.value.services > 0
 }
 
 function hasTrouble({ log }: DirectorView, expected: string): boolean {

@@ -1,22 +1,25 @@
-import { daemon, fix, runCommand } from '../../../../core/action.ts'
+import { daemon, fix, look, runCommand } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { keepModules } from '../../../lasting.ts'
 import { reportLeftToScript } from '../../../standby-script.ts'
+import { report as reportDaemon } from '../../daemon/rules.ts'
 import { allowForChange, type DirectorView, findAwaitedScript, ifServing } from '../../director-view.ts'
+import { countServers } from '../../words.ts'
 import { report } from '../rules.ts'
 
 export function judgeTable(view: DirectorView): Finding[] {
   const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts
-  const configured = expected?.virtualServers ?? 0
-  if (ipvs === undefined || configured === 0) return []
+  const configured: number = countServers(expected)
+  if (ipvs === undefined || (configured === 0 && !facts.needsNoKeepalived)) return []
   if (!ipvs.ok) {
     const text = `the IPVS table is unknown: ${ipvs.text}`
     return [report('table-unreadable', text, { values: { reason: ipvs.kind }, actions: ipvs.hint })]
   }
   const { noModule, services, destinations, from } = ipvs.value
+  if (services === 0 && expected?.virtualServers === 0) return [judgeWithoutKeepalived(view, configured)]
   const outage = { clients: ifServing(view, 'all fail'), values: { configured } }
   if (noModule) {
     const text = `the kernel module ip_vs is not loaded, so ${plural(configured, 'the virtual server does not work', `none of the ${configured} virtual servers works`)}`
@@ -50,6 +53,26 @@ export function judgeTable(view: DirectorView): Finding[] {
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]
   return [report('table-empty', ...allowForChange(view, text, { ...outage, actions }))]
+}
+
+/**
+ * The table is empty, and keepalived does not fill it.
+ * @param configured the number of virtual servers in the rules file
+ */
+function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding {
+  const actions = [fix(`Load ${view.expected?.rulesFile} with ipvsadm-restore`)]
+  if (configured === 0)
+    return reportDaemon('nothing-configured', 'the IPVS table is empty, and the boot loads no rules file', {
+      actions: [look('Check the program that fills the table, such as ldirectord')],
+    })
+  const script = findAwaitedScript(view)
+  if (script !== undefined) return reportLeftToScript('the IPVS table is empty', script)
+  const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
+  return report('table-empty', text, {
+    clients: ifServing(view, 'all fail'),
+    values: { configured },
+    actions,
+  })
 }
 
 /** Counters of IPVS since they were last set to zero. */

@@ -64,7 +64,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   if (found.length === 0 && (gap ?? doubt) !== undefined) return [state('OK', describePacketFilter(firewall))]
   const details = [describePacketFilter(firewall)]
   const passing =
-    view.expected?.virtualServers === 0
+    view.expected?.virtualServers === 0 && view.expected.otherServers === undefined
       ? 'no rule of the packet filter stops all adverts'
       : 'the packet filter lets clients pass'
   return found.length > 0 ? found : [state('OK', passing, { details })]

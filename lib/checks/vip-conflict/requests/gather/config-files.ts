@@ -18,6 +18,8 @@ interface ClusterFiles {
   readonly model?: Model
   /** --config is the file of this host's own keepalived, not a copy. */
   readonly isOwn: boolean
+  /** The model is that of the IPVS table, which may be empty. */
+  readonly isOfTable?: true | undefined
   /** The network namespace of its keepalived on this host, unless the check runs there. */
   readonly namespace?: string
   readonly peer?: Model
@@ -28,12 +30,16 @@ interface ClusterFiles {
 
 /** Fails only if --config cannot be read. */
 export async function readConfigFiles(
-  { config, 'config-id': configId, peer, neighbour }: ConflictOptions,
+  { config, 'config-id': configId, 'no-keepalived': isDeclared, peer, neighbour }: ConflictOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<ClusterFiles>> {
+  const readFile = (file: string | undefined) =>
+    file === undefined ? undefined : readOwn(file, configId, probes, deadline)
   const [own, other, otherClusters] = await Promise.all([
-    config === undefined ? undefined : readOwn(config, configId, probes, deadline),
+    isDeclared
+      ? ((await readTable(probes, deadline)) ?? readFile(config ?? defaultConfigs[0]))
+      : readFile(config),
     peer === undefined ? undefined : readModel(peer, undefined, probes, deadline),
     mapSideBySide(neighbour, async file => {
       const model = await readModel(file, undefined, probes, deadline)
@@ -44,6 +50,7 @@ export async function readConfigFiles(
   return success({
     model: own?.value.model,
     isOwn: own?.value.isOwn === true,
+    isOfTable: own?.value.isOfTable,
     namespace: own?.value.namespace,
     peer: other?.ok ? other.value : undefined,
     peerProblem: other?.ok === false ? other : undefined,
@@ -52,13 +59,28 @@ export async function readConfigFiles(
   })
 }
 
+interface OwnModel {
+  readonly model: Model
+  readonly isOfTable?: true
+  readonly isOwn: boolean
+  readonly namespace?: string
+}
+
+/** undefined if keepalived runs. */
+async function readTable(probes: Probes, deadline: Deadline): Promise<Outcome<OwnModel> | undefined> {
+  const { lacksKeepalived, readWithoutKeepalived } = await import('../../../other-servers/find.ts')
+  if (!(await lacksKeepalived(true, probes))) return undefined
+  const model: Model = await readWithoutKeepalived(probes, deadline)
+  return success({ model, isOwn: true, isOfTable: true })
+}
+
 /** Commands of NRPE name the usual file on every director. If keepalived uses another one, its VIPs are the wrong ones. */
 async function readOwn(
   config: string,
   configId: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<{ readonly model: Model; readonly isOwn: boolean; readonly namespace?: string }>> {
+): Promise<Outcome<OwnModel>> {
   const isUsual = config === defaultConfigs[0]
   const named = await locateConfig({ config, configId }, probes)
   // In a container, the usual path may name another file than on the host.

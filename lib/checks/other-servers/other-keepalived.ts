@@ -1,13 +1,13 @@
-import { formatService } from '../../../core/service.ts'
-import type { TableService } from '../../../parsers/ipvs/table.ts'
-import { servicesOf } from '../../../parsers/keepalived/services.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
-import { noteGap } from '../../../probe/gaps.ts'
-import type { OtherOwner } from '../../../probe/host/ipvs-owners.ts'
-import { readFamily } from '../../../probe/host/keepalived-family.ts'
-import { describeKeepalived } from '../../../probe/host/keepalived-process.ts'
-import { findOthers, readOtherModel } from '../../../probe/host/second-keepalived.ts'
-import type { Probes } from '../../../probe/probes.ts'
+import { formatService } from '../../core/service.ts'
+import type { TableService } from '../../parsers/ipvs/table.ts'
+import { servicesOf } from '../../parsers/keepalived/services.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { noteGap } from '../../probe/gaps.ts'
+import type { OtherOwner } from '../../probe/host/ipvs-owners.ts'
+import { readFamily } from '../../probe/host/keepalived-family.ts'
+import { describeKeepalived } from '../../probe/host/keepalived-process.ts'
+import { findOthers, readOtherModel } from '../../probe/host/second-keepalived.ts'
+import type { Probes } from '../../probe/probes.ts'
 
 /** One range of addresses can stand for millions of services. */
 const serviceLimit = 100_000

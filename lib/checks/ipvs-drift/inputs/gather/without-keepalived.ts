@@ -1,0 +1,98 @@
+/** What the table should contain if keepalived does not fill it. */
+
+import { fix, orElse } from '../../../../core/action.ts'
+import { isOfLoopback } from '../../../../core/address.ts'
+import { formatService } from '../../../../core/service.ts'
+import type { TableService } from '../../../../parsers/ipvs/table.ts'
+import { toModel, toVirtualServer } from '../../../../parsers/ipvs/virtual-servers.ts'
+import type { Model, Origin, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { findOtherOwner } from '../../../../probe/host/ipvs-owners.ts'
+import { readBootRules } from '../../../../probe/host/ipvs-rules.ts'
+import { selectLocal } from '../../../../probe/host/local-addresses.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { nameTarget } from '../../../ipvs-commands.ts'
+import { type DirectorSetup, selectUnowned } from '../../../other-servers/find.ts'
+import { followEntries, type KnownEntry } from '../../../other-servers/history.ts'
+import { compare } from '../../compare/compare.ts'
+import type { ExpectedFacts, TableFacts } from '../../facts.ts'
+
+export function expectServers(virtualServers: readonly VirtualServer[], origin: Origin): ExpectedFacts {
+  const { global } = toModel([])
+  const files: string[] =
+    origin === 'rules file' ? [...new Set(virtualServers.map(({ mark }) => mark.file))] : []
+  return { configId: '', conditional: false, files, global, virtualServers, errors: [], origin }
+}
+
+/** Each entry is expected as it is, and needs a usable real server. */
+function expectEntries(entries: readonly TableService[], { from }: TableFacts): ExpectedFacts {
+  return expectServers(
+    entries.map(each => toVirtualServer(each, 'table', from)),
+    'table',
+  )
+}
+
+/** For --table-only: all entries but those of Kubernetes. */
+export async function expectTable(
+  table: TableFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ExpectedFacts> {
+  const owned = new Set((await findOtherOwner(table.services, probes, deadline))?.services)
+  return expectEntries(
+    table.services.filter(({ service }) => !owned.has(formatService(service))),
+    table,
+  )
+}
+
+/** The rules file that the boot loads, or else the table alone. */
+export async function expectOthers(
+  table: TableFacts,
+  director: DirectorSetup,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<ExpectedFacts>> {
+  const rules: Outcome<VirtualServer[]> = await readBootRules(probes)
+  if (!rules.ok)
+    return { ...rules, hint: [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))] }
+  if (rules.value.length > 0) return success(expectServers(rules.value, 'rules file'))
+  const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
+  const now: number = deadline.today()
+  const known: KnownEntry[] = await followEntries(present, { now }, probes)
+  const entries = table.services.length === 0 ? await selectLost(known, probes) : selectPresent(known, now)
+  return success(expectEntries(entries, table))
+}
+
+/** Somebody may remove a real server on purpose. So those that have left only count if no other one remains. */
+function selectPresent(known: readonly KnownEntry[], now: number): KnownEntry[] {
+  return known
+    .filter(({ seen }) => seen === now)
+    .map(entry => {
+      const present = entry.servers.filter(({ seen }) => seen === now)
+      return present.every(({ address }) => isOfLoopback(address)) ? entry : { ...entry, servers: present }
+    })
+}
+
+/** An empty table is an outage if clients still arrive here. A standby of Pacemaker has neither the table nor the VIPs. */
+async function selectLost(known: readonly KnownEntry[], probes: Probes): Promise<KnownEntry[]> {
+  const vipOf = ({ service }: KnownEntry): string => (service.kind === 'address' ? service.address : '')
+  const used: KnownEntry[] = known.filter(each => each.isUsed && vipOf(each) !== '')
+  const held = new Set(await selectLocal(used.map(vipOf), probes))
+  return used.filter(each => held.has(vipOf(each)))
+}
+
+/** A script of keepalived.conf runs ipvsadm for these entries of the table, so they are there on purpose. */
+export function expectScripted(
+  expected: ExpectedFacts,
+  table: TableFacts,
+  { scripts }: Model,
+): ExpectedFacts {
+  const calls = scripts.filter(({ words }) => words.some(word => /\bipvsadm\b/.test(word)))
+  if (calls.length === 0) return expected
+  const lines: string[] = calls.map(({ words }) => ` ${words.join(' ')} `)
+  const scripted: VirtualServer[] = compare(expected, table)
+    .strays.filter(({ service }) => lines.some(line => line.includes(` ${nameTarget(service)} `)))
+    .map(entry => toVirtualServer(entry, 'table', table.from))
+  return { ...expected, virtualServers: [...expected.virtualServers, ...scripted] }
+}

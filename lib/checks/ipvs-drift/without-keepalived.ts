@@ -1,0 +1,59 @@
+/** The judges advise for keepalived. This file fits their advice to a rules file, and to the table alone. */
+
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import type { Finding } from '../../core/finding.ts'
+import { formatService } from '../../core/service.ts'
+import { addService, putServer } from '../ipvs-commands.ts'
+import type { ServiceDrift } from './compare/compare.ts'
+import { commandLimit } from './undo.ts'
+
+/** @param rules the path of the rules file that the table was compared with */
+export function fitToOrigin(finding: Finding, services: readonly ServiceDrift[], rules?: string): Finding {
+  const named = new Set(finding.about?.services)
+  const own: ServiceDrift[] = services.filter(({ expected }) => named.has(formatService(expected.service)))
+  const isOfTable: boolean = own.length > 0 && own.every(({ expected }) => expected.block.origin === 'table')
+  if (finding.state === 'OK' || (rules === undefined && !isOfTable)) return finding
+  return {
+    ...finding,
+    actions: rules === undefined ? adviseTable(finding) : adviseRules(finding, own, services, rules),
+  }
+}
+
+function adviseTable({ about }: Finding): Action[] {
+  const [server] = about?.realServers ?? []
+  const askKeeper: Action = look('Read the log of the program that fills the table, such as ldirectord')
+  return server === undefined ? [askKeeper] : [elsewhere(look(`Check the service on ${server}`)), askKeeper]
+}
+
+/** @param own those of the services that the finding is about */
+function adviseRules(
+  finding: Finding,
+  own: readonly ServiceDrift[],
+  services: readonly ServiceDrift[],
+  rules: string,
+): Action[] {
+  const save: Action = fix(`If the table is right, write the output of ipvsadm-save -n to ${rules}`)
+  if (finding.rule === 'virtual-server-missing') {
+    // ipvsadm also loads a missing module.
+    const commands: string[] = own.flatMap(restoreService)
+    const load: string = `Load ${rules} with ipvsadm-restore`
+    const restore: Action = commands.length > commandLimit ? fix(load) : fix('Restore it', commands)
+    // An empty table must not replace the file.
+    return own.length === services.length ? [restore] : [restore, save]
+  }
+  const undo: Action =
+    finding.actions?.find(isWithoutKeepalived) ?? look(`Compare ${rules} with the table`, 'ipvsadm -Sn')
+  // A new entry is more often a change that nobody has saved than a mistake.
+  return finding.rule?.endsWith('-stray') ? [save, undo] : [undo, save]
+}
+
+function restoreService({ expected: { service, block, servers } }: ServiceDrift): string[] {
+  return [
+    addService(service, block),
+    ...servers.map(({ name, real }) => putServer('-a', service, name, real)),
+  ]
+}
+
+function isWithoutKeepalived(action: Action): boolean {
+  return action.command !== undefined && !/keepalived/.test(`${action.text} ${action.command}`)
+}

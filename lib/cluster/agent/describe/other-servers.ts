@@ -1,0 +1,61 @@
+import { compare } from '../../../checks/ipvs-drift/compare/compare.ts'
+import { type DirectorSetup, findOtherServers, kernelTable } from '../../../checks/other-servers/find.ts'
+import { followEntries, type KnownEntry } from '../../../checks/other-servers/history.ts'
+import { toVirtualServer } from '../../../parsers/ipvs/virtual-servers.ts'
+import type { OtherServer } from '../../../parsers/keepalived/configuration.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import type { Probes } from '../../../probe/probes.ts'
+
+const recentMs: number = 3_600_000
+
+/**
+ * The virtual servers that keepalived does not provide, also those that have left the table. undefined if there are none.
+ * @param isLoaded keepalived uses its present files
+ */
+export async function describeOthers(
+  director: DirectorSetup,
+  isLoaded: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OtherServer[] | undefined> {
+  const found = await findOtherServers(director, probes, deadline)
+  if (found === undefined) return undefined
+  const { declared, entries } = found
+  const { global, virtualServers } = director.model
+  const configured = { global, virtualServers: [...virtualServers, ...declared] }
+  const now: number = deadline.today()
+  const selectUndeclared = (services: readonly KnownEntry[]): KnownEntry[] => {
+    const strays = new Set(
+      services.length === 0 ? [] : compare(configured, { source: 'save', services }).strays,
+    )
+    return services.filter(each => strays.has(each))
+  }
+  // Until its next reload, keepalived keeps an entry that has left its file.
+  const mayBeOwn: boolean =
+    !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
+  const known = await followEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
+  const all: OtherServer[] = [
+    ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
+    ...known.map(each => describeEntry(each, now)),
+  ]
+  return all.length === 0 ? undefined : all
+}
+
+/** A description must not change with each health check, so it has no weights of the table. */
+function describeEntry(entry: KnownEntry, now: number): OtherServer {
+  const findGone = (seen: number = now): OtherServer['gone'] =>
+    seen === now ? undefined : now - seen < recentMs ? 'recently' : 'long ago'
+  const { sorryServer: _, realServers, ...block } = toVirtualServer(entry, 'table', kernelTable)
+  const times = new Map(entry.servers.map(({ address, port, seen }) => [`${address} ${port}`, seen]))
+  return {
+    ...block,
+    origin: 'table',
+    isUnused: entry.isUsed ? undefined : true,
+    gone: findGone(entry.seen),
+    realServers: realServers.map(each => ({
+      ...each,
+      weight: 1,
+      gone: findGone(times.get(`${each.address} ${each.port}`)),
+    })),
+  }
+}

@@ -1,0 +1,41 @@
+/** The simulation only knows keepalived. For the virtual servers of a rules file or of another program, the checks see only the table. */
+
+import { fix, look } from '../../core/action.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Director, Service } from '../model/parts.ts'
+import type { Problem } from '../model/problem.ts'
+import type { Subject } from './services/subjects.ts'
+import { aboutServices, cannotPredict, nameServices } from './words.ts'
+
+export function hasKeepalived(director: Director | undefined): boolean {
+  return director?.description?.withoutKeepalived === undefined
+}
+
+/** The virtual servers of a real server that keepalived does not provide. */
+export function listOtherServices({ services }: Cluster, { addresses }: Subject): Service[] {
+  return services.filter(
+    ({ origin, isUnused, servers }) =>
+      origin !== undefined && !isUnused && servers.some(({ address }) => addresses.includes(address)),
+  )
+}
+
+/** @param isStop the admin stops the server on purpose, and it does not die */
+export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean): Problem[] {
+  const services: Service[] = listOtherServices(cluster, subject)
+  if (services.length === 0) return []
+  const { name, addresses } = subject
+  const because: string = services.every(({ origin }) => origin === 'rules file')
+    ? 'a rules file has no health checks, and the checks do not know whether another program runs them'
+    : 'the checks do not know which program fills the IPVS table, or whether it has health checks'
+  const actions = isStop
+    ? [
+        fix(`Give ${name} weight 0 on each director, with the program that fills the table`),
+        look('Then wait until it has no active connection', 'ipvsadm -Ln'),
+      ]
+    : [look(`Stop the service of ${name} once, at a quiet time, and watch the table`, 'ipvsadm -Ln')]
+  const text: string = `clients of ${nameServices(services.map(({ key }) => ({ key })))} may still be sent to ${name}`
+  const about = aboutServices(services, undefined, addresses)
+  return [
+    cannotPredict(because, actions, { text, about, values: { reason: 'other program' }, isByDesign: true }),
+  ]
+}

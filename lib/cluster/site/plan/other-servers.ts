@@ -1,0 +1,60 @@
+/** A director describes all that it has seen in its IPVS table. This file selects what belongs to the cluster. */
+
+import { isSelected, serviceFilter } from '../../../checks/ipvs-drift/options.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { formatService } from '../../../core/service.ts'
+import type { DescribedModel, OtherServer } from '../../../parsers/keepalived/configuration.ts'
+import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import { toSiteKey } from '../file/service-key.ts'
+import type { Site } from '../file/site.ts'
+import { dropSwitchedOff, valuesOf } from '../options/call.ts'
+
+/**
+ * Returns the models with the selected virtual servers, in the same order.
+ * @param hasSiteFile then the site file decides about all that has left the table. Otherwise that stays for an hour
+ */
+export function selectOtherServers(
+  models: readonly DescribedModel[],
+  site: Site,
+  hasSiteFile: boolean,
+): DescribedModel[] {
+  const all: OtherServer[] = models.flatMap(({ otherServers = [] }) => otherServers)
+  if (all.length === 0) return [...models]
+  // A standby has no clients.
+  const used = new Set(all.flatMap(block => (block.isUnused ? [] : keyOf(block))))
+  const named = new Set(
+    Object.values(site['real-servers'])
+      .flat()
+      .map(each => parseAddress(each)?.text),
+  )
+  const ignore = valuesOf(dropSwitchedOff(site.options.check_ipvs_drift).ignore).flatMap(
+    each => serviceFilter.parse(each) ?? [],
+  )
+  const stays = ({ gone }: Pick<OtherServer, 'gone'>): boolean =>
+    gone === undefined || (gone === 'recently' && !hasSiteFile)
+  const select = (block: OtherServer, hasFile: boolean): OtherServer[] => {
+    const key: string = keyOf(block)
+    const given = site.services[key]
+    const isUnused: boolean = !used.has(key) && (given === undefined || given.check === 'none')
+    const isIgnored: boolean = !servicesOf(block).every(each =>
+      isSelected(each, { 'virtual-server': [], ignore }),
+    )
+    // Beside a file, check_ipvs_drift reports an entry that nobody needs.
+    const isNeedless: boolean = isUnused && (hasFile || block.gone !== undefined)
+    if (given === undefined && (isIgnored || isNeedless || !stays(block))) return []
+    const realServers = block.realServers.filter(each => stays(each) || named.has(each.address))
+    return [{ ...block, isUnused: isUnused || undefined, realServers }]
+  }
+  return models.map(model => {
+    const { virtualServers, otherServers } = model
+    if (otherServers === undefined) return model
+    const hasFile: boolean =
+      virtualServers.length > 0 || otherServers.some(({ origin }) => origin === 'rules file')
+    return { ...model, otherServers: otherServers.flatMap(each => select(each, hasFile)) }
+  })
+}
+
+function keyOf(block: OtherServer): string {
+  const [service] = servicesOf(block)
+  return service === undefined ? '' : toSiteKey(formatService(service))
+}

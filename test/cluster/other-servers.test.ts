@@ -1,0 +1,222 @@
+/** From the IPVS table of a director to the services of its cluster. The gallery plays the same with real IPVS. */
+
+import { describe, expect, test } from 'vitest'
+import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
+import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
+import { readSite } from '../../lib/cluster/site/file/read-site.ts'
+import { listServices } from '../../lib/cluster/site/plan/layout.ts'
+import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
+import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts'
+import type { Description } from '../../lib/cluster/wire/description/description.ts'
+import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import type { Deadline } from '../../lib/probe/deadline.ts'
+import { failure, success } from '../../lib/probe/outcome.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { titles } from '../checks/ipvs-drift/situations.ts'
+import { makeManualDeadline } from '../support/deadline.ts'
+import { makeFileHost } from './boot/file-host.ts'
+import { instance } from './description/support.ts'
+
+type Texts = Record<string, string>
+
+const hour = 3_600_000
+const conf = '/etc/keepalived/keepalived.conf'
+const server = (host: number, active = 0, inactive = 0) =>
+  `  -> C00002${host}:0050      Route   1      ${active}          ${inactive}\n`
+const web = (...servers: string[]) => `TCP  C000020A:0050 rr\n${servers.join('')}`
+const connections = (...lines: string[][]) =>
+  `Pro FromIP   FPrt ToIP     TPrt DestIP   DPrt State       Origin Expires\n${lines
+    .map(
+      ([client, state]) => `TCP CB0071${client} 9000 C000020A 0050 C0000215 0050 ${state} LOCAL       50\n`,
+    )
+    .join('')}`
+
+/** A director whose store lasts from one call to the next. */
+function makeDirector(files: Texts = { [conf]: instance() }, programs: Texts = {}) {
+  const store = new Map<string, string>()
+  const visit = async <Result>(
+    table: string,
+    more: Texts,
+    hours: number,
+    work: (probes: Probes, deadline: Deadline) => Promise<Result>,
+  ) => {
+    using host = makeFileHost({
+      files: {
+        '/proc/1/stat': `1 (init) S 0 ${'1 '.repeat(17)}0\n`,
+        '/proc/net/ip_vs': titles + table,
+        ...files,
+        ...more,
+      },
+      programs,
+    })
+    const probes: Probes = {
+      ...host.probes,
+      remember: async (name, text) => success(store.set(name, text) && name),
+      recall: async name =>
+        store.has(name) ? success({ text: store.get(name) ?? '', time: 0 }) : failure('missing', 'none'),
+    }
+    return await work(probes, { ...makeManualDeadline(), today: () => 1e12 + hours * hour })
+  }
+  return {
+    store,
+    describe: (table: string, { hours = 0, more = {}, call = '' } = {}) =>
+      visit(table, more, hours, async (probes, deadline) => {
+        const read = readDescription(await describeSelf(call, probes, deadline))
+        if (!read?.ok) throw new Error(read?.text)
+        return read.value
+      }),
+    listCalls: (table: string) =>
+      visit(table, {}, 0, (probes, deadline) => findOwnCalls({ checks: {}, probes, deadline })),
+  }
+}
+
+/** @param site the text of the site file */
+function listOf(described: Description, site?: string) {
+  const models = selectOtherServers(
+    [described.model],
+    readSite(site ?? '{}', 'shop.yaml'),
+    site !== undefined,
+  )
+  return listServices(models).map(({ key, servers, isUnused }) =>
+    [key, ...servers.map(({ address }) => address), ...(isUnused ? ['unused'] : [])].join(' '),
+  )
+}
+
+const both = 'TCP 192.0.2.10:80 192.0.2.21 192.0.2.22'
+const declared = 'services: { "192.0.2.10:80": {} }\nreal-servers: { web2: [192.0.2.22] }'
+
+describe('an entry counts as used', () => {
+  test.each([
+    ['with an established connection', [server(15, 1)], [], true],
+    ['after a connection has ended', [server(15, 0, 1)], [['01', 'FIN_WAIT']], true],
+    [
+      'if several clients get no answer',
+      [server(15, 0, 2)],
+      [
+        ['01', 'SYN_RECV'],
+        ['02', 'SYN_RECV'],
+      ],
+      true,
+    ],
+    [
+      'not if only the monitoring host has tried',
+      [server(15, 0, 2)],
+      [
+        ['01', 'SYN_RECV'],
+        ['01', 'CLOSE'],
+      ],
+      false,
+    ],
+    ['not without a connection', [server(15)], [], false],
+  ])('%s', async (_, servers, lines, isUsed) => {
+    const more = { '/proc/net/ip_vs_conn_sync': connections(...lines) }
+    expect(listOf(await makeDirector().describe(web(...servers), { more }))).toEqual([
+      `TCP 192.0.2.10:80 192.0.2.21${isUsed ? '' : ' unused'}`,
+    ])
+  })
+
+  test('if its last real server has just left', async () => {
+    const more = { '/proc/net/ip_vs_conn_sync': connections(['01', 'FIN_WAIT']) }
+    expect(listOf(await makeDirector().describe(web(), { more }))).toEqual(['TCP 192.0.2.10:80'])
+  })
+
+  test('also when its clients have left, or if the site file declares it', async () => {
+    const director = makeDirector()
+    expect(listOf(await director.describe(web(server(15), server(16))), declared)).toEqual([both])
+    await director.describe(web(server(15, 1), server(16)))
+    expect(listOf(await director.describe(web(server(15), server(16)), { hours: 48 }))).toEqual([both])
+  })
+})
+
+test('a real server that has left the table stays if the site file names it, and otherwise for an hour', async () => {
+  const director = makeDirector()
+  await director.describe(web(server(16, 1), server(15)))
+  const soon = await director.describe(web(server(15)), { hours: 0.5 })
+  expect(listOf(soon)).toEqual([both])
+  expect(listOf(soon, 'cluster: shop')).toEqual(['TCP 192.0.2.10:80 192.0.2.21'])
+  const later = await director.describe(web(server(15)), { hours: 2 })
+  expect(listOf(later)).toEqual(['TCP 192.0.2.10:80 192.0.2.21'])
+  expect(listOf(later, declared)).toEqual([both])
+})
+
+test('a service that has left the table stays if the site file names it', async () => {
+  const director = makeDirector()
+  await director.describe(web(server(16, 1)))
+  const later = await director.describe('', { hours: 2 })
+  expect(listOf(later, declared)).toEqual(['TCP 192.0.2.10:80 192.0.2.22'])
+  expect(listOf(later, 'cluster: shop')).toEqual([])
+})
+
+test('a damaged store does not hide the table', async () => {
+  const director = makeDirector()
+  director.store.set('ipvs-entries', '1 used -a -t nonsense\n\0')
+  expect(listOf(await director.describe(web(server(15, 1), server(16))))).toEqual([both])
+})
+
+test('beside keepalived.conf, only an entry in use joins the cluster, unless the site file ignores it', async () => {
+  const files = {
+    [conf]: `${instance()}virtual_server 192.0.2.10 443 {\nlb_kind DR\nprotocol TCP\nreal_server 192.0.2.21 443 {\n}\n}\n`,
+  }
+  const own = 'TCP 192.0.2.10:443 192.0.2.21'
+  expect(listOf(await makeDirector(files).describe(web(server(15), server(16))))).toEqual([own])
+  const described = await makeDirector(files).describe(web(server(15, 9), server(16)))
+  expect(listOf(described)).toEqual([own, both])
+  expect(listOf(described, 'options: { check_ipvs_drift: { ignore: "192.0.2.10:80" } }')).toEqual([own])
+})
+
+test('the entries of kube-proxy stay out of the cluster', async () => {
+  const link = {
+    ifname: 'kube-ipvs0',
+    flags: [],
+    addr_info: [{ family: 'inet', local: '10.96.0.1', prefixlen: 32 }],
+  }
+  const files = {
+    [conf]: instance(),
+    '/proc/self/net/dev': 'Inter-| Receive\n face |bytes\nkube-ipvs0: 0 0\n',
+  }
+  const director = makeDirector(files, { 'ip -j -d address': JSON.stringify([link]) })
+  const ofKube = ['0A600001:01BB', 'C000020A:7580', '0A600063:0050'].map(
+    place => `TCP  ${place} rr\n  -> 0AF40105:1F90      Masq    1      5          0\n`,
+  )
+  expect(listOf(await director.describe(ofKube.join('')))).toEqual([])
+  expect(await director.listCalls(ofKube.join(''))).not.toContainEqual(['check_ipvs_drift'])
+})
+
+describe('a host without keepalived.conf', () => {
+  const table = web(server(15, 1), server(16))
+  const enabled = {
+    '/run/systemd/system/x': '',
+    '/etc/systemd/system/multi-user.target.wants/keepalived.service': '',
+  }
+
+  test('describes its table if it has no trace of keepalived', async () => {
+    const described = await makeDirector({}).describe(table)
+    expect(described.withoutKeepalived).toBe('no trace')
+    expect(listOf(described)).toEqual([both])
+  })
+
+  test('is not a director without keepalived if its unit is enabled, or if its table is empty', async () => {
+    await expect(makeDirector(enabled).describe(table)).rejects.toThrow('keepalived.conf')
+    await expect(makeDirector({}).describe('')).rejects.toThrow('keepalived.conf')
+    const described = await makeDirector(enabled).describe(table, {
+      call: 'check_lvs_director --no-keepalived',
+    })
+    expect(described.withoutKeepalived).toBe('as declared')
+  })
+
+  test.each([
+    [undefined, ['check_lvs_director', 'check_ipvs_drift', 'check_keepalived_config', 'check_vip_conflict']],
+    [false, ['check_lvs_director true', 'check_ipvs_drift true', 'check_vip_conflict true']],
+  ])('only the site key excuses the missing keepalived: %s', async (keepalived, expected) => {
+    const description = await makeDirector({}).describe(table)
+    const source = { given: { name: 'lvs1', keepalived }, description, model: description.model }
+    const { services } = makePlan([source], readSite('{}', 'shop.yaml'))
+    const calls = services.flatMap(({ host, call }) => (host === 'lvs1' && call ? call : []))
+    expect(calls.map(({ check, options }) => `${check} ${options['no-keepalived'] ?? ''}`.trim())).toEqual(
+      expected,
+    )
+    expect(services.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['TCP 80', 'Real server DR 192.0.2.10']),
+    )
+  })
+})
