@@ -4,12 +4,13 @@
  */
 import { parseCounters, parseCounters6 } from '../../../../parsers/host/counters.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
-import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
 import { noteHaste } from '../../../../probe/gaps.ts'
 import { findRises } from '../../../../probe/host/counter-memory.ts'
 import { readLiveStatistics, readStatistics } from '../../../../probe/host/ipvs.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
+import { isStarved } from '../../../../probe/overload.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
@@ -95,12 +96,18 @@ async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline)
     const isOpen: boolean = counted.rejected < enoughRejected && isNotResent(counted)
     const limit: number = isOpen ? watching.longest : watching.shortest
     if (time >= limit || readings.length > limit / interval) return counted
-    if (remaining(deadline) < reserve) {
+    if (!hasTime(deadline)) {
       if (time < watching.shortest) noteHaste('the reason for ICMP errors', probes)
       return counted
     }
     await pause(interval, deadline)
   }
+}
+
+/** In `status`, a check gets back the time that an overloaded host has taken from it. */
+function hasTime(deadline: Deadline): boolean {
+  const owed: number = deadline.isHurried && isStarved(deadline) ? (deadline.lost?.() ?? 0) : 0
+  return !deadline.signal.aborted && deadline.seconds * 1000 + owed - deadline.elapsed() >= reserve
 }
 
 /** Other traffic than that of IPVS may use the link to the clients too, and cause the same errors. */
