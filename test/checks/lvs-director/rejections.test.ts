@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { type Bottleneck, isNotResent } from '../../../lib/checks/lvs-director/path/facts.ts'
 import {
   countRejections,
+  coversTime,
   type Reading,
 } from '../../../lib/checks/lvs-director/path/gather/count-rejections.ts'
 
@@ -70,4 +71,18 @@ test('a rejected answer has not left the link, so each byte there has passed', (
       ),
     )
   expect([judge([2, 60, 52]), judge([2, 1480, 1480, 92])]).toEqual([true, false])
+})
+
+test('a busy host must watch longer, until its last step is short', () => {
+  const covers = (...times: number[]) =>
+    coversTime(
+      times.map(time => ({ time, errors: 0, bytes: 0, packets: 0 })),
+      2_500,
+    )
+  expect([
+    covers(0, 2_000, 2_500),
+    covers(0, 100, 3_000),
+    covers(0, 2_000, 9_000),
+    covers(0, 3_000, 3_500),
+  ]).toEqual([true, false, false, true])
 })

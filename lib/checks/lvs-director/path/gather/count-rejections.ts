@@ -15,6 +15,13 @@ const roundTrip = 500
 /** Bytes in the smallest packet of TCP. */
 const smallest = 40
 
+/** The errors of the last steps do not count. On a busy host, one such step may be most of the time. */
+export function coversTime(readings: readonly Reading[], milliseconds: number): boolean {
+  const end: number = readings.at(-1)?.time ?? 0
+  const counted: number = readings.findLast(({ time }) => time <= end - roundTrip)?.time ?? 0
+  return counted >= milliseconds - roundTrip && end - counted <= counted / 2
+}
+
 export function countRejections(bottleneck: Bottleneck, readings: readonly Reading[]): Rejections {
   const { of, mtu } = bottleneck
   const end: number = readings.at(-1)?.time ?? 0

@@ -15,7 +15,7 @@ import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
 import { findBottlenecks } from './bottlenecks.ts'
-import { countRejections, type Reading } from './count-rejections.ts'
+import { countRejections, coversTime, type Reading } from './count-rejections.ts'
 
 const families = [4, 6] as const
 type Family = (typeof families)[number]
@@ -95,9 +95,9 @@ async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline)
     const counted: Rejections = countRejections(bottleneck, readings)
     const isOpen: boolean = counted.rejected < enoughRejected && isNotResent(counted)
     const limit: number = isOpen ? watching.longest : watching.shortest
-    if (time >= limit || readings.length > limit / interval) return counted
+    if (coversTime(readings, limit) || readings.length > limit / interval) return counted
     if (!hasTime(deadline)) {
-      if (time < watching.shortest) noteHaste('the reason for ICMP errors', probes)
+      if (!coversTime(readings, watching.shortest)) noteHaste('the reason for ICMP errors', probes)
       return counted
     }
     await pause(interval, deadline)
