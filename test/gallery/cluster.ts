@@ -38,7 +38,10 @@ export async function startCluster(guest: Guest, name: string, prepare: string =
   await shell(guest, 'lab', installPrograms() + installScripts(name) + writeNames(shape) + prepare)
   await Promise.all(Object.entries(shape.hosts).map(([host, member]) => startHost(cluster, host, member)))
   // If both started at the same time on a busy processor, each could become MASTER for one half of a sync group.
-  for (const [at, host] of listHosts(shape, 'director').entries())
+  const withKeepalived: string[] = listHosts(shape, 'director').filter(
+    host => !shape.hosts[host]?.lacksKeepalived,
+  )
+  for (const [at, host] of withKeepalived.entries())
     await cluster.host(host).shell(startKeepalived + waitForRole(at === 0 ? 'MASTER' : '(MASTER|BACKUP)'))
   return cluster
 }
@@ -51,6 +54,12 @@ export async function perform({ guest }: Cluster, work: Work = {}): Promise<void
 export function readConfig(shape: string, host: string): string {
   const own: string = join(locateShape(shape), `${host}.conf`)
   return readFileSync(existsSync(own) ? own : join(locateShape(shape), 'keepalived.conf'), 'utf8')
+}
+
+/** The file that tells check_lvs_realserver about the virtual servers. */
+export function readServers(shape: string, director: string): string {
+  const rules: string = join(locateShape(shape), 'ipvsadm.rules')
+  return existsSync(rules) ? readFileSync(rules, 'utf8') : readConfig(shape, director)
 }
 
 function planHost(member: Member): Member {
@@ -70,21 +79,27 @@ cd /usr/sbin
 for each in arptables arptables-save arptables-restore iptables-save iptables-restore ip6tables-save; do
   ln -s $(echo $each | sed 's/tables/&-legacy/') $each
 done
-mkdir -p /usr/local/sbin /var/cache /etc/lvs-checks /etc/sysctl.d
+mkdir -p /usr/local/sbin /var/cache /etc/lvs-checks /etc/sysctl.d /etc/default
+touch /etc/default/ipvsadm /etc/ipvsadm.rules
 rm -r /var/run
 ln -s /run /var/run
 `
 }
 
-/** Each file of a shape that begins with #! is a script. */
+/** Each file of a shape that begins with #! is a script. The others are in /lab/shape. */
 function installScripts(shape: string): string {
-  return readdirSync(locateShape(shape))
+  const files: string[] = readdirSync(locateShape(shape)).filter(
+    file => !/^(?:output\.txt|shape\.ts)$/.test(file),
+  )
+  return `mkdir -p /lab/shape\n${files
     .map(file => {
       const text: string = readFileSync(join(locateShape(shape), file), 'utf8')
       const path: string = `/usr/local/sbin/${file}`
-      return text.startsWith('#!') ? `${write(path, text)}chmod +x ${path}\nln -s ${path} /usr/sbin\n` : ''
+      return text.startsWith('#!')
+        ? `${write(path, text)}chmod +x ${path}\nln -s ${path} /usr/sbin\n`
+        : write(`/lab/shape/${file}`, text)
     })
-    .join('')
+    .join('')}`
 }
 
 function writeNames(shape: Shape): string {
@@ -103,7 +118,7 @@ async function startHost(cluster: Cluster, name: string, member: Member): Promis
   await host.shell(`for each in /var/cache /var/tmp /etc/lvs-checks; do mount -t tmpfs -o mode=755 own $each; done
 chmod 1777 /var/tmp
 install -d -m 1777 /var/cache/lvs-checks
-${roles.includes('director') ? write(configFile, readConfig(cluster.name, name)) : hideKeepalived}${setup}`)
+${roles.includes('director') && !member.lacksKeepalived ? write(configFile, readConfig(cluster.name, name)) : hideKeepalived}${setup}`)
   if (ports.length === 0) return
   const starter: string = `rm -f /run/serves
 PORTS=${ports.join(',')} /share/server 0.0.0.0 ${listensOn} >/var/log/service.log 2>&1 &

@@ -7,7 +7,11 @@ import { listProblems } from './expect.ts'
 import { playScene } from './play.ts'
 import { listScenes, loadShape, shapeNames } from './shape.ts'
 
-need('lab', 'binaries')('the gallery, with the built program', async () => {
+need(
+  'lab',
+  'binaries',
+  'ldirectord',
+)('the gallery, with the built program', async () => {
   const turns = new Turns(availableParallelism())
   for (const name of shapeNames) {
     const shape = await loadShape(name)

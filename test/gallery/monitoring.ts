@@ -7,7 +7,7 @@ import { splitWords } from '../../lib/core/shell-word.ts'
 import { parseNrpeConfig } from '../../lib/parsers/host/nrpe-config.ts'
 import { shell, write } from '../lab/cluster.ts'
 import { configFile } from '../lab/network.ts'
-import { type Cluster, readConfig } from './cluster.ts'
+import { type Cluster, readServers } from './cluster.ts'
 import type { Call, User, Way } from './recording.ts'
 import { findAddress, findMonitor, listHosts, type Shape } from './shape.ts'
 
@@ -22,6 +22,12 @@ export function listCommands(shape: Shape, host: string): string[] {
   return Object.keys(commands)
     .filter(name => name.startsWith('check_'))
     .filter(name => roles.includes(name === 'check_lvs_realserver' ? 'real server' : 'director'))
+    .filter(name => name !== 'check_keepalived_config' || !shape.hosts[host]?.lacksKeepalived)
+}
+
+/** The edit of lvs.cfg for a director without keepalived. */
+function fitLine({ hosts }: Shape, host: string, line: string): string {
+  return hosts[host]?.lacksKeepalived ? `${line.replace(/ --config \S+/, '')} --no-keepalived` : line
 }
 
 /** Root logs in everywhere. NRPE runs as nagios, with the door. The guest has no useradd for its reader. All hosts share these files. */
@@ -89,7 +95,9 @@ until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
 
 /** The text of the look that `status` saves. */
 export async function saveLook({ shape, host }: Cluster, way: Way): Promise<string> {
-  const words: string = way === 'ssh' ? `${listHosts(shape, 'director').join(' ')} --ssh` : ''
+  const directors: string[] = listHosts(shape, 'director')
+  const kind: string = directors.every(name => shape.hosts[name]?.lacksKeepalived) ? ' --no-keepalived' : ''
+  const words: string = way === 'ssh' ? `${directors.join(' ')} --ssh${kind}` : ''
   return host(findMonitor(shape)).shell(`rm -f /run/look.json
 lvs-checks status ${words} -t 70 --save /run/look.json >/run/status.txt || :
 cat /run/look.json || cat /run/status.txt >&2
@@ -98,7 +106,7 @@ test -e /run/look.json`)
 
 /** Runs a command of lvs.cfg as its line says, or on the monitoring host a whole call. */
 export async function runCall(cluster: Cluster, host: string, user: User, call: string): Promise<Call> {
-  const line: string = commands[call] ?? call
+  const line: string = fitLine(cluster.shape, host, commands[call] ?? call)
   const { stdout, stderr } = await runLine(cluster, host, user, `${line} -t 30 --output json -vvv`)
   if (!stdout.startsWith('{') || stderr !== '') throw new Error(`${host}: ${call}: ${stdout}${stderr}`)
   const { finding, facts }: { finding: PublishedFinding; facts: unknown } = JSON.parse(stdout)
@@ -111,7 +119,12 @@ export async function tryAgent(cluster: Cluster, host: string, user: User): Prom
   const failures: string[] = []
   for (const [name, line] of Object.entries(commands)) {
     if (name.startsWith('check_') || (name === 'lvs_describe' && !isDirector)) continue
-    const { exitCode, stdout, stderr } = await runLine(cluster, host, user, line)
+    const { exitCode, stdout, stderr } = await runLine(
+      cluster,
+      host,
+      user,
+      fitLine(cluster.shape, host, line),
+    )
     if (exitCode !== 0)
       failures.push(`${name} as ${user} on ${host} ends with ${exitCode}: ${stdout}${stderr}`)
   }
@@ -122,7 +135,7 @@ export async function tryAgent(cluster: Cluster, host: string, user: User): Prom
 async function runLine({ name, shape, host }: Cluster, on: string, user: User, line: string) {
   const [first = '', ...others] = listHosts(shape, 'director')
   const needsCopy: boolean = listHosts(shape, 'real server').includes(on) && ![first, ...others].includes(on)
-  if (needsCopy) await host(on).shell(write(configFile, readConfig(name, first)))
+  if (needsCopy) await host(on).shell(write(configFile, readServers(name, first)))
   const run = await host(on).run(['sh', '-c', line], user === 'root' ? {} : { user })
   if (needsCopy) await host(on).shell(`rm ${configFile}`)
   return run

@@ -80,6 +80,7 @@ async function playFailover(cluster: Cluster): Promise<Scene['afterFailover']> {
 }
 
 async function playFault(cluster: Cluster, fault: Fault): Promise<Scene> {
+  if (fault.isSeenHealthy) await showHealthy(cluster, fault)
   await perform(cluster, fault.cause)
   const clients: Answers = await waitForClients(
     cluster,
@@ -107,6 +108,12 @@ async function playFault(cluster: Cluster, fault: Fault): Promise<Scene> {
     byHand: byHand && (() => perform(cluster, byHand)),
   })
   return { clients, calls, looks: { nrpe, ssh }, followed }
+}
+
+/** Each user has a store of its own. */
+async function showHealthy(cluster: Cluster, { alarms }: Fault): Promise<void> {
+  for (const { on, call } of alarms) await runCall(cluster, on, 'nobody', call)
+  for (const way of ['nrpe', 'ssh'] as const) await saveLook(cluster, way)
 }
 
 function listUsers(shape: Shape, { on }: Alarm): readonly User[] {

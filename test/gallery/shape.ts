@@ -12,6 +12,8 @@ export interface Member extends HostPlan {
   readonly roles: readonly Role[]
   /** Commands of root before the service and keepalived start. The scripts of the shape are on the PATH. */
   readonly setup?: string
+  /** A director without keepalived: `setup` fills its table. */
+  readonly lacksKeepalived?: true
   /** Its web server listens on these ports, with TLS on 443. Default: 80 on a real server. */
   readonly ports?: readonly number[]
   /** The address that its web server listens on. Default: all. */
@@ -34,6 +36,8 @@ export interface Alarm {
 
 export interface Fault {
   readonly title: string
+  /** The checks and `status` run once before the cause, so that the agents know the healthy table. */
+  readonly isSeenHealthy?: true
   readonly cause: Work
   /** What real clients must notice. */
   readonly clients: 'fail' | 'are served'

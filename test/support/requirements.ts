@@ -66,6 +66,7 @@ export const requirements = {
   haproxy: program('haproxy', 'haproxy'),
   nginx: program('nginx', 'nginx'),
   nsd: program('nsd', 'nsd'),
+  ldirectord: program('ldirectord', 'ldirectord'),
   backEnds: { met: hasBackEnds, packages: librariesOfBackEnds, download: downloadBackEnds },
   samples: {
     met: () => existsSync(samples),
@@ -164,7 +165,17 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
   system: outsideLab.filter(
-    name => !['npm', 'chromium', 'qemu', 'packagers', 'debian11', 'galleryRoot', 'kubernetes'].includes(name),
+    name =>
+      ![
+        'npm',
+        'chromium',
+        'qemu',
+        'packagers',
+        'debian11',
+        'galleryRoot',
+        'kubernetes',
+        'ldirectord',
+      ].includes(name),
   ),
   slow: [...outsideLab, 'lab'],
   lab: ['ip', 'lab'],

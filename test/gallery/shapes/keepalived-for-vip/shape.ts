@@ -1,0 +1,34 @@
+import { director, monitor, realServer, type Shape } from '../../shape.ts'
+
+const fillTable: string = 'ipvsadm --restore </lab/shape/ipvsadm.rules'
+const stop: string = 'kill $(cat /run/service.pid)'
+const start: string = '. /run/start-service'
+
+export const shape: Shape = {
+  title: 'keepalived only moves the VIP, and a script fills the IPVS table',
+  hosts: {
+    lvs1: director('192.0.2.2', { setup: fillTable }),
+    lvs2: director('192.0.2.3', { setup: fillTable }),
+    web1: realServer('192.0.2.21', { setup: 'add_vip' }),
+    web2: realServer('192.0.2.22', { setup: 'add_vip' }),
+    monitor: monitor('192.0.2.100'),
+  },
+  urls: ['http://192.0.2.10/'],
+  fromOutside: ['check_vip_ping 192.0.2.10', 'check_vip_service -I 192.0.2.10'],
+  failover: { verdict: 'cannot tell' },
+  faults: {
+    'services-stopped': {
+      title: 'Both web servers have stopped, and nothing removes them from the table',
+      cause: { web1: stop, web2: stop },
+      clients: 'fail',
+      alarms: [{ on: 'web1', call: 'check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' }],
+      reader: { byHand: { web1: start, web2: start } },
+    },
+    'all-drained': {
+      title: 'Somebody gives both real servers weight 0 on the MASTER',
+      cause: { lvs1: 'for each in 21 22; do ipvsadm -e -t 192.0.2.10:80 -r 192.0.2.$each -g -w 0; done' },
+      clients: 'fail',
+      alarms: [{ on: 'lvs1', call: 'check_ipvs_drift', state: 'CRITICAL', rule: 'no-real-server' }],
+    },
+  },
+}
