@@ -13,7 +13,8 @@ const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
 export async function takeLook(given: ClusterOptions, context: Context): Promise<Look> {
   const options: ClusterOptions = await expandWords(given, context.probes)
-  const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]))
+  const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
+  const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]), ...declared)
   const look = (await readLook(place, options, context)) ?? (await lookAndStore(place, options, context))
   if (options.certificates === 'only')
     return (await import('./recall-certificates.ts')).recallCertificates(look, options, context.probes)

@@ -31,6 +31,7 @@ import {
   expectScripted,
   expectServers,
   expectTable,
+  offerTable,
 } from './inputs/gather/without-keepalived.ts'
 import { gatherLoad } from './load/gather.ts'
 import { type DriftOptions, isSelected } from './options.ts'
@@ -114,7 +115,7 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   if (!located.ok) return { config: defaultConfigs[0], expected: located, table: located }
   const config = located.value.path
   const files = await readLocated(located.value, probes, deadline)
-  if (!files.ok) return { config, expected: files, table: files }
+  if (!files.ok) return { config, expected: await offerTable(files, located.value, probes), table: files }
   const rules = readIfRules(files.value)
   if (rules?.ok === false) return { config, expected: rules, table: rules }
   if (rules !== undefined) return readOwnTable(rules.value.virtualServers, options, probes, deadline)

@@ -193,6 +193,7 @@ function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]):
     ...(cluster === undefined ? {} : { cluster }),
     ...(config.length === 0 ? {} : { config: directors }),
     ...(ids.length === 0 ? {} : { 'config-id': ids }),
+    ...(options['no-keepalived'] && { 'no-keepalived': true }),
     ...(ssh ? { ssh } : {}),
     ...(way.length === 0 ? {} : { 'ssh-option': way }),
     ...(program === undefined ? {} : { 'check-nrpe': program.includes('/') ? resolve(program) : program }),

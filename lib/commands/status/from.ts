@@ -15,7 +15,16 @@ import type { Probes } from '../../probe/probes.ts'
 import type { Result } from '../../runtime/run.ts'
 import type { Monitor } from './history/find.ts'
 
-const asking = ['site', 'config', 'config-id', 'ssh', 'ssh-option', 'check-nrpe', 'call'] as const
+const asking = [
+  'site',
+  'config',
+  'config-id',
+  'no-keepalived',
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'call',
+] as const
 
 export type Past = Pick<StatusOptions, 'from' | 'at'>
 

@@ -2,8 +2,12 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import type { NamingOptions } from './directors-options.ts'
 
 /** The words that name the same cluster for another command. */
-export function nameCluster({ site, config, ssh }: NamingOptions): string[] {
-  return [...(site === undefined ? [] : ['--site', site]), ...config, ...(ssh ? ['--ssh'] : [])]
+export function nameCluster(options: NamingOptions): string[] {
+  const { site, config } = options
+  const flags: string[] = (['no-keepalived', 'ssh'] as const).flatMap(name =>
+    options[name] ? `--${name}` : [],
+  )
+  return [...(site === undefined ? [] : ['--site', site]), ...config, ...flags]
 }
 
 /** `lvs-checks status --site shop.yaml` */

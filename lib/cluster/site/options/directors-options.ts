@@ -55,7 +55,8 @@ export const directorsOptions = {
 } as const
 
 export type DirectorsOptions = Values<typeof directorsOptions>
-export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'>
+export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'> &
+  Partial<Pick<DirectorsOptions, 'no-keepalived'>>
 
 /** A site file or `ssh://HOST` may choose ssh too. */
 export function validateSshOptions(options: DirectorsOptions): string | undefined {

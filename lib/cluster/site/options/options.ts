@@ -163,7 +163,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
       ...families,
       ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
-      ...(['leader-script', 'certificates'] as const),
+      ...(['leader-script', 'certificates', 'no-keepalived'] as const),
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,

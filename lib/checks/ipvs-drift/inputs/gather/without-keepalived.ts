@@ -7,10 +7,12 @@ import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { toModel, toVirtualServer } from '../../../../parsers/ipvs/virtual-servers.ts'
 import type { Model, Origin, VirtualServer } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
+import { readProcTable } from '../../../../probe/host/ipvs.ts'
 import { findOtherOwner } from '../../../../probe/host/ipvs-owners.ts'
 import { readBootRules } from '../../../../probe/host/ipvs-rules.ts'
+import type { ConfigLocation } from '../../../../probe/host/keepalived-config.ts'
 import { selectLocal } from '../../../../probe/host/local-addresses.ts'
-import { type Outcome, success } from '../../../../probe/outcome.ts'
+import { type Failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { nameTarget } from '../../../ipvs-commands.ts'
 import { type DirectorSetup, selectUnowned } from '../../../other-servers/find.ts'
@@ -95,4 +97,20 @@ export function expectScripted(
     .strays.filter(({ service }) => lines.some(line => line.includes(` ${nameTarget(service)} `)))
     .map(entry => toVirtualServer(entry, 'table', table.from))
   return { ...expected, virtualServers: [...expected.virtualServers, ...scripted] }
+}
+
+/** keepalived.conf is missing, but the table has virtual servers. */
+export async function offerTable(
+  unread: Failure,
+  { origin }: ConfigLocation,
+  probes: Probes,
+): Promise<Failure> {
+  const found =
+    unread.kind === 'missing' && origin === 'default' ? await readProcTable(undefined, probes) : undefined
+  if (!found?.ok || found.value === 'no-module' || found.value.table.services.size === 0) return unread
+  const hint = [
+    fix('If another program fills the IPVS table of this director, use --no-keepalived'),
+    orElse(fix('Name keepalived.conf or a rules file with --config FILE')),
+  ]
+  return { ...unread, hint }
 }
