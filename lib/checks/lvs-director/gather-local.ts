@@ -36,6 +36,7 @@ import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import { selectPacketFilter, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
+import type { Rejections } from './path/facts.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { watchRejections } from './path/gather/rejections.ts'
 import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
@@ -57,7 +58,11 @@ export async function gatherLocal(
   probes: Probes,
   deadline: Deadline,
 ): Promise<LocalFacts> {
-  return readSettled(() => readLocal(options, probes, deadline), mayBeEnding, settling, deadline)
+  // Watching takes seconds, so it runs beside all the rest.
+  const rejections = watchRejections(probes, deadline)
+  const read = () => readLocal(options, rejections, probes, deadline)
+  const [facts] = await Promise.all([readSettled(read, mayBeEnding, settling, deadline), rejections])
+  return facts
 }
 
 function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
@@ -67,8 +72,12 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
   return isConfigured && isRunning && isEmpty
 }
 
-async function readLocal(options: DirectorOptions, probes: Probes, deadline: Deadline): Promise<LocalFacts> {
-  const rejections = watchRejections(probes, deadline)
+async function readLocal(
+  options: DirectorOptions,
+  rejections: Promise<Rejections[]>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LocalFacts> {
   const pidFile = options['pid-file']
   const given = { config: options.config, configId: options['config-id'], pidFile }
   const located = await locateConfig(given, probes)

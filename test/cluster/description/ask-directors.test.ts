@@ -411,8 +411,9 @@ describe('one name', () => {
 })
 
 describe('options of the site file', () => {
+  // lvs_readiness checks the host as a real server, which needs no file.
   const commandsOf = async (monitor: Monitor) =>
-    (await monitor.objects('nrpe')).split('\n').filter(line => line.startsWith('command['))
+    (await monitor.objects('nrpe')).split('\n').filter(line => /^command\[(?!lvs_readiness)/.test(line))
 
   test('the path of a director is in each of its calls', async () => {
     const monitor = new Monitor(

@@ -36,6 +36,7 @@ const examples: Readonly<Record<string, string>> = {
   IFACE: 'eth0',
   INSTANCE: 'VI_1',
   MAC: '00:00:5e:00:53:01',
+  MSS: '1400',
   NAME: 'lvs1',
   NETWORK: '198.51.100.0/24',
   NUMBER: '262144',
@@ -64,7 +65,7 @@ export function fillIn(command: string): string[] {
 /** Words in capitals that are neither placeholders nor arguments of the program. */
 export function unknownPlaceholders(command: string): string[] {
   const own =
-    /^(STATE|INPUT|PREROUTING|POSTROUTING|ACCEPT|MARK|REDIRECT|CT|CONT|TARGET|OPTIONS|SEQ|SOA|NAT|UTF)$/
+    /^(STATE|INPUT|OUTPUT|PREROUTING|POSTROUTING|ACCEPT|MARK|REDIRECT|TCPMSS|SYN|RST|CT|CONT|TARGET|OPTIONS|SEQ|SOA|NAT|UTF)$/
   const found = command.match(/(?<![A-Za-z_])[A-Z]{2,}(?![A-Za-z])/g) ?? []
   return found.filter(name => examples[name] === undefined && !own.test(name))
 }

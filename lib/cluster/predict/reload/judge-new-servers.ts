@@ -90,12 +90,11 @@ function describeProblem({ phrase, text }: SentProblem, name: string): string {
   return namesHost ? words : `on ${name}, ${words}`
 }
 
-/** The hints of these rules are for a server that has had its VIP. */
+/** The hint of `drained` is for planned work on a server that has had clients. */
 function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
-  if (rule !== 'vip-not-bound' && rule !== 'drained') return actions
-  const text: string = rule === 'drained' ? 'Start the service, and add the VIP' : 'Add the VIP'
-  const reworded = actions.map(each => (each.command?.includes('ip address add') ? { ...each, text } : each))
-  return rule === 'drained' ? reworded.filter(({ command, isLasting }) => command ?? isLasting) : reworded
+  if (rule !== 'drained') return actions
+  const text: string = 'Run this, then start the service'
+  return actions.flatMap(each => (each.isLasting ? each : each.command ? { ...each, text } : []))
 }
 
 function moveTo(name: string, action: Action): Action {
