@@ -150,6 +150,12 @@ export type DriftOptions = Given<typeof driftOptions>
 export const driftIdle: readonly Idle<DriftOptions>[] = [
   familyIdle,
   {
+    options: ['config-id', 'no-keepalived', 'no-health-checks', 'run-scripts'],
+    when: 'with --table-only',
+    applies: options => options['table-only'],
+  },
+  { options: ['no-keepalived'], when: 'with --config', applies: ({ config }) => config !== undefined },
+  {
     options: ['run-scripts'],
     when: 'with --table: the check repeats no health check for a saved table',
     applies: ({ table }) => table !== undefined,
@@ -165,6 +171,7 @@ export function validateDrift(options: DriftOptions): string | undefined {
   const { table, ipvsadm, 'pid-file': pid, warning, critical } = options
   if (options['table-only'] && options.config !== undefined)
     return 'use only one of --table-only and --config'
+  if (options['table-only'] && pid !== undefined) return 'use only one of --table-only and --pid-file'
   if (table !== undefined && ipvsadm) return 'use only one of --table and --ipvsadm'
   if (table !== undefined && pid !== undefined) return 'use only one of --table and --pid-file'
   if (options['no-health-checks'] && options['run-scripts']) {

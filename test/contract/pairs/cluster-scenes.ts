@@ -48,6 +48,8 @@ const worlds = [
 ]
 const conflict = ['site', 'config', 'config-id'] as const
 const config = ['192.0.2.1', '192.0.2.2']
+/** The directors of these worlds run keepalived, so the option only changes what ssh sends. */
+const runsKeepalived = { 'no-keepalived': ['config'] }
 const receipt = writeReceipt(0)
 const samples = {
   site: siteFile,
@@ -83,6 +85,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       downtimes: ['alarm', 'planned', 'standby', 'certificates'],
       // It would need a world in which the service of a standby fails.
       planned: ['standby', 'certificates'],
+      ...runsKeepalived,
       // These samples disturb the cluster, and the check only predicts for a calm one.
       preference: ['planned', 'downtimes', 'generated'],
     },
@@ -92,5 +95,11 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     worlds,
     samples: { site: siteFile, on: '192.0.2.2', 'check-nrpe': '/opt/check_nrpe' },
   },
-  check_lvs_failover: { bases: [{ site: siteFile }, { config }], worlds, samples, conflict },
+  check_lvs_failover: {
+    bases: [{ site: siteFile }, { config }],
+    worlds,
+    samples,
+    conflict,
+    skipped: runsKeepalived,
+  },
 }

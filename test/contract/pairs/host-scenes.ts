@@ -150,7 +150,8 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
       'virtual-server': '192.0.2.10',
       ignore: '192.0.2.10:443',
     },
-    skipped: { 'no-health-checks': ['table'] },
+    // The table alone only has a real server that is not up if its weight is 0.
+    skipped: { 'no-health-checks': ['table'], warning: ['table-only'], critical: ['table-only'] },
   },
   check_lvs_director: {
     bases: [{}, { hostname: 'lvs1' }],
@@ -202,5 +203,9 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
       director: ['lvs1=00:00:5e:00:53:01', 'lvs2=00:00:5e:00:53:d1'],
       realserver: 'web1=00:00:5e:00:53:21',
     },
+    // These worlds have neither a table, nor a running keepalived, for which the check would read the file.
+    skipped: Object.fromEntries(
+      ['use-ipv4', 'use-ipv6', 'config', 'config-id'].map(name => [name, ['no-keepalived']]),
+    ),
   },
 }

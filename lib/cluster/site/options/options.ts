@@ -175,6 +175,11 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
     when: 'on the checks of this host: use --site FILE, or name the directors',
     applies: options => !namesCluster(options),
   },
+  {
+    options: ['no-keepalived'],
+    when: 'with --call: add it to each call',
+    applies: options => options.call.length > 0 && !namesCluster(options),
+  },
   { options: ['output', 'verbose'], when: 'with --agent', applies: ({ agent }) => agent },
   {
     options: ['since', 'with'],
