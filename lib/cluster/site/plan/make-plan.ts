@@ -1,9 +1,6 @@
 import { fix } from '../../../core/action.ts'
-import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
-import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
 import {
-  type Director,
   type DirectorSource,
   hasOnlyCopies,
   listVirtualServices,
@@ -16,8 +13,16 @@ import { type Call, dropSwitchedOff } from '../options/call.ts'
 import { Refusal } from '../options/refusal.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { planAlarms, planFailover } from './cluster-services.ts'
-import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import { withFirewall } from './firewall.ts'
+import {
+  agentServices,
+  allowStandby,
+  checkMarks,
+  compareCopies,
+  servicesOfDirector,
+  servicesOfRealServer,
+  servicesWithoutKeepalived,
+} from './host-services.ts'
 import {
   acceptUnreached,
   indexVips,
@@ -31,7 +36,7 @@ import { listUnbalanced } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
-import { callsOf, indexModels } from './real-server-calls.ts'
+import { indexModels } from './real-server-calls.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**
@@ -194,139 +199,6 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
     attempts: service.command === undefined ? undefined : attempts + 1,
     notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
     notesUrl: url === undefined ? undefined : `${url}#${call.check}`,
-  }
-}
-
-/** Many hosts have a service SSH already. */
-export const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
-
-const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
-  host,
-  name: agentServices.nrpe,
-  groups,
-})
-
-function checkOnDirector(
-  director: Director,
-  name: string,
-  check: string,
-  site: Site,
-  more?: Call['options'],
-): PlanService {
-  return {
-    host: director.name,
-    name,
-    groups: [],
-    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
-    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
-  }
-}
-
-/** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
-function servicesOfDirector(
-  director: Director,
-  hasVirtualServers: boolean,
-  site: Site,
-  isForRun: boolean,
-): PlanService[] {
-  return [
-    checkAgent(director.name),
-    checkOnDirector(
-      director,
-      'Director',
-      'check_lvs_director',
-      site,
-      optionsOfLeader(director, site, isForRun),
-    ),
-    ...(hasVirtualServers ? [checkOnDirector(director, 'IPVS table', 'check_ipvs_drift', site)] : []),
-    checkOnDirector(director, 'keepalived.conf', 'check_keepalived_config', site),
-    checkOnDirector(director, 'VIP holders', 'check_vip_conflict', site),
-  ]
-}
-
-/** @param mayBeStandby a program such as Pacemaker may keep the VIPs and the IPVS table on another director */
-function servicesWithoutKeepalived(director: Director, mayBeStandby: boolean, site: Site): PlanService[] {
-  const plan = (name: string, check: string, excused: readonly string[]): PlanService =>
-    checkOnDirector(director, name, check, site, excused.length > 0 ? excuse(check, excused, site) : {})
-  // Only check_ipvs_drift reports an empty table.
-  return [
-    checkAgent(director.name),
-    plan('Director', 'check_lvs_director', ['nothing-configured', ...(mayBeStandby ? ['vip-missing'] : [])]),
-    plan('IPVS table', 'check_ipvs_drift', mayBeStandby ? ['nothing-configured'] : []),
-    plan('VIP holders', 'check_vip_conflict', []),
-  ]
-}
-
-/** Compares the copies on the monitoring host: each director with each later one. */
-function compareCopies(
-  { name: host, given, copy }: Director,
-  later: readonly Director[],
-  { preferences }: Site,
-): PlanService[] {
-  const [config, configId] = [given.copy, copy?.id ?? given['config-id']]
-  if (config === undefined) return []
-  return later.flatMap(({ name, ...other }) => {
-    const [peer, peerId] = [other.given.copy, other.copy?.id ?? other.given['config-id']]
-    if (peer === undefined) return []
-    const ids = {
-      ...(configId === undefined ? {} : { 'config-id': configId }),
-      ...(peerId === undefined ? {} : { 'peer-id': peerId }),
-    }
-    const preferred = preferences.length > 0 && { preference: preferences }
-    const options = { config, copy: true as const, ...ids, peer, ...preferred }
-    const call = { check: 'check_keepalived_config', options }
-    return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
-  })
-}
-
-function servicesOfRealServer(
-  { name: host, addresses, isDirector, isUnreachable }: RealServerHost,
-  models: readonly DescribedModel[],
-  vipNames: ReadonlyMap<string, string>,
-  site: Site,
-): PlanService[] {
-  if (isUnreachable && !isDirector) return []
-  const groups = [`${site.cluster}-real-servers`, ...(isDirector ? [] : [host])]
-  const markVips = Object.entries(site.services).flatMap(([key, { address }]) =>
-    key.startsWith('fwmark') ? (address ?? []) : [],
-  )
-  return [
-    ...(isDirector ? [] : [checkAgent(host, groups)]),
-    ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({
-      host,
-      name: `Real server ${subject}`,
-      groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
-      call,
-      command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
-    })),
-  ]
-}
-
-/**
- * A director that serves only its own clients has the VIP only as MASTER. The check sees that in its
- * keepalived.conf, but older agents also need the state.
- */
-function allowStandby(service: PlanService, director: Director, site: Site): PlanService {
-  const { call } = service
-  if (call === undefined) return service
-  const hasMarks = Object.keys(site.services).some(key => key.startsWith('fwmark'))
-  const options = { ...(hasMarks && call.options), ...readOwnFile(director, 'vip-not-bound', site) }
-  return { ...service, call: { ...call, options } }
-}
-
-/** A director that is a real server too may find the VIPs of its firewall marks itself. */
-function checkMarks(director: Director, site: Site): PlanService {
-  const call = { check: 'check_lvs_realserver', options: readOwnFile(director, 'mark-without-vip', site) }
-  return { host: director.name, name: 'Real server', groups: [], call, command: 'lvs_realserver' }
-}
-
-/** The options with which check_lvs_realserver reads the file of a director, and does not report this rule. */
-function readOwnFile(director: Director, rule: string, site: Site): Call['options'] {
-  const check = 'check_lvs_realserver'
-  return {
-    config: defaultConfigs[0],
-    ...optionsOfFile(check, director, site),
-    ...excuse(check, [rule], site),
   }
 }
 

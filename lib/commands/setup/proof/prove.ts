@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { findOutputs } from '../../../cluster/look/shared.ts'
-import { agentServices } from '../../../cluster/site/plan/make-plan.ts'
+import { agentServices } from '../../../cluster/site/plan/host-services.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { unreachableOutput } from '../../serve/options.ts'
 import type { Target } from '../../ssh/script.ts'

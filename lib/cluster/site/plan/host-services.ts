@@ -1,0 +1,148 @@
+/** The services that Nagios or Icinga gets for each director and each real server. */
+
+import { defaultConfigs } from '../../../parsers/host/keepalived-process.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import type { Director } from '../file/directors.ts'
+import type { Site } from '../file/site.ts'
+import type { Call } from '../options/call.ts'
+import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
+import type { RealServerHost } from './hosts.ts'
+import type { PlanService } from './plan.ts'
+import { callsOf } from './real-server-calls.ts'
+
+/** Many hosts have a service SSH already. */
+export const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
+
+const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
+  host,
+  name: agentServices.nrpe,
+  groups,
+})
+
+function checkOnDirector(
+  director: Director,
+  name: string,
+  check: string,
+  site: Site,
+  more?: Call['options'],
+): PlanService {
+  return {
+    host: director.name,
+    name,
+    groups: [],
+    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
+    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
+  }
+}
+
+/** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
+export function servicesOfDirector(
+  director: Director,
+  hasVirtualServers: boolean,
+  site: Site,
+  isForRun: boolean,
+): PlanService[] {
+  return [
+    checkAgent(director.name),
+    checkOnDirector(
+      director,
+      'Director',
+      'check_lvs_director',
+      site,
+      optionsOfLeader(director, site, isForRun),
+    ),
+    ...(hasVirtualServers ? [checkOnDirector(director, 'IPVS table', 'check_ipvs_drift', site)] : []),
+    checkOnDirector(director, 'keepalived.conf', 'check_keepalived_config', site),
+    checkOnDirector(director, 'VIP holders', 'check_vip_conflict', site),
+  ]
+}
+
+/** @param mayBeStandby a program such as Pacemaker may keep the VIPs and the IPVS table on another director */
+export function servicesWithoutKeepalived(
+  director: Director,
+  mayBeStandby: boolean,
+  site: Site,
+): PlanService[] {
+  const plan = (name: string, check: string, excused: readonly string[]): PlanService =>
+    checkOnDirector(director, name, check, site, excused.length > 0 ? excuse(check, excused, site) : {})
+  // Only check_ipvs_drift reports an empty table.
+  return [
+    checkAgent(director.name),
+    plan('Director', 'check_lvs_director', ['nothing-configured', ...(mayBeStandby ? ['vip-missing'] : [])]),
+    plan('IPVS table', 'check_ipvs_drift', mayBeStandby ? ['nothing-configured'] : []),
+    plan('VIP holders', 'check_vip_conflict', []),
+  ]
+}
+
+/** Compares the copies on the monitoring host: each director with each later one. */
+export function compareCopies(
+  { name: host, given, copy }: Director,
+  later: readonly Director[],
+  { preferences }: Site,
+): PlanService[] {
+  const [config, configId] = [given.copy, copy?.id ?? given['config-id']]
+  if (config === undefined) return []
+  return later.flatMap(({ name, ...other }) => {
+    const [peer, peerId] = [other.given.copy, other.copy?.id ?? other.given['config-id']]
+    if (peer === undefined) return []
+    const ids = {
+      ...(configId === undefined ? {} : { 'config-id': configId }),
+      ...(peerId === undefined ? {} : { 'peer-id': peerId }),
+    }
+    const preferred = preferences.length > 0 && { preference: preferences }
+    const options = { config, copy: true as const, ...ids, peer, ...preferred }
+    const call = { check: 'check_keepalived_config', options }
+    return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
+  })
+}
+
+export function servicesOfRealServer(
+  { name: host, addresses, isDirector, isUnreachable }: RealServerHost,
+  models: readonly DescribedModel[],
+  vipNames: ReadonlyMap<string, string>,
+  site: Site,
+): PlanService[] {
+  if (isUnreachable && !isDirector) return []
+  const groups = [`${site.cluster}-real-servers`, ...(isDirector ? [] : [host])]
+  const markVips = Object.entries(site.services).flatMap(([key, { address }]) =>
+    key.startsWith('fwmark') ? (address ?? []) : [],
+  )
+  return [
+    ...(isDirector ? [] : [checkAgent(host, groups)]),
+    ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({
+      host,
+      name: `Real server ${subject}`,
+      groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
+      call,
+      command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
+    })),
+  ]
+}
+
+/**
+ * A director that serves only its own clients has the VIP only as MASTER. The check sees that in its
+ * keepalived.conf, but older agents also need the state.
+ */
+export function allowStandby(service: PlanService, director: Director, site: Site): PlanService {
+  const { call } = service
+  if (call === undefined) return service
+  const hasMarks = Object.keys(site.services).some(key => key.startsWith('fwmark'))
+  const options = { ...(hasMarks && call.options), ...readOwnFile(director, 'vip-not-bound', site) }
+  return { ...service, call: { ...call, options } }
+}
+
+/** A director that is a real server too may find the VIPs of its firewall marks itself. */
+export function checkMarks(director: Director, site: Site): PlanService {
+  const call = { check: 'check_lvs_realserver', options: readOwnFile(director, 'mark-without-vip', site) }
+  return { host: director.name, name: 'Real server', groups: [], call, command: 'lvs_realserver' }
+}
+
+/** The options with which check_lvs_realserver reads the file of a director, and does not report this rule. */
+function readOwnFile(director: Director, rule: string, site: Site): Call['options'] {
+  const check = 'check_lvs_realserver'
+  return {
+    config: defaultConfigs[0],
+    ...optionsOfFile(check, director, site),
+    ...excuse(check, [rule], site),
+  }
+}
