@@ -47,7 +47,7 @@ const service = z.object({
   scheduler: name.optional(),
   /** Absent if keepalived provides it. */
   origin: z.enum(['rules file', 'table']).optional(),
-  /** It is only in the IPVS table. No file declares it, and no run has seen a client of it. */
+  /** The service is only in the IPVS table. No file declares it, and no run has seen a client of it. */
   isUnused: flag,
   servers: z.array(server),
   /** What the monitoring host asks for as a client; undefined unless it uses HTTP. */

@@ -236,7 +236,7 @@ const virtualServer = z.object({
   ...balancing.virtualServer.shape,
 })
 
-/** It has left the IPVS table. `recently`: a run has seen it within the last hour. */
+/** The entry has left the IPVS table. `recently`: a run has seen it within the last hour. */
 const gone = z.enum(['recently', 'long ago']).optional()
 
 const otherServer = virtualServer.extend({

@@ -1,6 +1,6 @@
 /** What the keepalived does that runs with this file. */
 export interface RunningFacts {
-  /** It has a VRRP process that has outlived its start. */
+  /** keepalived has a VRRP process that has outlived its start. */
   readonly hasVrrp: boolean
   /** The instances whose VIPs are all on this host. */
   readonly masters: readonly string[]

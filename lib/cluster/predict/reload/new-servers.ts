@@ -31,9 +31,9 @@ export interface NewServer extends Entry {
   readonly gateways: readonly string[]
   /** With TUN, if the file was read on this host. */
   readonly tunnel: Tunnel | undefined
-  /** It gets clients of this VIP already, with the same method. With NAT, any VIP counts. */
+  /** The server gets clients of this VIP already, with the same method. With NAT, any VIP counts. */
   readonly servesAlready: boolean
-  /** It is the director that loads the file, so it only gets these clients while it has the VIP. */
+  /** The server is the director that loads the file, so it only gets these clients while it has the VIP. */
   readonly isLocal: boolean
 }
 

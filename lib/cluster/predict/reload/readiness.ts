@@ -34,13 +34,13 @@ export interface Evidence {
   readonly name: string
   readonly results: readonly CheckResult[]
   readonly tunnelEnds?: TunnelEnds | undefined
-  /** Its agent has checked all VIPs and all open ports that the host has. */
+  /** The agent has checked all VIPs and all open ports that the host has. */
   readonly isComplete?: boolean
   /** With `isComplete`: the networks whose packets it accepts. Absent if a rule may redirect clients. */
   readonly accepted?: readonly { readonly address: string; readonly prefix: number }[] | undefined
   /** Why its agent has not answered the question. */
   readonly silence?: string | undefined
-  /** It is a director, and has these VIPs as MASTER. */
+  /** The host is a director, and has these VIPs as MASTER. */
   readonly held: readonly string[]
   /** The user has checked it. */
   readonly isConfirmed: boolean
@@ -50,7 +50,7 @@ export interface Readiness {
   readonly server: NewServer
   /** The name of its host. */
   readonly name: string
-  /** It is a director, and has the VIP anyway. So a check does not show what it has after a failover. */
+  /** The host is a director, and has the VIP anyway. So a check does not show what it has after a failover. */
   readonly isMaster: boolean
   /** Who has shown its VIP or its way back. */
   readonly proof?: 'agent' | 'user'

@@ -40,7 +40,7 @@ export const sentSchema = z.object({
   manager: managerSchema,
   /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
   refusedFor: z.enum(['setting', 'test']).optional().catch(undefined),
-  /** It describes only its IPVS table. `no trace`: it has no process, enabled unit or configuration of keepalived. */
+  /** The director describes only its IPVS table. `no trace`: it has no process, enabled unit or configuration of keepalived. */
   withoutKeepalived: z.enum(['as declared', 'no trace']).optional().catch('as declared'),
   hostName: word,
   /** Without its VIPs, and without those of the loopback and of a single link. */
