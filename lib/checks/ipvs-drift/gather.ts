@@ -28,6 +28,7 @@ import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
   expectOthers,
+  expectRules,
   expectScripted,
   expectServers,
   expectTable,
@@ -118,7 +119,8 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   if (!files.ok) return { config, expected: await offerTable(files, located.value, probes), table: files }
   const rules = readIfRules(files.value)
   if (rules?.ok === false) return { config, expected: rules, table: rules }
-  if (rules !== undefined) return readOwnTable(rules.value.virtualServers, options, probes, deadline)
+  if (rules !== undefined)
+    return readOwnTable(rules.value.virtualServers, { ...options, config }, probes, deadline)
   const parsed = readFiles(files.value)
   const value = readExpected(files.value, parsed)
   // A saved table may be that of another host, whose addresses are unknown.
@@ -164,7 +166,9 @@ async function readOwnTable(
     options.table === undefined
       ? await readLiveTable(options, undefined, given, probes, deadline)
       : await readTableFile(options.table, probes)
-  if (rules !== undefined || !table.ok) return nameSource({ config, expected: success(given), table })
+  if (!table.ok) return nameSource({ config, expected: success(given), table })
+  if (rules !== undefined)
+    return nameSource({ config, expected: success(expectRules(rules, table.value)), table })
   const expected =
     options['table-only'] || table.value.saved
       ? success(await expectTable(table.value, probes, deadline))

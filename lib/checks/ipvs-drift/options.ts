@@ -1,6 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { warnsFirst } from '../../core/range.ts'
+import { parseRange, type Range, warnsFirst } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import { familyIdle, type Given } from '../../runtime/cli/common.ts'
@@ -35,6 +35,16 @@ function parseNetwork(words: string): ServiceFilter | undefined {
   const [network, prefix] = [parseAddress(text), Number(bits)]
   if (network === undefined || prefix > (network.family === 4 ? 32 : 128)) return undefined
   return { network: network.text, prefix }
+}
+
+/** As a range, `2` means "at most 2". That would stay OK while the real servers fail. */
+function serverCount(example: string): Kind<Range> {
+  const isNumber = (text: string): boolean => /^\d{1,9}$/.test(text)
+  return {
+    ...range('', example),
+    parse: text => (isNumber(text) ? undefined : parseRange(text)),
+    advise: text => (isNumber(text) ? `use ${text}: for at least ${text}` : undefined),
+  }
 }
 
 const tableFile: Kind<string> = { ...file, example: '/var/tmp/ip_vs' }
@@ -88,12 +98,12 @@ export const driftOptions = {
     section: 'Thresholds',
     main: true,
   }),
-  'up-warning': single(range('', '3:'), {
+  'up-warning': single(serverCount('3:'), {
     help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
     section: 'Thresholds',
     since: '0.13.0',
   }),
-  'up-critical': single(range('', '2:'), {
+  'up-critical': single(serverCount('2:'), {
     help: 'CRITICAL if this number is outside this range.',
     section: 'Thresholds',
     since: '0.13.0',

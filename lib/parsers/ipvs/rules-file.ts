@@ -15,10 +15,10 @@ function keepRules(text: string): string {
 /** True if the first line that is not a comment adds a virtual server. No keepalived.conf begins like that. */
 export function isRulesFile(text: string): boolean {
   const [, word = ''] = /^[ \t]*([^#\s]\S{0,40})/m.exec(keepRules(text.slice(0, 20_000))) ?? []
-  return isCommand(word)
+  // Debian ships a file that has only this comment, with a typo.
+  return isCommand(word) || /^# em(?:pt|tp)y rules file for ipvsadm\s*$/.test(text)
 }
 
-/** Debian ships a file that has only a comment. */
 export function parseRulesFile(text: string): TableReading {
   const rules: string = keepRules(text).replace(/^[ \t]*#.*/gm, '')
   return parseTable(`${rules}\n`, 'save')

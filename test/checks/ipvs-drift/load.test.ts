@@ -97,7 +97,11 @@ test('ipvsadm does not run without the module, because it would load it', async 
 test.each(['up', 'connections', 'server-connections'])(
   '--%s-warning must not be the looser one',
   async kind => {
-    const { stdout } = await runOn(counting, `--${kind}-warning`, '9', `--${kind}-critical`, '5')
+    const { stdout } = await runOn(counting, `--${kind}-warning`, '0:9', `--${kind}-critical`, '0:5')
     expect(stdout).toContain('must not be looser')
   },
 )
+
+test('a plain number of real servers is refused, because it would be an upper limit', async () => {
+  expect((await runOn(counting, '--up-critical', '2')).stdout).toMatch(/UNKNOWN .*use 2: for at least 2/)
+})

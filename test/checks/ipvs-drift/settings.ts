@@ -104,6 +104,18 @@ export const settings: Scenarios = {
     names: [first, 'uthreshold 100', 'expected 0'],
     hints: [`ipvsadm -e -t ${vip} -r ${first} -g -w 1`],
   },
+  'root sees a threshold that ipvsadm-save has omitted from the rules file': {
+    ...asRoot(webUp, { 'ipvsadm -Ln --thresholds': { stdout: thresholds(100) } }),
+    state: 'OK',
+  },
+  'root sees another threshold than the rules file has': {
+    ...asRoot(webUp.replace(`-r ${first}`, '$& -x 50'), {
+      'ipvsadm -Ln --thresholds': { stdout: thresholds(100) },
+    }),
+    state: 'WARNING',
+    rules: ['threshold-differs'],
+    names: ['uthreshold 100', 'expected 50'],
+  },
   'root sees a scheduler flag': {
     ...asRoot(web, { 'ipvsadm -Sn': { stdout: webUp.replace('-s rr', '-s rr -b flag-1') } }),
     state: 'WARNING',

@@ -50,6 +50,11 @@ export const withoutKeepalived: Scenarios = {
     ...onDirector(kernel('-f 1 -s rr', first), kernel('-f 1 -s rr', first)),
     state: 'OK',
   },
+  'nobody has filled the rules file of Debian': {
+    ...onDirector('# emtpy rules file for ipvsadm\n', webUp),
+    state: 'UNKNOWN',
+    rules: ['nothing-configured', 'virtual-server-stray'],
+  },
   'a rules file has host names': {
     ...onDirector('-A -t shop:http -s rr\n', webUp),
     state: 'UNKNOWN',

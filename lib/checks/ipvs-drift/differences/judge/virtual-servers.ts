@@ -68,7 +68,10 @@ export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: 
     const names = strays.map(each =>
       isOne ? say`${hostAt(each.address, nameOf(each))} (weight ${each.weight})` : hostAt(each.address),
     )
-    const place = isOne ? `at ${placeOf(expected.block.mark)}` : `in ${listSome(nameServices(same))}`
+    const { mark } = expected.block
+    const place = isOne
+      ? `${mark.line > 0 ? 'at' : 'in'} ${placeOf(mark)}`
+      : `in ${listSome(nameServices(same))}`
     const text = say`${subject} ${count(strays.length, 'real server')} too many: ${serversWithVerb(names)} not configured ${place}`
     const commands = same.flatMap(each =>
       each.strays.map(server => removeServer(each.expected.service, server)),
