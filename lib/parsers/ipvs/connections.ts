@@ -35,6 +35,19 @@ export function isRecent({ state, left }: Connection): boolean {
   return (usualTimes[state] ?? left) - left < recently
 }
 
+const opened: ReadonlySet<string> = new Set([
+  'ESTABLISHED',
+  'FIN_WAIT',
+  'TIME_WAIT',
+  'CLOSE_WAIT',
+  'LAST_ACK',
+])
+
+/** Only the state shows a complete handshake: ActiveConn of the table includes half-open connections. */
+export function hasHandshake({ state }: Connection): boolean {
+  return opened.has(state)
+}
+
 /** If somebody has changed the times, the youngest connection in each state shows the real one. */
 export function findTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
   const longest = new Map<string, number>()

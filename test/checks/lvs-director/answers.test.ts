@@ -46,6 +46,14 @@ describe('made up', () => {
   const look = (connections: readonly Connection[], waiting?: ReadonlyMap<string, number>) =>
     countAnswers(connections, undefined, waiting)[0]?.servers.find(({ address }) => address === '192.0.2.22')
 
+  test('a client that another service with NAT has answered is not a scanner', () => {
+    const waiting = connect('A', 16, 'SYN_RECV', 59)
+    const ended = { ...connect('A', 15, 'TIME_WAIT', 119), virtual: 'C000020A 01BB' }
+    const countWitnessed = (twoWay: string[]) =>
+      countAnswers([waiting, ended], new Set(twoWay), new Map([[keyOf(waiting), 59]]))[0]?.retries?.witnessed
+    expect([countWitnessed(['192.0.2.21']), countWitnessed([])]).toEqual([1, 0])
+  })
+
   test('connections that were cut more than a minute ago do not look new', () => {
     expect(look([connect('A', 16, 'TIME_WAIT', 55), connect('A', 16, 'TIME_WAIT', 54)])).toBeUndefined()
   })

@@ -270,6 +270,10 @@ export const pathProblems = {
       facts: master(withHalfOpen({ usesNat: true, retries: { connections: 9, repeated: 4, witnessed: 4 } })),
       names: ['route back'],
     },
+    'NAT has never worked for three clients whose addresses are not forged': {
+      facts: master(withHalfOpen({ usesNat: true, provenClients: 3 })),
+      names: ['route back'],
+    },
     'DR has never worked': {
       facts: master(withHalfOpen({ retries: { connections: 9, repeated: 4, witnessed: 0 } })),
       names: ['no client of 192.0.2.10:80', '45 connections stay half-open'],

@@ -129,6 +129,22 @@ need('lab', 'binaries')('the director believes its kernel', () => {
       },
     )
 
+    test('an ordinary user tells a flood from broken NAT, beside NAT that works', { timeout }, async () => {
+      await using guest = await bootGuest()
+      const cluster: Cluster = await start(guest)
+      await perform(cluster, { client: `${iptables} -A INPUT -p tcp -d ${family.forgedNetwork} -j DROP` })
+      await startClients(cluster, clients, `http://${vip}:83/`, 'max-time 5\nhead')
+      await waitForCount(cluster, 'client', count.served, 30)
+      await startClients(cluster, forged, `http://${vip}:82/`, 'max-time 0.5')
+      await waitForCount(cluster, 'lvs1', 'grep -c SYN_RECV /proc/net/ip_vs_conn', 30)
+      await expectQuiet(cluster)
+
+      await perform(cluster, { web2: `${iptables} -A OUTPUT -p tcp --sport 82 -j DROP` })
+      await startClients(cluster, clients, `http://${vip}:82/`, 'max-time 0.5')
+      await waitForCount(cluster, 'client', count.timedOut, 60)
+      expect(await check(cluster, 'nobody')).toContain(`CRITICAL - no client of ${vip}:82 gets an answer`)
+    })
+
     const upload: string = `max-time 4\ncookie id=${'0'.repeat(1_800)}`
     const ofRouter: Work = { router: `${iptables} -A FORWARD ${family.tooBig} -j DROP` }
     test.each([

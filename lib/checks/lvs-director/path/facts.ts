@@ -57,6 +57,8 @@ export interface VirtualAnswers {
   readonly clients?: number
   /** One of them. */
   readonly waiting?: string
+  /** How many of them have completed a handshake with any virtual server. A forged address cannot. */
+  readonly provenClients?: number
   /** The list contains no connection with an answer. */
   readonly isNeverAnswered?: boolean
   /** Only if the check has looked twice. */

@@ -87,6 +87,7 @@ function judgeFamily(
   if (expected.length === 0 && route !== undefined) {
     const advice = 'use --gateway ADDRESS to check whether that is the director'
     return {
+      words: [`IPv${family} way back not checked`],
       details: [`the IPv${family} default route leads to ${route.gateway ?? route.device}: ${advice}`],
     }
   }

@@ -1,18 +1,20 @@
+import { look } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
+import { joinWords } from '../../../../core/text.ts'
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { type Connection, formatPlace, keyOf } from '../../../../parsers/ipvs/connections.ts'
 import type { Forwarded } from '../../../../parsers/ipvs/statistics.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
-import { noteHaste } from '../../../../probe/gaps.ts'
+import { noteGap, noteHaste } from '../../../../probe/gaps.ts'
 import { askIp } from '../../../../probe/host/iproute.ts'
-import { readConnections, readLiveStatistics, readServiceCounters } from '../../../../probe/host/ipvs.ts'
+import { askCounters, readConnections, readLiveStatistics } from '../../../../probe/host/ipvs.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
-import { type Outcome, success } from '../../../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { type AnswerLoss, enough, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
@@ -81,18 +83,39 @@ async function markOneWay(
   probes: Probes,
   deadline: Deadline,
 ): Promise<readonly VirtualAnswers[]> {
-  if (!before?.ok || !answers.some(isBehindNat)) return answers
+  if (before === undefined || !answers.some(isBehindNat)) return answers
+  const leaveOpen = (reason: Failure): readonly VirtualAnswers[] => {
+    const silent: string[] = answers
+      .filter(each => isBehindNat(each) && each.isNeverAnswered && (each.provenClients ?? 0) < enough)
+      .map(({ virtual }) => virtual)
+    if (silent.length > 0) noteGap(`the half-open connections of ${joinWords(silent, 2)}`, reason, probes)
+    return answers
+  }
+  if (!before.ok) return leaveOpen(before)
   const now = await readLiveStatistics(pid, probes)
-  if (!now.ok) return answers
+  if (!now.ok) return leaveOpen(now)
   const isStill: boolean = now.value.packetsOut === before.value.packetsOut
-  const mayAsk: boolean = !isStill && isPrivileged && pid === undefined
-  const ofServices = mayAsk ? await readServiceCounters(probes, deadline) : undefined
+  const ofServices = isStill ? undefined : await readCounters(pid, isPrivileged, probes, deadline)
+  if (ofServices?.ok === false) return leaveOpen(ofServices)
   return answers.map(each => {
     if (!isBehindNat(each)) return each
-    const { packetsIn, packetsOut } = ofServices?.get(`TCP ${each.virtual}`)?.traffic ?? now.value
+    const { packetsIn, packetsOut } = ofServices?.value.get(`TCP ${each.virtual}`)?.traffic ?? now.value
     const isAsked: boolean = (each.retries?.connections ?? 0) >= enoughWitnessed
     return { ...each, isOneWay: (packetsOut === 0 && packetsIn >= enough) || (isStill && isAsked) }
   })
+}
+
+async function readCounters(
+  pid: number | undefined,
+  isPrivileged: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): ReturnType<typeof askCounters> {
+  if (pid !== undefined) return failure('missing', 'their counters are in another network namespace')
+  if (isPrivileged) return askCounters([], probes, deadline)
+  return failure('denied', 'only root may read the counters that show answers', [
+    look('Run as root', 'check_lvs_director'),
+  ])
 }
 
 function isUndecided(answers: readonly VirtualAnswers[]): boolean {

@@ -2,6 +2,7 @@ import {
   type Connection,
   findTimes,
   formatPlace,
+  hasHandshake,
   keyOf,
   recently,
   usualTimes,
@@ -31,7 +32,7 @@ interface Attempt {
   readonly isCut: boolean
   /** Seconds since the last packet of the client. */
   readonly age: number
-  /** It is half-open, and has got a packet since the earlier look. */
+  /** The connection is half-open, and has got a packet since the earlier look. */
   readonly packet?: 'new' | 'repeated'
 }
 
@@ -69,11 +70,13 @@ export function countAnswers(
   const times = findTimes(connections)
   const places = new Map<string, string>()
   const nameOf = (place: string) => places.getOrInsertComputed(place, formatPlace)
+  const wasCut = ({ state, server }: Connection): boolean =>
+    state === 'TIME_WAIT' && !twoWay.has(nameOf(server))
   const readAttempt = (connection: Connection): Attempt => {
     const { client, state, left } = connection
     const server = nameOf(connection.server)
     const age = Math.max(0, (times.get(state) ?? left) - left)
-    const isCut = state === 'TIME_WAIT' && !twoWay.has(server)
+    const isCut = wasCut(connection)
     const isAnswered = state !== 'SYN_RECV' && !isCut
     const earlier = isAnswered ? undefined : waiting?.get(keyOf(connection))
     const isLost = isCut || (!isAnswered && (age >= patience || earlier !== undefined))
@@ -85,29 +88,36 @@ export function countAnswers(
   // Most virtual servers answer all their clients.
   const doubtful = new Set<string>()
   const waits = new Set<string>()
-  for (const { state, virtual, client } of connections) {
-    if (state !== 'SYN_RECV' && state !== 'TIME_WAIT') continue
+  for (const connection of connections) {
+    const { state, virtual, client } = connection
+    if (state !== 'SYN_RECV' && !wasCut(connection)) continue
     doubtful.add(virtual)
     waits.add(client)
   }
   const concerned: Connection[] = []
   const elsewhere = new Map<string, number>()
+  const proven = new Set<string>()
   for (const connection of connections) {
     const { virtual, client } = connection
+    if (waits.has(client) && hasHandshake(connection)) proven.add(client)
     if (doubtful.has(virtual)) concerned.push(connection)
     else if (waits.has(client))
       elsewhere.set(client, Math.min(readAttempt(connection).age, elsewhere.get(client) ?? lately))
   }
   return [...Map.groupBy(concerned, ({ virtual }) => virtual)]
-    .map(([virtual, own]) => countForOne(nameOf(virtual), own.map(readAttempt), elsewhere))
+    .map(([virtual, own]) => countForOne(nameOf(virtual), own.map(readAttempt), elsewhere, proven))
     .filter(({ servers }) => servers.some(each => each.unanswered + each.pending > 0))
 }
 
-/** @param elsewhere clients of virtual servers that answer everybody, with the seconds since their last packet */
+/**
+ * @param elsewhere clients of virtual servers that answer everybody, with the seconds since their last packet
+ * @param proven clients that have completed a handshake
+ */
 function countForOne(
   virtual: string,
   attempts: readonly Attempt[],
   elsewhere: ReadonlyMap<string, number>,
+  proven: ReadonlySet<string>,
 ): VirtualAnswers {
   const servers = [...Map.groupBy(attempts, ({ server }) => server)].map(([server, all]) => {
     const answered = all.filter(({ isAnswered }) => isAnswered)
@@ -149,6 +159,7 @@ function countForOne(
     servers: servers.map(describe),
     clients: countClients(lost),
     waiting: lost[0] && formatPlace(lost[0].client),
+    provenClients: countClients(lost.filter(({ client }) => proven.has(client))),
     isNeverAnswered: known.size === 0,
     retries: countRetries(attempts, isAnsweredElsewhere),
   }

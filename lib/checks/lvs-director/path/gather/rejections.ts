@@ -5,11 +5,12 @@
 import { parseCounters, parseCounters6 } from '../../../../parsers/host/counters.ts'
 import { formats } from '../../../../parsers/host/formats.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
-import { noteHaste } from '../../../../probe/gaps.ts'
+import { noteGap, noteHaste } from '../../../../probe/gaps.ts'
 import { findRises } from '../../../../probe/host/counter-memory.ts'
 import { readLiveStatistics, readStatistics } from '../../../../probe/host/ipvs.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
+import { failure } from '../../../../probe/outcome.ts'
 import { isStarved } from '../../../../probe/overload.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
@@ -44,6 +45,7 @@ const [interval, reserve] = [100, 1_000]
 const watching = { shortest: 2_500, longest: 6_000 } as const
 /** Milliseconds for which a rise of the errors is a reason to watch. */
 const keptMs = 60_000
+const subject: string = 'the reason for ICMP errors'
 
 /**
  * Watches the network namespace of the check. The list is empty unless this host has sent ICMP errors lately, and a way of
@@ -51,6 +53,8 @@ const keptMs = 60_000
  */
 export async function watchRejections(probes: Probes, deadline: Deadline): Promise<Rejections[]> {
   const traffic = await readStatistics(undefined, probes)
+  // Without the module ip_vs, the file is missing.
+  if (!traffic.ok && traffic.kind === 'denied') noteGap('large packets', traffic, probes)
   if (!traffic.ok || traffic.value.connections === 0) return []
   const found = families.map(async family => {
     if (!(await hasSentErrors(family, probes, deadline))) return []
@@ -90,14 +94,17 @@ async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline)
     const time: number = deadline.elapsed() - began
     const errors = await readErrors(bottleneck.family, probes)
     const traffic = await readTraffic(bottleneck, probes)
-    if (errors === undefined || traffic === undefined) return countRejections(bottleneck, [])
+    if (errors === undefined || traffic === undefined) {
+      noteGap(subject, failure('missing', 'the counters of the kernel cannot be read'), probes)
+      return countRejections(bottleneck, [])
+    }
     readings.push({ time, errors: errors[bottleneck.of], ...traffic })
     const counted: Rejections = countRejections(bottleneck, readings)
     const isOpen: boolean = counted.rejected < enoughRejected && isNotResent(counted)
     const limit: number = isOpen ? watching.longest : watching.shortest
     if (coversTime(readings, limit) || readings.length > limit / interval) return counted
     if (!hasTime(deadline)) {
-      if (!coversTime(readings, watching.shortest)) noteHaste('the reason for ICMP errors', probes)
+      if (!coversTime(readings, watching.shortest)) noteHaste(subject, probes)
       return counted
     }
     await pause(interval, deadline)

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
 import { hostAt, placeholder, say, thisHost } from '../../../../core/phrase.ts'
@@ -75,7 +75,7 @@ function sum<T>(all: readonly T[], read: (each: T) => number): number {
 function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
-    (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers)) &&
+    (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers) || areClientsProven(answers)) &&
     sum(servers, each => each.unanswered) >= enough &&
     servers.every(each => each.unanswered + each.pending > 0)
   )
@@ -94,6 +94,11 @@ function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswer
   if (retries === undefined || !isNeverAnswered) return false
   const repeated: number = usesNat ? retries.witnessed : retries.repeated
   return repeated >= Math.max(enoughWitnessed, shareOfRetries * retries.connections)
+}
+
+/** With NAT, the reset of a scanner closes its connection. So only a flood leaves half-open ones, from forged addresses. */
+function areClientsProven({ usesNat, isNeverAnswered, provenClients = 0 }: VirtualAnswers): boolean {
+  return usesNat === true && isNeverAnswered === true && provenClients >= enough
 }
 
 /** A single client may have lost its own network. */
@@ -127,13 +132,12 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
   const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
+  const runCheck: Action = elsewhere(look(`Run on ${realServers[0]}`, realServerCommand(virtuals)))
+  const ofServer: Action[] = virtuals.every(({ usesNat }) => usesNat)
+    ? [checkGateway(realServers[0], virtuals[0]?.waiting), runCheck]
+    : [runCheck, elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`))]
   // The cut connections of a real server on this host look like good ones, so the others seem to be the cause.
-  const actions = virtuals.some(({ cut }) => cut >= enough)
-    ? findStateRule
-    : [
-        elsewhere(look(`Run on ${realServers[0]}`, realServerCommand(virtuals))),
-        elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`)),
-      ]
+  const actions = virtuals.some(({ cut }) => cut >= enough) ? findStateRule : ofServer
   const details = lost.map(
     ({ virtual: { virtual }, server: { address, unanswered, clients } }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,
@@ -164,6 +168,11 @@ function describeSilence(silent: readonly VirtualAnswers[]): string {
     : `no client of ${nameVirtuals(silent)} gets an answer`
 }
 
+function checkGateway(server: string | undefined, client: string | undefined): Action {
+  const showRoute: string = client === undefined ? 'ip route' : `ip route get ${client}`
+  return elsewhere(look(`Check on ${server} that its gateway is the director`, showRoute))
+}
+
 /** Health checks need no route back, because they come from an address of the director. */
 function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   const [first] = silent
@@ -183,9 +192,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
     values: { connections: number },
     details: [`${count(number, 'connection')} stay half-open${counted}`],
     actions: [
-      elsewhere(
-        look(`Check on ${servers[0]} that its gateway is the director`, `ip route get ${first.waiting}`),
-      ),
+      checkGateway(servers[0], first.waiting),
       elsewhere(look('If the director should use SNAT or MASQUERADE, check it there', showSnat)),
     ],
   })
