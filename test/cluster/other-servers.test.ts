@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
+import { toReport } from '../../lib/cluster/model/problems/statements.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
@@ -10,10 +11,13 @@ import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import type { Deadline } from '../../lib/probe/deadline.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
+import { readRecording } from '../gallery/recording.ts'
+import { openLook } from '../lab/status/look-files.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
+import { makeStore } from '../support/probes.ts'
+import { Views } from './agreement/views.ts'
 import { makeFileHost } from './boot/file-host.ts'
 import { instance } from './description/support.ts'
 
@@ -34,6 +38,7 @@ const connections = (...lines: string[][]) =>
 /** A director whose store lasts from one call to the next. */
 function makeDirector(files: Texts = { [conf]: instance() }, programs: Texts = {}) {
   const store = new Map<string, string>()
+  const gaps: string[] = []
   const visit = async <Result>(
     table: string,
     more: Texts,
@@ -49,16 +54,12 @@ function makeDirector(files: Texts = { [conf]: instance() }, programs: Texts = {
       },
       programs,
     })
-    const probes: Probes = {
-      ...host.probes,
-      remember: async (name, text) => success(store.set(name, text) && name),
-      recall: async name =>
-        store.has(name) ? success({ text: store.get(name) ?? '', time: 0 }) : failure('missing', 'none'),
-    }
+    const probes: Probes = { ...host.probes, store: makeStore(store), noteGap: gap => gaps.push(gap.reason) }
     return await work(probes, { ...makeManualDeadline(), today: () => 1e12 + hours * hour })
   }
   return {
     store,
+    gaps,
     describe: (table: string, { hours = 0, more = {}, call = '' } = {}) =>
       visit(table, more, hours, async (probes, deadline) => {
         const read = readDescription(await describeSelf(call, probes, deadline))
@@ -86,33 +87,29 @@ const both = 'TCP 192.0.2.10:80 192.0.2.21 192.0.2.22'
 const declared = 'services: { "192.0.2.10:80": {} }\nreal-servers: { web2: [192.0.2.22] }'
 
 describe('an entry counts as used', () => {
+  // The kernel counts these as ActiveConn.
+  const halfOpen = (...clients: string[]) => clients.map(client => [client, 'SYN_RECV'])
+
   test.each([
-    ['with an established connection', [server(15, 1)], [], true],
+    ['with an established connection', [server(15, 1)], [['01', 'ESTABLISHED']], true],
     ['after a connection has ended', [server(15, 0, 1)], [['01', 'FIN_WAIT']], true],
-    [
-      'if several clients get no answer',
-      [server(15, 0, 2)],
-      [
-        ['01', 'SYN_RECV'],
-        ['02', 'SYN_RECV'],
-      ],
-      true,
-    ],
-    [
-      'not if only the monitoring host has tried',
-      [server(15, 0, 2)],
-      [
-        ['01', 'SYN_RECV'],
-        ['01', 'CLOSE'],
-      ],
-      false,
-    ],
+    ['if five clients get no answer', [server(15, 5)], halfOpen('01', '02', '03', '04', '05'), true],
+    ['if one proxy tries very often', [server(15, 60)], halfOpen(...Array(60).fill('01')), true],
+    ['not if only the monitoring host has tried', [server(15, 4)], halfOpen('01', '01', '01', '01'), false],
+    ['not if a scanner has tried too', [server(15, 3)], halfOpen('01', '01', '02'), false],
+    ['not if the sample of a busy director lacks these tries', [server(15, 3)], [], false],
     ['not without a connection', [server(15)], [], false],
   ])('%s', async (_, servers, lines, isUsed) => {
     const more = { '/proc/net/ip_vs_conn_sync': connections(...lines) }
     expect(listOf(await makeDirector().describe(web(...servers), { more }))).toEqual([
       `TCP 192.0.2.10:80 192.0.2.21${isUsed ? '' : ' unused'}`,
     ])
+  })
+
+  test('not if its real server only has clients of another entry', async () => {
+    const more = { '/proc/net/ip_vs_conn_sync': connections(['01', 'ESTABLISHED']) }
+    const table = `${web(server(15, 1))}FWM  00000007 rr\n${server(15)}`
+    expect(listOf(await makeDirector().describe(table, { more }))).toContain('FWM 7 192.0.2.21 unused')
   })
 
   test('if its last real server has just left', async () => {
@@ -147,11 +144,16 @@ test('a service that has left the table stays if the site file names it', async 
   expect(listOf(later, 'cluster: shop')).toEqual([])
 })
 
-test('a damaged store does not hide the table', async () => {
-  const director = makeDirector()
-  director.store.set('ipvs-entries', '1 used -a -t nonsense\n\0')
-  expect(listOf(await director.describe(web(server(15, 1), server(16))))).toEqual([both])
-})
+test.each(['1 used -a -t nonsense\n', '\0\0\0', '1 used ipvsadm -A -t 192.0.2.10:8'])(
+  'a damaged store is reported once, and does not hide the table: %j',
+  async text => {
+    const director = makeDirector()
+    director.store.set('ipvs-entries', text)
+    for (const hours of [0, 1])
+      expect(listOf(await director.describe(web(server(15, 1), server(16)), { hours }))).toEqual([both])
+    expect(director.gaps.filter(reason => reason.includes('damaged'))).toHaveLength(1)
+  },
+)
 
 test('beside keepalived.conf, only an entry in use joins the cluster, unless the site file ignores it', async () => {
   const files = {
@@ -162,6 +164,35 @@ test('beside keepalived.conf, only an entry in use joins the cluster, unless the
   const described = await makeDirector(files).describe(web(server(15, 9), server(16)))
   expect(listOf(described)).toEqual([own, both])
   expect(listOf(described, 'options: { check_ipvs_drift: { ignore: "192.0.2.10:80" } }')).toEqual([own])
+})
+
+test.each([
+  ['left-over', 'WARNING', 'OK'],
+  ['port-changed', 'CRITICAL', 'CRITICAL'],
+])('with real IPVS, the scene %s is %s, and %s for clients', (scene, state, ofClients) => {
+  for (const way of ['nrpe', 'ssh'] as const) {
+    const views = new Views(openLook(readRecording('keepalived-for-vip')[scene]?.looks[way] ?? ''))
+    expect([views.check().state, views.check('clients').state]).toEqual([state, ofClients])
+  }
+})
+
+test.each([
+  ['vip-not-bound', 'WARNING'],
+  ['arp-answers', 'CRITICAL'],
+] as const)('%s on the real server of an unused entry is %s, if its VIP has other clients', (rule, state) => {
+  const look = openLook(readRecording('keepalived-for-vip')['left-over']?.looks.ssh ?? '')
+  const problem = {
+    rule,
+    state: 'CRITICAL' as const,
+    text: '',
+    mentions: [],
+    about: { vips: ['192.0.2.10'] },
+  }
+  const reports = [
+    ...look.reports,
+    toReport(look.layout.realServers.at(-1)?.name ?? '', 'check_lvs_realserver', problem),
+  ]
+  expect(new Views({ ...look, reports }).cluster.problems.find(each => each.rule === rule)?.state).toBe(state)
 })
 
 test('the entries of kube-proxy stay out of the cluster', async () => {

@@ -29,6 +29,7 @@ export const noKeepalived: DirectorSetup = { model: toModel([]), running: undefi
 export async function lacksKeepalived(isDeclared: boolean, probes: Probes): Promise<boolean> {
   if (!isDeclared) return false
   const reading = await findKeepalived({}, probes)
+  if (!reading.ok) noteGap('whether keepalived runs', reading, probes)
   return !reading.ok || reading.value.running === undefined
 }
 

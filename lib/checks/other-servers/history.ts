@@ -6,14 +6,13 @@
 import { isOfLoopback } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
-import { formats } from '../../parsers/host/formats.ts'
-import { type Connection, formatPlace, parseConnections } from '../../parsers/ipvs/connections.ts'
 import { parseRulesFile } from '../../parsers/ipvs/rules-file.ts'
 import type { TableServer, TableService } from '../../parsers/ipvs/table.ts'
 import { noteGap } from '../../probe/gaps.ts'
-import { readKernelFileStart } from '../../probe/host/sources.ts'
+import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
+import { selectUnused } from './use.ts'
 
 /** An entry with all real servers that it has had. */
 export interface KnownEntry extends TableService {
@@ -31,17 +30,30 @@ const file: string = 'ipvs-entries'
 const keptMs: number = 30 * 86_400_000
 /** A run does not write the file only to renew times that are younger. */
 const exactMs: number = 300_000
-const mostLines: number = 20_000
+const maxLines: number = 20_000
+const maxBytes: number = maxLines * 200
+const subject: string = 'real servers that have left the IPVS table'
 
-/** Each line of the file has the time, `used` or `-`, and a rule of ipvsadm. A damaged file counts as empty. */
-async function recallEntries(probes: Probes): Promise<KnownEntry[]> {
-  const stored = await probes.recall(file)
-  const text: string = stored.ok && !stored.value.isForeign ? stored.value.text : ''
-  const lines = [...text.matchAll(/^(\d{1,15}) (used|-) (.*)$/gm)].slice(0, mostLines)
+/**
+ * Each line of the file has the time, `used` or `-`, and a rule of ipvsadm. Each user has its own file, so a run by hand
+ * never replaces what the agent knows.
+ */
+async function loadEntries(probes: Probes): Promise<KnownEntry[]> {
+  const stored = await probes.store.read(file, maxBytes)
+  if (!stored.ok) {
+    if (stored.kind !== 'missing') noteGap(subject, stored, probes)
+    return []
+  }
+  const lines = [...stored.value.matchAll(/^(\d{1,15}) (used|-) (.*)\n/gm)].slice(0, maxLines)
   const { table } = parseRulesFile(lines.map(([, , , rule]) => rule).join('\n'))
+  if (table === undefined || lines.map(([line]) => line).join('') !== stored.value) {
+    noteGap(subject, failure('malformed', `the stored file ${file} was damaged`), probes)
+    await probes.store.remove(file)
+    return []
+  }
   const notes = lines.values().map(([, time, use]) => ({ seen: Number(time), isUsed: use === 'used' }))
   const takeNote = () => notes.next().value ?? { seen: 0, isUsed: false }
-  return [...(table?.services.values() ?? [])].map(entry => ({
+  return [...table.services.values()].map(entry => ({
     ...entry,
     ...takeNote(),
     servers: entry.servers.map(server => ({ ...server, seen: takeNote().seen })),
@@ -62,7 +74,7 @@ export async function followEntries(
   { now, select = all => all, learns = true }: Following,
   probes: Probes,
 ): Promise<KnownEntry[]> {
-  const earlier: KnownEntry[] = await recallEntries(probes)
+  const earlier: KnownEntry[] = await loadEntries(probes)
   const isFresh = ({ seen }: { readonly seen: number }): boolean => Math.abs(now - seen) < keptMs
   const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))
   const present: TableService[] = entries.filter(each => learns || known.has(keyOf(each)))
@@ -82,8 +94,8 @@ export async function followEntries(
   }
   const all: KnownEntry[] = [...known.values()].toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
   const text: string = writeEntries(all)
-  const stored = text === writeEntries(earlier) ? undefined : await probes.remember(file, text)
-  if (stored?.ok === false) noteGap('real servers that have left the IPVS table', stored, probes)
+  const stored = text === writeEntries(earlier) ? undefined : await probes.store.write(file, text)
+  if (stored?.ok === false) noteGap(subject, stored, probes)
   return all
 }
 
@@ -112,37 +124,5 @@ function writeEntries(entries: readonly KnownEntry[]): string {
     const times: number[] = [entry, ...entry.servers].map(({ seen }) => seen - (seen % exactMs))
     return writeRules(entry).map((rule, at) => `${times[at]} ${entry.isUsed ? 'used' : '-'} ${rule}\n`)
   })
-  return lines.slice(0, mostLines).join('')
-}
-
-/** About 3,500 connections of IPv4. */
-const sampleSize: number = 256 * 1024
-/** A client has completed the handshake. */
-const opened: ReadonlySet<string> = new Set([
-  'ESTABLISHED',
-  'FIN_WAIT',
-  'TIME_WAIT',
-  'CLOSE_WAIT',
-  'LAST_ACK',
-])
-
-/** The failed requests of the monitoring host leave connections too. So failed ones only count if several clients have them. */
-async function selectUnused(entries: readonly TableService[], probes: Probes): Promise<Set<TableService>> {
-  const idle: TableService[] = entries.filter(({ servers }) => servers.every(({ active }) => !active))
-  if (idle.length === 0) return new Set()
-  const list = await readKernelFileStart('/proc/net/ip_vs_conn_sync', sampleSize, formats.connections, probes)
-  const all: Connection[] = list.ok ? parseConnections(list.value) : []
-  // The connections of a removed real server stay in this list for a while.
-  const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatPlace(virtual)}`)
-  const byServer = Map.groupBy(all, ({ server }) => formatPlace(server))
-  const isUsed = ({ service, servers }: TableService): boolean => {
-    const own: Connection[] =
-      service.kind === 'address' && (service.port > 0 || service.protocol !== 'TCP')
-        ? (byService.get(formatService(service)) ?? [])
-        : servers.flatMap(({ address }) => byServer.get(address) ?? [])
-    // The list lacks UDP, and most connections of a busy director.
-    if (own.length === 0) return servers.some(({ inactive = 0 }) => inactive > 0)
-    return own.some(({ state }) => opened.has(state)) || new Set(own.map(({ client }) => client)).size > 1
-  }
-  return new Set(idle.filter(each => !isUsed(each)))
+  return lines.slice(0, maxLines).join('')
 }

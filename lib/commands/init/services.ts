@@ -40,7 +40,20 @@ export async function findServices(
     ),
   ])
   const answering = programs.filter(each => each !== undefined)
-  return [...assignToMarks(balanced, virtual, answering), ...nameServers.filter(each => each !== undefined)]
+  const unused = new Set(balanced.flatMap(({ key, block }) => (block.isUnused ? key : [])))
+  return [
+    ...assignToMarks(balanced, virtual, answering).map(each =>
+      unused.has(each.key) ? omitIfUnasked(each) : each,
+    ),
+    ...nameServers.filter(each => each !== undefined),
+  ]
+}
+
+/** A line in the site file would declare that clients need this entry of the IPVS table. */
+function omitIfUnasked(found: FoundService): FoundService {
+  const { key, value = {}, answersAt } = found
+  if (answersAt !== undefined || Object.keys(value).length > 0) return found
+  return { key, value: undefined, note: 'The checks have seen no client of it. Add it if clients need it.' }
 }
 
 async function examineVirtualServer(virtual: VirtualService, context: Context): Promise<FoundService> {

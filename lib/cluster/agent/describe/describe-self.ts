@@ -67,7 +67,12 @@ async function readSelf(
   if (self.ok || !(await hasNoTrace(location.value, probes))) return self
   // check_lvs_director reports the missing keepalived. The services of the table need their checks anyway.
   const ofTable: Self = await readTable(true, probes, deadline)
-  return ofTable.otherServers?.some(({ gone }) => gone === undefined) ? success(ofTable) : self
+  if (ofTable.otherServers?.some(({ gone }) => gone === undefined)) return success(ofTable)
+  const hint = [
+    fix('Check that this host is a director, and name its keepalived.conf in the site file'),
+    fix('If it is a standby without keepalived, as under Pacemaker, use --no-keepalived'),
+  ]
+  return { ...self, hint }
 }
 
 async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline): Promise<Self> {

@@ -7,6 +7,7 @@ import { splitOlderHint } from '../../wire/older-hint.ts'
 import type { Parts } from '../parts.ts'
 import type { Place, Statement } from '../problem.ts'
 import { believeAnswers } from './answered.ts'
+import { limitToUsed } from './other-servers.ts'
 
 /** A broken agent must not keep the judge busy. */
 const mostOfHost = 200
@@ -69,17 +70,10 @@ export function listStatements(
         rule === 'stale-neighbour' && data.values.entry === 'permanent' && kinds.has(host)
       const links = isPrivate ? { breaks: [] } : findLinks(check, problem)
       const statement: Statement = { ...reported, ...data, ...subjects, ...own, ...links }
-      return [limitToUsed(believeAnswers(statement, cluster, states.has(rule)))]
+      return [limitToUsed(believeAnswers(statement, cluster, states.has(rule)), cluster)]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
-}
-
-/** Somebody may have left an entry in the IPVS table long ago. Its failure hurts no client. */
-function limitToUsed(statement: Statement): Statement {
-  const { services, state } = statement
-  if (!services?.size || !services.values().every(({ isUnused }) => isUnused)) return statement
-  return { ...statement, state: state === 'CRITICAL' ? 'WARNING' : state, clients: 'nothing yet' }
 }
 
 /** For a problem that only the whole cluster shows, as if a check had reported it. */

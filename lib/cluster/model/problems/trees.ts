@@ -19,8 +19,7 @@ import type { Look } from '../../wire/look.ts'
 import type { OwnTree, Parts } from '../parts.ts'
 import { groupByService, listProxyTrees } from '../trees.ts'
 import { hasUnseenHolder } from '../vips.ts'
-
-const check = 'check_lvs_realserver'
+import { judgeLostEntries } from './other-servers.ts'
 
 /** An agent has judged its pools alone. That only counts if its answer had no room for the tree. */
 export function judgeTrees(look: Look, parts: Parts): Report[] {
@@ -30,17 +29,25 @@ export function judgeTrees(look: Look, parts: Parts): Report[] {
       ? { ...report, problems: report.problems.filter(({ rule }) => !hasTrait(rule, 'of back end')) }
       : report,
   )
-  const own = parts.trees.flatMap((tree): Report | [] => {
-    const findings: Finding[] = judgeTree(tree, look, parts)
-    const given = look.reports.flatMap(each =>
-      each.host === tree.director && each.check === check ? (each.states ?? []) : [],
-    )
-    const states = new Map(given.map(({ rule, state }) => [rule, state]))
-    return findings.length === 0
-      ? []
-      : { ...toOwnReport(tree.director, override(group('', findings), states)), check }
+  const own = parts.trees.flatMap(tree => {
+    const { director, balancer } = tree
+    const lost: Finding[] = balancer.proxy ? [] : judgeLostEntries(director, look, parts)
+    return [
+      ...reportAs('check_lvs_realserver', director, judgeTree(tree, look, parts), look),
+      ...reportAs('check_ipvs_drift', director, lost, look),
+    ]
   })
   return [...others, ...own]
+}
+
+/** The findings get the states that the user has set for this check. */
+function reportAs(check: string, host: string, findings: readonly Finding[], { reports }: Look): Report[] {
+  if (findings.length === 0) return []
+  const given = reports.flatMap(each =>
+    each.host === host && each.check === check ? (each.states ?? []) : [],
+  )
+  const states = new Map(given.map(({ rule, state }) => [rule, state]))
+  return [{ ...toOwnReport(host, override(group('', findings), states)), check }]
 }
 
 function judgeTree(tree: OwnTree, look: Look, parts: Parts): Finding[] {

@@ -118,7 +118,10 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
   }
   if (service.isUnused) return yes
   const table = findTable(director, after, service)
-  if (service.origin === 'table' && (hasEntry(table, service) || findScript(director.model.instances))) {
+  // A notify script or Pacemaker may fill the table at a failover.
+  const mayGetEntry = findScript(director.model.instances) ?? director.description?.withoutKeepalived
+  const staysAsItIs: boolean = visit.from.includes(name) && hasEntry(table, service)
+  if (service.origin === 'table' && !staysAsItIs && (hasEntry(table, service) || mayGetEntry)) {
     const because: string = `the checks do not know which program fills the IPVS table of ${name}`
     return cannotTest(name, 'other program', because)
   }

@@ -3,6 +3,8 @@ import { director, monitor, realServer, type Shape } from '../../shape.ts'
 const fillTable: string = 'ipvsadm --restore </lab/shape/ipvsadm.rules'
 const stop: string = 'kill $(cat /run/service.pid)'
 const start: string = '. /run/start-service'
+const addLeftOvers: string = `for each in 10:81 10:82 99:80; do ipvsadm -A -t 192.0.2.$each -s rr; done
+for each in 10:82 99:80; do ipvsadm -a -t 192.0.2.$each -r 192.0.2.29 -g; done`
 
 export const shape: Shape = {
   title: 'keepalived only moves the VIP, and a script fills the IPVS table',
@@ -23,6 +25,21 @@ export const shape: Shape = {
       clients: 'fail',
       alarms: [{ on: 'web1', call: 'check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' }],
       reader: { byHand: { web1: start, web2: start } },
+    },
+    'port-changed': {
+      title: 'A typo in the script moves the virtual server to another port',
+      isSeenHealthy: true,
+      cause: { lvs1: 'ipvsadm --clear; sed s/:80/:8080/g /lab/shape/ipvsadm.rules | ipvsadm --restore' },
+      clients: 'fail',
+      alarms: [],
+      named: { rule: 'virtual-server-missing', on: 'lvs1' },
+    },
+    'left-over': {
+      title:
+        'The table has entries without clients: one is empty, one has a dead server, and one a retired VIP',
+      cause: { lvs1: addLeftOvers, lvs2: addLeftOvers },
+      clients: 'are served',
+      alarms: [{ on: 'lvs1', call: 'check_ipvs_drift', state: 'CRITICAL', rule: 'no-real-server' }],
     },
     'all-drained': {
       title: 'Somebody gives both real servers weight 0 on the MASTER',
