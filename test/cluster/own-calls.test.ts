@@ -22,3 +22,20 @@ test.each([
   const calls = await findOwnCalls({ checks: {}, probes: host.probes, deadline: makeManualDeadline() })
   expect(calls).toEqual([['check_lvs_realserver', '--method', method, '--vip', '192.0.2.10']])
 })
+
+test.each([
+  ['sorry_server 127.0.0.1 80', false],
+  ['sorry_server 192.0.2.2 80', true],
+  ['real_server 127.0.0.1 80 {\n}', true],
+])('a director with %j is checked as a real server: %s', async (line, isChecked) => {
+  const local = (address: string) => `     |-- ${address}\n        /32 host LOCAL\n`
+  using host = makeFileHost({
+    files: {
+      '/proc/1/stat': `1 (init) S 0 ${'1 '.repeat(17)}0\n`,
+      '/proc/net/fib_trie': `Main:\n  +-- 0.0.0.0/0 3 0 5\n${local('127.0.0.1')}${local('192.0.2.2')}`,
+      '/etc/keepalived/keepalived.conf': `virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP\n${line}\nreal_server 192.0.2.21 80 {\n}\n}\n`,
+    },
+  })
+  const calls = await findOwnCalls({ checks: {}, probes: host.probes, deadline: makeManualDeadline() })
+  expect(calls.some(([check]) => check === 'check_lvs_realserver')).toBe(isChecked)
+})

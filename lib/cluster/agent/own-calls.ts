@@ -1,4 +1,5 @@
 import { listOtherServers, noKeepalived } from '../../checks/other-servers/find.ts'
+import { isOfLoopback } from '../../core/address.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
@@ -62,8 +63,11 @@ async function chooseByConfig(
   const { instances, virtualServers } = model
   const addresses = await readLocalAddresses('/proc/net', probes)
   const own = new Set(addresses.ok ? addresses.value : [])
-  const isRealServer = virtualServers.some(({ realServers, sorryServer }) =>
-    [...realServers, ...(sorryServer ? [sorryServer] : [])].some(({ address }) => own.has(address)),
+  // Many files name a sorry server on the loopback that nobody runs. The plan of a cluster skips it too.
+  const isOwnSorry = (address = ''): boolean => own.has(address) && !isOfLoopback(address)
+  const isRealServer = virtualServers.some(
+    ({ realServers, sorryServer }) =>
+      realServers.some(({ address }) => own.has(address)) || isOwnSorry(sorryServer?.address),
   )
   const { path, source, configId, running } = location
   const id = configId === undefined ? [] : ['--config-id', configId]
