@@ -61,7 +61,7 @@ export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus,
   const place = within?.[lacks].mark
   const marks = has === 'own' ? ([mark, place] as const) : ([place, mark] as const)
   const text = say`${subject} is missing from ${directors[lacks]}${effect}`
-  const hint = say`Add it to ${directors[lacks]}, or remove it from ${directors[has]}`
+  const hint = say`Add it to ${directors[lacks]}, or remove it from ${directors[has]}, which cuts off its clients`
   return difference(rule, text, hint, marks, { missingFrom: lacks, ...values })
 }
 
