@@ -4,12 +4,14 @@ import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
 import { toReport } from '../../lib/cluster/model/problems/statements.ts'
+import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts'
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import type { Deadline } from '../../lib/probe/deadline.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
@@ -193,6 +195,28 @@ test.each([
     toReport(look.layout.realServers.at(-1)?.name ?? '', 'check_lvs_realserver', problem),
   ]
   expect(new Views({ ...look, reports }).cluster.problems.find(each => each.rule === rule)?.state).toBe(state)
+})
+
+describe('what-if, with a table that an unknown program fills', () => {
+  const look = openLook(readRecording('keepalived-for-vip').healthy?.looks.ssh ?? '')
+  const predict = (changed: Partial<Look>, event: string) =>
+    new Views({ ...look, ...changed }).failures.filter(({ condition }) => condition === event).map(stateOf)
+
+  test('only doubts the table of a director that takes over', () => {
+    const reports = look.reports.filter(({ check }) => check !== 'check_vip_service')
+    expect(predict({ reports }, 'lvs2 dies')).toEqual(['OK'])
+    expect(predict({ reports }, 'lvs1 dies')).toEqual(['UNKNOWN'])
+  })
+
+  test('cannot tell whether a standby without keepalived fills its empty table', () => {
+    const views = look.views.map(each => (each.host === 'lvs2' ? { ...each, table: [] } : each))
+    const sources = look.sources?.map(each => ({
+      ...each,
+      description: each.description && { ...each.description, withoutKeepalived: 'no trace' as const },
+    }))
+    expect(predict({ views }, 'lvs1 dies')).toEqual(['CRITICAL'])
+    expect(predict({ views, sources }, 'lvs1 dies')).toEqual(['UNKNOWN'])
+  })
 })
 
 test('the entries of kube-proxy stay out of the cluster', async () => {
