@@ -9,7 +9,7 @@ import { judgeCertificates } from '../lib/cluster/tell/certificates.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
 import { judgeOverload } from '../lib/cluster/tell/pager/hold.ts'
 import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
-import type { Look } from '../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../lib/cluster/wire/look.ts'
 import { withMemory } from '../lib/cluster/wire/memory.ts'
 import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
 import { type Finding, state } from '../lib/core/finding.ts'
@@ -40,7 +40,7 @@ export const check: Check = {
       gather: async (options, probes, deadline) => {
         const { gatherCluster } = await import('../lib/cluster/gather.ts')
         const memory: string | undefined = await recallMemory(options, probes)
-        const look: Look = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
+        const look: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
         return memory === undefined ? look : { ...look, memory }
       },
       isLight: ({ alarm }) => alarm !== undefined,
@@ -78,7 +78,7 @@ export const check: Check = {
   ],
 }
 
-function judgeReports({ reports }: Look): Finding {
+function judgeReports({ reports }: Snapshot): Finding {
   return state(worst(reports.map(each => each.state)), 'the worst state of the checks')
 }
 

@@ -15,12 +15,12 @@ import { emptySite, type Site } from './site/file/site.ts'
 import { listStates } from './site/file/site-options.ts'
 import { listRealServers, type RealServerHost } from './site/plan/hosts.ts'
 import type { NamedHost } from './wire/layout.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 export interface EvidenceSources {
   /** Absent if no host may be asked. */
   readonly asking?: Asking | undefined
-  readonly look?: Pick<Look, 'reports' | 'views'> | undefined
+  readonly look?: Pick<Snapshot, 'reports' | 'views'> | undefined
   /** The names or addresses of the servers that the user has checked. */
   readonly confirmed?: readonly string[]
 }

@@ -7,7 +7,7 @@ import type { Context, Loaders } from './agent/run-check.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
 import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
 export async function gatherCluster(
@@ -16,7 +16,7 @@ export async function gatherCluster(
   probes: Probes,
   deadline: Deadline,
   more?: Pick<Context, 'progress' | 'isForPage'>,
-): Promise<Look> {
+): Promise<Snapshot> {
   const began = deadline.today()
   const nothing = { layout: emptyLayout(''), reports: [], views: [], began, ended: began }
   if (options.alarm !== undefined) return nothing
@@ -45,7 +45,7 @@ export async function gatherFailover(
   given: FailoverOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<Look> {
+): Promise<Snapshot> {
   // --state and --strict are about the rules of this check.
   const options: ClusterOptions = {
     ...defaultsOf({ ...commonOptions, ...clusterOptions }),

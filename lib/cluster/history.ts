@@ -21,7 +21,7 @@ import {
   type Period,
   type Recorder,
 } from './wire/history.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
@@ -44,7 +44,7 @@ export function nameHistory(options: HistoryOptions): string {
  * @param look of the whole cluster, with its hosts in maintenance
  */
 export async function recordLook(
-  look: Look,
+  look: Snapshot,
   options: HistoryOptions,
   { store }: Probes,
   { text, interval = 60, recorder = 'check' }: Recording = {},
@@ -77,7 +77,7 @@ export async function recordLook(
  * `status --at` shows one look for a whole period. So the checksum has all that must not differ within it, but no
  * measured value. The configuration stands for the predictions, which would cost too much here.
  */
-function summarize(look: Look): Pick<Heading, 'state' | 'verdict'> {
+function summarize(look: Snapshot): Pick<Heading, 'state' | 'verdict'> {
   const cluster = makeCluster(look)
   const faults = findFaults(cluster)
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])

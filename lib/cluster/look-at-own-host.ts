@@ -6,17 +6,22 @@ import type { Context } from './agent/run-check.ts'
 import { sentFiles, watchSettings } from './agent/settings/watch.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 /** If a monitoring host has asked before, the look has the changes since then. */
-export async function lookAtOwnHost(options: ClusterOptions, context: Context): Promise<Look> {
+export async function lookAtOwnHost(options: ClusterOptions, context: Context): Promise<Snapshot> {
   const { probes, deadline } = context
   const began: number = deadline.today()
   const sent: string[] = await readLastSent(probes)
   const watch = sent.length === 0 ? undefined : watchSettings(context)
   const gathered = await gatherOwnHost(options, { ...context, ...watch })
   const settings = await watch?.finish()
-  const look: Look = { ...gathered, ...findPlannedHosts(options, gathered), began, ended: deadline.today() }
+  const look: Snapshot = {
+    ...gathered,
+    ...findPlannedHosts(options, gathered),
+    began,
+    ended: deadline.today(),
+  }
   if (!settings?.length) return look
   const { addOwnPast } = await import('./remember-settings.ts')
   return addOwnPast({ ...look, views: look.views.map(each => ({ ...each, settings })) }, sent)

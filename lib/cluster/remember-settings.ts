@@ -8,7 +8,7 @@ import { type Cluster, makeCluster } from './model/cluster.ts'
 import { continueOnsets } from './model/settings/onsets.ts'
 import { listStops } from './model/settings/stops.ts'
 import { readStored, time } from './wire/fields.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
 import {
   goodLookSchema,
@@ -24,11 +24,11 @@ const lastLookSchema = goodLookSchema.extend({ began: time, onsets: onsetsSchema
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(
-  look: Look,
+  look: Snapshot,
   key: ClusterKey,
   probes: Probes,
   cluster: Cluster = makeCluster(look),
-): Promise<Look> {
+): Promise<Snapshot> {
   const { directors, realServers, began, ended } = cluster
   const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
   const file: string = nameInCache(key, 'last-look', members)
@@ -66,7 +66,7 @@ export async function rememberSettings(
 const lostAnswersMs: number = 3_600_000
 
 /** @param sent what the agents of this host have kept of their last answers */
-export function addOwnPast(look: Look, sent: readonly string[]): Look {
+export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
   const all: HostPast[] = sent
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
     .filter(({ host }) => host === look.layout.name)

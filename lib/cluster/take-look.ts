@@ -6,12 +6,12 @@ import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share 
 import { type Cluster, makeCluster } from './model/cluster.ts'
 import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
 const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
-export async function takeLook(given: ClusterOptions, context: Context): Promise<Look> {
+export async function takeLook(given: ClusterOptions, context: Context): Promise<Snapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)
   const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
   const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]), ...declared)
@@ -25,7 +25,7 @@ export async function takeLook(given: ClusterOptions, context: Context): Promise
 }
 
 /** Each service has its own downtimes, as they are now. */
-function addDowntimes(look: Look, { downtimes }: ClusterOptions): Look {
+function addDowntimes(look: Snapshot, { downtimes }: ClusterOptions): Snapshot {
   if (look.problem !== undefined) return look
   return { ...look, ...findPlannedHosts({ planned: look.planned ?? [], downtimes }, look) }
 }
@@ -34,15 +34,15 @@ async function readLook(
   place: SharedFile,
   options: ClusterOptions,
   { probes, deadline }: Context,
-): Promise<Look | undefined> {
+): Promise<Snapshot | undefined> {
   // A change counts once two runs have seen it, so they must not see the same look.
   if (options.previous?.memory?.isChanging) return undefined
   const shared = await findShared(place, options.shared, probes, deadline)
   if (shared === undefined) return undefined
   const [compared = ''] = shared.text.split(' ', 1)
-  const saved: Look | undefined = readOwnLook(shared.text.slice(compared.length))
+  const saved: Snapshot | undefined = readOwnLook(shared.text.slice(compared.length))
   if (saved === undefined) return undefined
-  const look: Look = { ...saved, isLate: undefined, age: shared.age }
+  const look: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration ? selectConfiguration(look, Number(compared)) : addDowntimes(look, options)
 }
 
@@ -50,7 +50,7 @@ async function readLook(
  * Reads what writeSavedLook() of this version has written to the private store. Most services of a cluster do that, and the
  * schema for files of other people would double their cost. Returns undefined for a damaged text.
  */
-function readOwnLook(text: string): Look | undefined {
+function readOwnLook(text: string): Snapshot | undefined {
   try {
     return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).look
   } catch {
@@ -64,7 +64,7 @@ function restoreNumber(_: string, value: unknown): unknown {
 }
 
 /** The whole look explains a director without a description in another way, so --configuration then asks for itself. */
-function selectConfiguration(look: Look, compared: number): Look | undefined {
+function selectConfiguration(look: Snapshot, compared: number): Snapshot | undefined {
   if (look.sources === undefined || look.sources.some(({ silence }) => silence !== undefined))
     return undefined
   return {
@@ -79,14 +79,14 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
   }
 }
 
-async function lookAndStore(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
+async function lookAndStore(place: SharedFile, options: ClusterOptions, context: Context): Promise<Snapshot> {
   const { watchStore } = await import('./look/unstored.ts')
   return watchStore(context.probes, isService(options), probes =>
     lookAgain(place, options, { ...context, probes }),
   )
 }
 
-async function addPast(look: Look, options: ClusterOptions, { probes }: Context): Promise<Look> {
+async function addPast(look: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
   if (options.standby || look.problem !== undefined || look.isOnlyConfiguration) return look
   const { rememberSettings } = await import('./remember-settings.ts')
   const { rememberSpells } = await import('./remember-spells.ts')
@@ -96,7 +96,7 @@ async function addPast(look: Look, options: ClusterOptions, { probes }: Context)
   return { ...(await rememberSettings(look, options, probes, cluster)), spells }
 }
 
-async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Look> {
+async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Snapshot> {
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
@@ -105,8 +105,8 @@ async function lookAgain(place: SharedFile, options: ClusterOptions, context: Co
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
-  const look: Look = await addPast(present, options, context)
-  const own: Look = addDowntimes(look, options)
+  const look: Snapshot = await addPast(present, options, context)
+  const own: Snapshot = addDowntimes(look, options)
   if (moment === undefined) return own
   const text: string = (await import('./wire/saved-look.ts')).writeSavedLook({ look })
   await Promise.all([

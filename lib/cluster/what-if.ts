@@ -26,7 +26,7 @@ import { predictServerFailure, predictServerStop } from './predict/services/serv
 import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { Refusal } from './site/options/refusal.ts'
-import type { Look } from './wire/look.ts'
+import type { Snapshot } from './wire/look.ts'
 
 /** At most one of the first five is set. Without any, the question is about every single failure. */
 interface Questions {
@@ -44,7 +44,7 @@ interface Questions {
 
 /** Where the answers of the hosts come from. */
 interface Sources {
-  readonly look?: Look
+  readonly look?: Snapshot
   /** Absent if the hosts get no further question. */
   readonly found?: AskedCluster | undefined
 }
@@ -97,7 +97,7 @@ function refuseMereFiles(words: readonly string[], { directors }: Cluster): void
  */
 export async function predictFromLook(
   questions: Questions,
-  look: Look,
+  look: Snapshot,
   context: Context,
   found?: AskedCluster,
 ): Promise<Predicted> {

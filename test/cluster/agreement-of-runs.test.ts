@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
@@ -42,7 +42,7 @@ function makeMonitor(directors: readonly Director[]) {
       return found === undefined ? failure('missing', 'it does not exist') : success(found)
     },
   }
-  const run = async (): Promise<Look> => {
+  const run = async (): Promise<Snapshot> => {
     const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: siteFile, timeout: 600 }
     const deadline = startDeadline(options.timeout, signal)
     return gatherCluster(parts, options, probes, deadline).finally(() => deadline.stop())
@@ -51,7 +51,7 @@ function makeMonitor(directors: readonly Director[]) {
 }
 
 /** Two runs differ in their times. */
-function stopClock(look: Look): Look {
+function stopClock(look: Snapshot): Snapshot {
   const views = look.views.map(({ clock: _, ...view }) => view)
   return { ...look, views, began: 0, ended: 0 }
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nameService } from '../../lib/cluster/model/names.ts'
-import type { Problem } from '../../lib/cluster/model/problem.ts'
+import type { Concern } from '../../lib/cluster/model/problem.ts'
 import { type Prediction, stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { openLook } from '../lab/status/look-files.ts'
@@ -118,7 +118,7 @@ async function expectNoFalseSafety(views: Views, truth: Cluster | undefined): Pr
   const isFelt = isHurting(views.check('clients').state)
   if (truth !== undefined) {
     expect.soft(isFelt, 'the alarm about clients').toBe(truth.applications.some(each => isHurt(truth, each)))
-    const isStill = ({ state, values }: Problem) => values?.isPresent && isHurting(state)
+    const isStill = ({ state, values }: Concern) => values?.isPresent && isHurting(state)
     const cured = views.failures.filter(each => isSafeInTruth(each, truth) && each.concerns.some(isStill))
     expect.soft(listConditions(cured), 'still fails, although that cures it').toEqual([])
   }

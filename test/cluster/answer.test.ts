@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
 import { borders, type Traffic } from '../../lib/balancers/traffic/traffic.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import type { TableRow } from '../../lib/simulation/situation.ts'
@@ -12,7 +12,7 @@ import { recorded } from './support.ts'
 
 const whole = recorded('keepalived-killed')
 const reports = whole.reports.filter(({ host }) => host === 'd1')
-const withTable = (table: readonly TableRow[]): Look => ({
+const withTable = (table: readonly TableRow[]): Snapshot => ({
   ...whole,
   reports,
   views: [{ host: 'd1', table }],
@@ -70,7 +70,7 @@ test.each([
     return publishPool(makePool(`pool${at}`, services, servers, { traffic: draw() }))
   })
   const views = [{ host: 'd1', programs: [{ name: 'HAProxy', services, pools }] }]
-  const sent = readAnswer(writeAnswer({ ...whole, reports, views } as Look))?.view?.programs?.[0]?.pools
+  const sent = readAnswer(writeAnswer({ ...whole, reports, views } as Snapshot))?.view?.programs?.[0]?.pools
   expect(sent).toHaveLength(length)
   const parts = [sent?.[0], sent?.[0]?.servers[0]]
   expect(parts.map(each => each?.traffic?.[0]?.stretches.length)).toEqual([ofPool, ofServer])

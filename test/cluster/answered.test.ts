@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { healthy, reportOf, show, withReports } from './support.ts'
 
 const about = { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:80'] }
 const claim: string = '/etc/keepalived/keepalived.conf:3:1: no client reaches it'
-const withClaim = (look: Look, host: string, check: string, rule: string): Look =>
+const withClaim = (look: Snapshot, host: string, check: string, rule: string): Snapshot =>
   withReports(look, reportOf({ host, check }, rule, claim, { about }))
-const unasked: Look = {
+const unasked: Snapshot = {
   ...healthy,
   reports: healthy.reports.filter(({ check }) => check !== 'check_vip_service'),
 }
-const unloaded: Look = {
+const unloaded: Snapshot = {
   ...healthy,
   origins: [{ host: 'd1', from: 'director', loaded: 'no' }],
 }
 
-test.each<[string, Look, string, string, string, string]>([
+test.each<[string, Snapshot, string, string, string, string]>([
   ['a rule', healthy, 'd1', 'check_lvs_director', 'firewall-refuses', 'the monitoring host is served'],
   [
     'strict mode',
@@ -35,7 +35,7 @@ test.each<[string, Look, string, string, string, string]>([
   ],
   ['an edited file', unloaded, 'd1', 'check_keepalived_config', 'no-real-servers', 'risk for the next start'],
 ])('an answered request outranks %s', (_, look, host, check, rule, words) => {
-  const shown = (each: Look): string => show(withClaim(each, host, check, rule)).replace(/\s+/g, ' ')
+  const shown = (each: Snapshot): string => show(withClaim(each, host, check, rule)).replace(/\s+/g, ' ')
   expect(shown(look)).toMatch(new RegExp(words, 'i'))
   expect(shown({ ...look, reports: unasked.reports })).not.toMatch(new RegExp(words, 'i'))
 })

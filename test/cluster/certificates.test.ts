@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { recallCertificates } from '../../lib/cluster/recall-certificates.ts'
 import type { ClusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
@@ -17,15 +17,15 @@ const day = 86_400_000
 const all = (days: number) => ({ vip: days, r1: days, r2: days })
 const outage = { vip: 'refused', r1: 'refused', r2: 'refused' } as const
 
-function tell(look: Look): string {
+function tell(look: Snapshot): string {
   const { state, line } = ask(look, '--certificates', 'only')
   return `${state} - ${line}`
 }
 
-const askAbout = (about: string, look: Look) => ask(look, '--about', about, '--certificates', 'ignore')
+const askAbout = (about: string, look: Snapshot) => ask(look, '--about', about, '--certificates', 'ignore')
 
 /** The directors serve port 443 themselves, and the certificate of the standby has so many days left. */
-function withStandby(days: number, doesHurt = false): Look {
+function withStandby(days: number, doesHurt = false): Snapshot {
   const key = 'TCP 192.0.2.10:443'
   const services = healthy.layout.services.map(each =>
     each.key === key ? { ...each, scheduler: undefined, servers: [] } : each,
@@ -84,8 +84,8 @@ describe('--certificates only', () => {
     const files = new Map<string, string>()
     const probes = { store: makeStore(files) } as Probes
     const options = { site: '/etc/shop.yaml', config: [], 'ssh-option': [] } as unknown as ClusterOptions
-    const run = async (look: Look) => tell(await recallCertificates(look, options, probes))
-    const later = (days: number, look = healthy): Look => ({ ...look, ended: healthy.ended + days * day })
+    const run = async (look: Snapshot) => tell(await recallCertificates(look, options, probes))
+    const later = (days: number, look = healthy): Snapshot => ({ ...look, ended: healthy.ended + days * day })
     await run(withCertificates(all(80.5)))
     expect(await run(withCertificates(outage, later(0.25)))).toMatch(
       /^OK - The check cannot see .* as seen 6 h ago$/,

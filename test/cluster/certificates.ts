@@ -1,5 +1,5 @@
 import type { HttpAttempt } from '../../lib/checks/vip-service/facts.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { failure } from '../../lib/probe/outcome.ts'
 import { judgeAll } from './generated/judge.ts'
 import { healthy } from './support.ts'
@@ -12,9 +12,9 @@ const addresses = { vip: '192.0.2.10', r1: '192.0.2.21', r2: '192.0.2.22' } as c
 /** The cluster of the lab, with other certificates on port 443. */
 export function withCertificates(
   seen: Readonly<{ vip: Seen; r1?: Seen; r2?: Seen }>,
-  look: Look = healthy,
+  look: Snapshot = healthy,
   ...more: readonly string[]
-): Look {
+): Snapshot {
   const expiry = (subject: string, daysLeft: number) => ({
     subject,
     daysLeft,

@@ -9,7 +9,7 @@ import type { Prediction } from '../../lib/cluster/predict/prediction.ts'
 import { nameDirectors } from '../../lib/cluster/site/file/directors.ts'
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { optionsOfLeader } from '../../lib/cluster/site/plan/director-calls.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { examine, readCall } from '../../lib/runtime/run.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import {
@@ -31,7 +31,7 @@ async function gather(directors: readonly Director[], site = ''): Promise<Cluste
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf(directors, site)
   return makeCluster(
-    (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Look,
+    (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot,
   )
 }
 

@@ -3,7 +3,7 @@ import type { Asking } from '../../lib/cluster/look/agents.ts'
 import { watchNeighbours } from '../../lib/cluster/look/neighbours.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Values } from '../../lib/core/values.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { pairRecordings } from '../lab/status/recordings.ts'
@@ -14,8 +14,8 @@ import { lookOf } from './model.ts'
 import { ask } from './pager/support.ts'
 import { healthy, recorded, reportOf, withReports, withSilentAgent } from './support.ts'
 
-const listRules = (look: Look): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
-const readSteps = (look: Look): string =>
+const listRules = (look: Snapshot): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
+const readSteps = (look: Snapshot): string =>
   diagnose(look)
     .causes.flatMap(({ steps }) => steps.map(({ text }) => text))
     .join('\n')
@@ -26,7 +26,7 @@ type Name = keyof typeof macs
 const names: readonly Name[] = ['d1', 'd2']
 
 /** A pair in which one director has all VIPs. The first VIP is silent. */
-function silentPair(holder: Name, vips = [vip, second], pasts: Partial<Record<Name, Past>> = {}): Look {
+function silentPair(holder: Name, vips = [vip, second], pasts: Partial<Record<Name, Past>> = {}): Snapshot {
   const config = `vrrp_instance WEB {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n${vips.join('\n')}\n}\n}\n`
   const sources = names.map((name, at) =>
     sourceOf(config, { name, address: `192.0.2.${at + 1}`, config: `${name}.conf` }),
@@ -52,8 +52,8 @@ describe('the neighbour entry of the monitoring host', () => {
   interface Situation {
     readonly mac?: string
     readonly state?: string
-    readonly before?: Look
-    readonly after?: Look
+    readonly before?: Snapshot
+    readonly after?: Snapshot
     readonly isWell?: boolean
   }
 
@@ -104,7 +104,7 @@ describe('the neighbour entry of the monitoring host', () => {
   })
 
   test('is the cause with older agents, which send no MAC addresses', async () => {
-    const before: Look = silentPair('d1')
+    const before: Snapshot = silentPair('d1')
     const { look } = await watch({
       before: { ...before, views: before.views.map(({ macs: _, ...view }) => view) },
     })
@@ -128,12 +128,12 @@ describe('the neighbour entry of the monitoring host', () => {
 
 describe('a short split brain, with a router between the monitoring host and the VIP', () => {
   /** d1 has been MASTER for so many seconds, and d2 has left this role so many seconds ago. */
-  function afterRoles(master: number, idle: number): Look {
+  function afterRoles(master: number, idle: number): Snapshot {
     const d1: Past = { upsets: [], master: { since: 100_000_000 - master * 1000, kind: 'start' } }
     const d2: Past = { upsets: [], idle: { seconds: idle, isExact: true } }
     return { ...silentPair('d1', [vip], { d1, d2 }), began: 100_000_000, ended: 100_000_000, neighbours: [] }
   }
-  const split: Look = afterRoles(86_400, 300)
+  const split: Snapshot = afterRoles(86_400, 300)
 
   test('is a possible cause of a silent VIP', () => {
     const [fault] = diagnose(split).causes
@@ -141,7 +141,7 @@ describe('a short split brain, with a router between the monitoring host and the
     expect(readSteps(split)).toContain('arping -U')
   })
 
-  test.each<[string, Look, string[]]>([
+  test.each<[string, Snapshot, string[]]>([
     ['it was an ordinary failover', afterRoles(301, 300), ['no-reply']],
     ['it is older than any ARP entry', afterRoles(86_400, 20_000), ['no-reply']],
     ['the VIP answers', { ...split, reports: [] }, []],
@@ -171,7 +171,7 @@ describe('a sign of life rules out the question whether a host is running', () =
     about: { host: '192.0.2.21' },
   })
   /** The monitoring host reaches this host neither by ping nor by its agent. */
-  const without = (name: string, look: Look): Look => ({
+  const without = (name: string, look: Snapshot): Snapshot => ({
     ...look,
     views: look.views.filter(({ host }) => host !== name),
     reports: look.reports
@@ -199,7 +199,7 @@ describe('a sign of life rules out the question whether a host is running', () =
     },
   )
 
-  test.each<[string, Look, RegExp]>([
+  test.each<[string, Snapshot, RegExp]>([
     [
       'a health check passes',
       withReports(without('r1', healthy), noPing),

@@ -4,7 +4,7 @@ import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
 import type { FloatingAddress } from '../../lib/cluster/wire/layout.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { spellAction } from '../../lib/core/action.ts'
 import type { Values } from '../../lib/core/values.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
@@ -22,7 +22,7 @@ const siteWith = (settings: string): string =>
 /** The role of a director, and `+` if it has the address. `old`: its agent does not list addresses. */
 type Seen = `${Instance['role']}${'' | '+' | ' old'}`
 
-function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...reports: Report[]): Look {
+function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...reports: Report[]): Snapshot {
   const [sources, yaml] = [pairOf(block('WEB', 51)), siteWith(`floating: true, bound: ${bound}`)]
   const views = seen.map(
     (text, at): View => ({
@@ -42,7 +42,7 @@ function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...repo
   }
 }
 
-const listCauses = (facts: Look): string[] =>
+const listCauses = (facts: Snapshot): string[] =>
   diagnose(facts).causes.map(({ state, cause }) =>
     [state, cause.host, cause.rule, cause.variant ?? []].flat().join(' '),
   )
@@ -113,7 +113,7 @@ describe('a floating address', () => {
 describe('a dead service on an address that does not show the role', () => {
   const key = `TCP ${address}:80`
   const about = { vips: [address], services: [key] }
-  const withSockets = (facts: Look, isHeld: boolean, ...sockets: Readiness['socket'][]): Look => ({
+  const withSockets = (facts: Snapshot, isHeld: boolean, ...sockets: Readiness['socket'][]): Snapshot => ({
     ...facts,
     views: facts.views.map((view, at) => ({
       ...view,
@@ -212,7 +212,7 @@ test.each([
 
 describe('a director in a container', () => {
   const ceph = { isContainer: true, unit: 'ceph.service' } as const
-  const listHints = (facts: Look, ...managers: View['manager'][]) => {
+  const listHints = (facts: Snapshot, ...managers: View['manager'][]) => {
     const views = facts.views.map((view, at) => ({ ...view, manager: managers[at] }))
     return diagnose({ ...facts, views }).causes.flatMap(({ cause }) => cause.actions.map(spellAction))
   }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { RuleId } from '../../lib/core/rule.ts'
 import { check as drift } from '../../plugins/check_ipvs_drift.ts'
 import { shares } from '../checks/ipvs-drift/shares.ts'
@@ -25,7 +25,10 @@ interface Changes {
 }
 
 /** A scene of the lab, as if its directors had other health checks, or the monitoring host had asked for something else. */
-function configure(facts: Look, { config = same, standby = config, site = same }: Changes = {}): Look {
+function configure(
+  facts: Snapshot,
+  { config = same, standby = config, site = same }: Changes = {},
+): Snapshot {
   const sources = directors.map(name =>
     sourceOf((name === 'd1' ? config : standby)(directorConfig(name)), { name, address: addressOf(name) }),
   )
@@ -33,19 +36,23 @@ function configure(facts: Look, { config = same, standby = config, site = same }
   return { ...facts, layout: describeCluster(planOf(sources, yaml), sources, siteOf(yaml)) }
 }
 
-function read(facts: Look): string {
+function read(facts: Snapshot): string {
   const [cause] = diagnose(facts).causes
   return [cause && describeWhole(cause), ...(cause?.steps ?? []).map(({ text }) => text)].join('\n')
 }
 
-function changeProblems(facts: Look, check: string, change: (problem: SentProblem) => SentProblem): Look {
+function changeProblems(
+  facts: Snapshot,
+  check: string,
+  change: (problem: SentProblem) => SentProblem,
+): Snapshot {
   const reports = facts.reports.map(each =>
     each.check === check ? { ...each, problems: each.problems.map(change) } : each,
   )
   return { ...facts, reports }
 }
 
-const withoutFacts = (look: Look): Look => ({
+const withoutFacts = (look: Snapshot): Snapshot => ({
   ...look,
   reports: look.reports.map(({ observed: _, ...each }) => each),
 })
@@ -115,7 +122,7 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
   const failing = (values: SentProblem['values']) =>
     changeProblems(moved, 'check_ipvs_drift', setValues(values))
 
-  test.each<[expected: string, facts: Look, changes?: Changes]>([
+  test.each<[expected: string, facts: Snapshot, changes?: Changes]>([
     ['it asks for /health instead of /', moved],
     ['it does not send the Host name www.example.com', moved, { config: askStartPage, site: nameClient }],
     ['it comes from another source address', failing({ failure: 'silent' })],
@@ -124,7 +131,7 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
     expect(read(configure(facts, changes))).toContain(`suspect the health check: ${expected}`)
   })
 
-  test.each<[title: string, facts: Look, changes?: Changes]>([
+  test.each<[title: string, facts: Snapshot, changes?: Changes]>([
     ['the director has compared them', failing({ checkDiffers: 'path' })],
     ['no difference is known', moved, { config: askStartPage }],
     [
@@ -142,7 +149,7 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
 test('advice about shares is a remark, but not for a standby or during maintenance', async () => {
   const finding = await judge(drift, shares['a real server was drained a month ago'] ?? {})
   const on = (host: string): Report => ({ host, check: drift.name, target: '', ...summarize(finding) })
-  const remarksOf = (facts: Look) => diagnose(facts).remarks.filter(each => each.includes('weight 0'))
+  const remarksOf = (facts: Snapshot) => diagnose(facts).remarks.filter(each => each.includes('weight 0'))
   expect(diagnose(withReports(healthy, on('d1'))).state).toBe('OK')
   expect(remarksOf(withReports(healthy, on('d1')))).toHaveLength(1)
   expect(remarksOf(withReports(healthy, on('d2')))).toEqual([])

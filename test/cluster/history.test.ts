@@ -3,7 +3,7 @@ import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
 import { describePast } from '../../lib/cluster/agent/history.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { clock, timed } from '../parsers/log/support.ts'
 import { describeFirst, diagnose } from './diagnose.ts'
@@ -12,7 +12,7 @@ import { healthy, recorded, reportOf, withReports } from './support.ts'
 type Logs = Readonly<Record<string, readonly string[] | undefined>>
 
 /** Each instance of a director gets the past of `X` in its log. The check runs at second 600. */
-function withLogs(facts: Look, logs: Logs): Look {
+function withLogs(facts: Snapshot, logs: Logs): Snapshot {
   const now = clock.now + 600_000
   const views = facts.views.map(view => {
     const texts = logs[view.host]

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
@@ -21,11 +21,11 @@ const silent = (host: string) =>
     { state: 'UNKNOWN', phrase: say`NRPE gets no results from ${thisHost}: connection refused` },
   )
 
-const causesOf = (facts: Look) => diagnose(facts).causes.map(({ cause }) => `${cause.host} ${cause.rule}`)
+const causesOf = (facts: Snapshot) => diagnose(facts).causes.map(({ cause }) => `${cause.host} ${cause.rule}`)
 const causesWith = (...reports: readonly Report[]) => causesOf(withReports(healthy, ...reports))
 
 /** No director has these VIPs. */
-function withoutVips(...lost: readonly string[]): Look {
+function withoutVips(...lost: readonly string[]): Snapshot {
   const views = healthy.views.map(view => ({
     ...view,
     instances: view.instances?.map(({ held, notHeld, ...instance }) => ({

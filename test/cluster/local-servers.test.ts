@@ -9,7 +9,7 @@ import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
 import { type Prediction, stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { emptySite } from '../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { examine, readCall } from '../../lib/runtime/run.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { type Director, instance, probesOf, siteFile, stopped, vip } from '../checks/lvs-failover/cluster.ts'
@@ -32,7 +32,7 @@ async function gather(
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf([1, 2].map(last => ({ config: makeConfig(last), ...changes[last - 1] })))
   const { facts } = await examine(call, new AbortController().signal, { probes, colour: false })
-  return makeCluster(facts as Look)
+  return makeCluster(facts as Snapshot)
 }
 
 const listRules = ({ concerns }: Prediction) => concerns.map(({ rule }) => rule)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { DirectAnswer, Look } from '../../lib/cluster/wire/look.ts'
+import type { DirectAnswer, Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
@@ -21,7 +21,11 @@ interface Situation {
 
 type Answer = 'well' | 'none' | NonNullable<DirectAnswer['problem']>
 
-function factsOf({ sockets = ['open', 'open'], answers = ['well', 'well'], reports = [] }: Situation): Look {
+function factsOf({
+  sockets = ['open', 'open'],
+  answers = ['well', 'well'],
+  reports = [],
+}: Situation): Snapshot {
   const hosts = ['d1', 'd2']
   const asked: Report = { ...onVip, target: '', state: 'OK', problems: [], metrics: [] }
   return {
@@ -225,7 +229,7 @@ describe('a standby', () => {
   test.each([[[]], [[scriptFails({ program: 'haproxy' })]]])('a second dead service is news: %#', script => {
     const mail = { vips: [vip], services: [`TCP ${vip}:25`] }
     const second = { ...unready, problems: unready.problems.map(each => ({ ...each, about: mail })) }
-    const withDead = (...reports: Report[]): Look => {
+    const withDead = (...reports: Report[]): Snapshot => {
       const { layout, ...facts } = factsOf({ ...deadStandby, reports })
       const services = [...layout.services, { key: `TCP ${vip}:25`, vip, port: 25, servers: [] }]
       return { ...facts, layout: { ...layout, services } }

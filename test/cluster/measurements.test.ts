@@ -2,24 +2,24 @@ import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { countCertificateDays, listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'
-const findTables = (facts: Look, key: string) =>
+const findTables = (facts: Snapshot, key: string) =>
   listTables(makeCluster(facts)).filter(({ service }) => service === key)
-const find = (facts: Look, key: string) => {
+const find = (facts: Snapshot, key: string) => {
   const cluster = makeCluster(facts)
   const service = cluster.services.find(each => each.key === key)
   return service && { ...service, certificateDays: countCertificateDays(service, cluster) }
 }
-const change = (facts: Look, host: string, own: Partial<View>): Look => ({
+const change = (facts: Snapshot, host: string, own: Partial<View>): Snapshot => ({
   ...facts,
   views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
 })
 
 test('the table of the director with the VIP comes first', () => {
-  const list = (facts: Look) => findTables(facts, web).map(each => [each.director, each.isActive])
+  const list = (facts: Snapshot) => findTables(facts, web).map(each => [each.director, each.isActive])
   expect(list(healthy)).toEqual([
     ['d1', true],
     ['d2', false],
@@ -66,7 +66,7 @@ describe('connections', () => {
       ],
     },
   ]
-  const list = (facts: Look) =>
+  const list = (facts: Snapshot) =>
     findTables(facts, web)[0]
       ?.servers.slice(0, 2)
       .map(each => [each.name, each.isUp, each.entries, each.connections, each.total])

@@ -4,7 +4,7 @@ import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { addAnswers } from '../../lib/cluster/wire/write-answer.ts'
 import { readConfigOf } from '../../lib/parsers/keepalived/read.ts'
@@ -30,7 +30,7 @@ import { makeFolder } from '../support/temporary.ts'
 
 const missing = failure('missing', 'it does not exist')
 
-function gather(options: Partial<ClusterOptions>, probes: Probes): Promise<Look> {
+function gather(options: Partial<ClusterOptions>, probes: Probes): Promise<Snapshot> {
   const all = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options } as ClusterOptions
   return gatherCluster(parts, all, probes, makeManualDeadline(undefined, 30))
 }
@@ -149,7 +149,7 @@ class Monitor {
     this.directors = directors
   }
 
-  async run(options: Partial<ClusterOptions> = { site: siteFile }): Promise<Look> {
+  async run(options: Partial<ClusterOptions> = { site: siteFile }): Promise<Snapshot> {
     const probes = probesOf(this.directors, 'services: { "192.0.2.10:25": { check: tcp } }')
     const command: Probes['command'] = async (program, argv, deadline) => {
       const run = await probes.command(program, argv, deadline)

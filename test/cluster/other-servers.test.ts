@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
-import { toReport } from '../../lib/cluster/model/problems/statements.ts'
+import { toReport } from '../../lib/cluster/model/evaluate/statements.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
@@ -11,7 +11,7 @@ import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { selectOtherServers } from '../../lib/cluster/site/plan/other-servers.ts'
 import type { Description } from '../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Deadline } from '../../lib/probe/deadline.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
@@ -199,7 +199,7 @@ test.each([
 
 describe('what-if, with a table that an unknown program fills', () => {
   const look = openLook(readRecording('keepalived-for-vip').healthy?.looks.ssh ?? '')
-  const predict = (changed: Partial<Look>, event: string) =>
+  const predict = (changed: Partial<Snapshot>, event: string) =>
     new Views({ ...look, ...changed }).failures.filter(({ condition }) => condition === event).map(stateOf)
 
   test('only doubts the table of a director that takes over', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, View } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { RuleId } from '../../lib/core/rule.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
@@ -38,7 +38,7 @@ interface Situation {
   readonly more?: readonly Report[]
 }
 
-function takeLook(situation: Situation): Look {
+function takeLook(situation: Situation): Snapshot {
   const { method = 'NAT', silence = 'no-reply', heard = [], inUse = servers } = situation
   const { gatewayOn = 'd1', isServed = true, more = [] } = situation
   const sources = makeSources(method)
@@ -90,7 +90,7 @@ const removal = (failure: string, ...realServers: readonly string[]): Report =>
 
 describe('a network that only the directors reach', () => {
   test.each(['no-reply', 'unreachable', 'own-network'])('is not checked after %s', silence => {
-    const look: Look = takeLook({ silence })
+    const look: Snapshot = takeLook({ silence })
     expect(diagnose(look).state).toBe('OK')
     expect(show(look)).toContain(`not checked: ping and agent for ${first} and ${second}`)
     expect(show(look)).toContain(`not checked: ping for ${gateway}`)
@@ -128,7 +128,7 @@ describe('a network that only the directors reach', () => {
   })
 
   test('excuses a silent real server if the ping of its neighbour has no result', () => {
-    const look: Look = takeLook({})
+    const look: Snapshot = takeLook({})
     const hung = reportOf({ host: second, check: 'check_lvs_realserver' }, 'ping-hung', 'overloaded', {
       state: 'UNKNOWN',
     })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Statement } from '../../lib/cluster/model/problem.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Problem } from '../../lib/cluster/model/problem.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { bySweep } from '../support/sweep.ts'
 import { diagnose } from './diagnose.ts'
 import {
@@ -36,10 +36,10 @@ const gather = (outline: Outline, size: Size = smallest, naming: Naming = plain)
  * The incidents without names and numbers. A director may report the effects of two faults in one statement, which the first
  * incident then lists. So only the consequences for services are compared incident by incident.
  */
-function listIncidents(facts: Look): string[] {
+function listIncidents(facts: Snapshot): string[] {
   const { causes } = diagnose(facts)
-  const listRules = (statements: readonly Statement[]) =>
-    [...new Set(statements.map(({ rule }) => rule))].toSorted()
+  const listRules = (problems: readonly Problem[]) =>
+    [...new Set(problems.map(({ rule }) => rule))].toSorted()
   return [
     ...causes.map(({ cause, alike, consequences, state, clients }) => {
       const own = listRules([...alike, ...consequences.filter(({ place }) => place === 'service')])
@@ -50,7 +50,7 @@ function listIncidents(facts: Look): string[] {
 }
 
 /** Each fault leads one incident. That incident contains the failing services of its application, and no others. */
-async function expectOneIncidentEach(outline: Outline, size: Size): Promise<Look> {
+async function expectOneIncidentEach(outline: Outline, size: Size): Promise<Snapshot> {
   const cluster = buildCluster(outline, size, plain)
   const facts = await runChecks(cluster)
   const { causes } = diagnose(facts)
@@ -119,7 +119,7 @@ describe('each fault is one incident, which its cause leads', () => {
 
 describe.each([6, 7, 60])('with %i VIPs', number => {
   const size = { ...smallest, vips: [number] }
-  const isCut = ({ reports }: Look, rule: string) =>
+  const isCut = ({ reports }: Snapshot, rule: string) =>
     reports.some(({ problems }) =>
       problems.some(each => each.rule === rule && /and \d+ more/.test(each.text)),
     )

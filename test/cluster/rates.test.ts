@@ -5,7 +5,7 @@ import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listForecasts } from '../../lib/cluster/predict/outlook/forecasts.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { measureTraffic } from '../../lib/cluster/tell/rates.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
@@ -16,13 +16,13 @@ import { measured, renderMetrics } from './metrics/scenes.ts'
 import { lookWithTraffic, makeTraffic } from './metrics/traffic.ts'
 import { ask } from './pager/support.ts'
 
-const calm: Look = lookWithTraffic({})
-const oneFails: Look = lookWithTraffic({ share: 1 })
-const allFail: Look = lookWithTraffic({ share: 0.1 }, { share: 0.1 })
-const show = (look: Look, isVerbose: boolean = false): string =>
+const calm: Snapshot = lookWithTraffic({})
+const oneFails: Snapshot = lookWithTraffic({ share: 1 })
+const allFail: Snapshot = lookWithTraffic({ share: 0.1 }, { share: 0.1 })
+const show = (look: Snapshot, isVerbose: boolean = false): string =>
   renderStatus(makeStatus(look), { colour: false, isVerbose })
-const place = (yaml: string, look: Look = calm) => placeTrafficSettings(readSite(yaml, 'site.yaml'), look)
-const withSite = (look: Look, yaml: string): Look => ({
+const place = (yaml: string, look: Snapshot = calm) => placeTrafficSettings(readSite(yaml, 'site.yaml'), look)
+const withSite = (look: Snapshot, yaml: string): Snapshot => ({
   ...look,
   trafficSettings: place(yaml, look).settings,
 })
@@ -80,7 +80,7 @@ describe('the site file', () => {
   })
 
   test('a limit below a second notifies too', () => {
-    const look: Look = lookWithTraffic({ ms: 700, steps: 1 }, { ms: 700, steps: 1 })
+    const look: Snapshot = lookWithTraffic({ ms: 700, steps: 1 }, { ms: 700, steps: 1 })
     const states = ['', 'traffic: { slow: 500ms }'].map(
       yaml => ask(withSite(look, yaml), '--about', 'clients').state,
     )
@@ -130,7 +130,7 @@ describe('the numbers', () => {
       host,
       served: [{ keys: ['192.0.2.10:80', '192.0.2.10:443'], traffic: [makeTraffic({ share: at })] }],
     }))
-    const look: Look = { ...measured, views: [...measured.views, ...views] }
+    const look: Snapshot = { ...measured, views: [...measured.views, ...views] }
     expect(show(look)).toMatch(/r2 .* fails +100 % failed.*<== CRITICAL/)
     expect(show(look)).not.toContain('╔')
     expect(ask(look).output).toContain('request_rate=40;')
@@ -168,8 +168,8 @@ describe('the numbers', () => {
   })
 
   test('a short burst does not change the series of the alerts', () => {
-    const burst: Look = lookWithTraffic({ share: 1, harmed: 3 })
-    const readStates = (look: Look): string[] =>
+    const burst: Snapshot = lookWithTraffic({ share: 1, harmed: 3 })
+    const readStates = (look: Snapshot): string[] =>
       renderMetrics(look).match(
         /(?<=^lvs_(?:cluster_clients|cluster_redundancy|service)_state\{.*\} )\d/gm,
       ) ?? []

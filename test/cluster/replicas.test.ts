@@ -4,7 +4,7 @@ import { listReplicas } from '../../lib/cluster/look/replicas.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailures } from '../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { DatabaseResult } from '../../lib/core/observed.ts'
 import { follows, type Replication } from '../../lib/core/replication.ts'
 import type { Condition } from '../../lib/parsers/exchange/condition.ts'
@@ -47,7 +47,7 @@ async function takeLook(
   answers: Readonly<Record<string, Standing>>,
   directors: readonly Director[] = onDirectors,
   store = new Map<string, string>(),
-): Promise<Look> {
+): Promise<Snapshot> {
   const call = readCall(check, ['--site', siteFile, '-t', '600'])
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes: Probes = {
@@ -67,12 +67,12 @@ async function takeLook(
       return success(undefined as never)
     },
   }
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Look
+  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
 }
 
-const listRules = (look: Look): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
+const listRules = (look: Snapshot): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
 
-function predictDeath(look: Look, host: string): string | undefined {
+function predictDeath(look: Snapshot, host: string): string | undefined {
   const prediction = predictFailures(makeCluster(look)).find(({ condition }) => condition === `${host} dies`)
   return prediction && stateOf(prediction)
 }
@@ -84,18 +84,22 @@ test.each<[string, Replication, string[], string]>([
   ['has just lost its link', interrupted, [], 'UNKNOWN'],
   ['makes its first copy', { state: 'starting' }, [], 'UNKNOWN'],
 ])('the standby %s', async (_, replication, rules, verdict) => {
-  const look: Look = await takeLook({ '192.0.2.2': replica(replication) })
+  const look: Snapshot = await takeLook({ '192.0.2.2': replica(replication) })
   expect([listRules(look), predictDeath(look, 'lvs1')]).toEqual([rules, verdict])
 })
 
 test('the old source of the director with the VIP does not count', async () => {
   const promoted: Standing = primary({ replication: stopped })
-  const look: Look = await takeLook({ [vip]: promoted, '192.0.2.1': promoted, '192.0.2.2': replica(follows) })
+  const look: Snapshot = await takeLook({
+    [vip]: promoted,
+    '192.0.2.1': promoted,
+    '192.0.2.2': replica(follows),
+  })
   expect(listRules(look)).toEqual([])
 })
 
 test('without a login, the first line shows that the replication is not checked', async () => {
-  const look: Look = await takeLook({ '192.0.2.2': { kind: 'serves' } })
+  const look: Snapshot = await takeLook({ '192.0.2.2': { kind: 'serves' } })
   expect(diagnose(look)).toMatchObject({
     state: 'OK',
     sentence: expect.stringContaining('the replication of lvs2'),
@@ -117,7 +121,7 @@ test('an interruption counts once it has lasted, and a later one begins again', 
 })
 
 test('a real server of IPVS is named once', async () => {
-  const look: Look = await takeLook({ '192.0.2.22': replica(stopped) }, pair(balancing()))
+  const look: Snapshot = await takeLook({ '192.0.2.22': replica(stopped) }, pair(balancing()))
   expect(diagnose(look).sentence).toContain('replica web2 does not replicate')
   expect(listRules(look)).toEqual(['replica-outdated'])
 })
@@ -128,11 +132,11 @@ test.each<[string, Condition]>([
   ['clients-wait-for-lock', { waiting: { clients: 3, seconds: 40 } }],
 ])('%s is the only fault', async (rule, condition) => {
   const own: Standing = primary(condition)
-  const look: Look = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(follows) })
+  const look: Snapshot = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(follows) })
   expect(listRules(look)).toEqual([rule])
 })
 
-const recall = (shape: string): Look =>
+const recall = (shape: string): Snapshot =>
   openLook(readRecording<Scene>(shape)['replication-stopped']?.after ?? '')
 
 test.each([
@@ -148,7 +152,7 @@ test('what-if shows that clients get answers after the failover, although with o
 })
 
 test('a replica with another address than in the pool is unknown, and not broken', () => {
-  const look: Look = recall('redis-sentinel')
+  const look: Snapshot = recall('redis-sentinel')
   const move = (each: DatabaseResult): DatabaseResult => ({
     ...each,
     replicas: each.replicas?.map(one => ({ ...one, address: '198.51.100.1' })),

@@ -7,7 +7,7 @@ import { gatherShortages } from '../../lib/cluster/agent/resources/gather.ts'
 import { judgeShortages } from '../../lib/cluster/agent/resources/judge.ts'
 import { watchSegments } from '../../lib/cluster/agent/segments.ts'
 import { toOwnReport } from '../../lib/cluster/agent/summarize.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Segments } from '../../lib/cluster/wire/traffic.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { spellHint } from '../../lib/core/action.ts'
@@ -250,7 +250,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
   }
   const pings = (...lost: number[]) => ({ pings: lost.map(each => ({ sent: 150, lost: each })) })
   const wide = { ...pings(0), others: { peers: 40, sent: 5_000, resent: 400 } }
-  const lookWith = (byHost: Record<string, Segments>, more: Partial<Look> = {}): Look => ({
+  const lookWith = (byHost: Record<string, Segments>, more: Partial<Snapshot> = {}): Snapshot => ({
     ...healthy,
     views: healthy.views.map(view => ({ ...view, segments: byHost[view.host] })),
     ...more,
@@ -268,7 +268,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     expect([line, ...rest].join()).not.toContain('more fault')
   })
 
-  test.each<[string, Look, RegExp]>([
+  test.each<[string, Snapshot, RegExp]>([
     ['a director', lookWith({ d1: lossy }), /clients may wait .* d1 loses packets: it has resent 10 %/],
     ['a standby', lookWith({ d2: lossy }), /served by d1\. d2 loses packets/],
     ['a real server', lookWith({ r1: lossy, r2: resend(5_000, 0, {}) }), /r1 loses packets/],
@@ -279,7 +279,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     expect(show(look)).toMatch(expected)
   })
 
-  test.each<[string, Look]>([
+  test.each<[string, Snapshot]>([
     ['clients on the Internet', lookWith({ d1: resend(500_000, 10_000, { ...wide, ...pings(9) }) })],
     [
       'one client with a bad line',

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {
   readSavedLook,
@@ -28,7 +28,7 @@ import { healthy, reportOf, show } from './support.ts'
 const fixtures = join(import.meta.dirname, '../fixtures')
 const readFixture = (path: string) => readFileSync(join(fixtures, path), 'utf8')
 const good = readFixture('saved-looks/format-1.json')
-const nothing: Look = { layout: emptyLayout('lvs'), began: 1, ended: 2, reports: [], views: [] }
+const nothing: Snapshot = { layout: emptyLayout('lvs'), began: 1, ended: 2, reports: [], views: [] }
 
 function expectSame(saved: SavedLook): void {
   expect(readSavedLook(writeSavedLook(saved))).toEqual({ ok: true, value: saved })
@@ -81,7 +81,7 @@ describe('comes back as it was', () => {
       actions: [fix(long, long)],
     })
     const metrics = [Number.NaN, undefined, 0].map(value => ({ label: 'x', value, unit: '' }) as const)
-    const look: Look = {
+    const look: Snapshot = {
       ...nothing,
       layout: { ...nothing.layout, isOneHost: true },
       reports: [{ ...report, metrics, certificateEnd: Date.parse('9999-12-31') }],

@@ -1,4 +1,4 @@
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { parts } from '../../plugins/parts.ts'
 import { type Director, probesOf, siteFile } from '../checks/lvs-failover/cluster.ts'
@@ -8,7 +8,7 @@ export async function lookAt(
   directors: readonly Director[],
   site = '',
   ...words: readonly string[]
-): Promise<Look> {
+): Promise<Snapshot> {
   const program = { checks: parts, probes: probesOf(directors, site), siteFolder: '/none', colour: false }
   const argv = ['--site', siteFile, '--output', 'json', ...words]
   const { outlook: _, ...look } = JSON.parse(

@@ -1,6 +1,6 @@
 /** What the cluster reports about the logs of real servers. Each test gives some to the recorded cluster of the lab. */
 import { expect, test } from 'vitest'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Served } from '../../lib/cluster/wire/traffic.ts'
 import { healthy, show } from './support.ts'
 
@@ -11,7 +11,7 @@ function serve(keys: readonly string[], failed: number): Served[] {
 }
 
 function showWith(served: Readonly<Record<string, Served[]>>): string | undefined {
-  const look: Look = {
+  const look: Snapshot = {
     ...healthy,
     views: healthy.views.map(each => ({ ...each, served: served[each.host] })),
   }

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { failure } from '../../lib/probe/outcome.ts'
 import { Switch } from '../../lib/probe/signal.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
@@ -48,7 +48,7 @@ services: { "127.0.0.10:${port}": { check: http } }
   }
   const call = await loadCall(check, ['--site', site, '-t', '60'], probes)
   if ('exitCode' in call) throw new Error(call.stdout)
-  const { timings = [] } = (await examine(call, new Switch(), { probes, colour: false })).facts as Look
+  const { timings = [] } = (await examine(call, new Switch(), { probes, colour: false })).facts as Snapshot
   return Object.fromEntries(
     timings.map(({ server, traffic }) => {
       const { requests = 0, ms = 0 } = traffic[0]?.stretches[0] ?? {}

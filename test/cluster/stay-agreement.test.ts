@@ -4,7 +4,7 @@ import { playFailures } from '../../lib/checks/keepalived-config/pair/gather/tri
 import { compareWeights } from '../../lib/checks/keepalived-config/pair/gather/weights.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure } from '../../lib/cluster/predict/failures.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { describeReason } from '../../lib/commands/status/output/data.ts'
 import { spell } from '../../lib/core/phrase.ts'
 import { readConfig } from '../../lib/parsers/keepalived/read.ts'
@@ -50,7 +50,7 @@ async function run(directors: readonly Director[]) {
 
 /** The service is dead on lvs1, and its script fails there. */
 async function askStatus(config: Config, standby: Partial<Director>) {
-  const look = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Look
+  const look = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Snapshot
   const hurt = { about: { vips: [vip], services: [`TCP ${vip}:80`] }, clients: 'all fail' } as const
   const dead = [
     reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'refused', 'refused', hurt),
@@ -73,7 +73,7 @@ async function askStatus(config: Config, standby: Partial<Director>) {
 /** All is well on lvs1. */
 async function askPredictions(config: Config, standby: Partial<Director>) {
   const { facts, finding } = await run(pair(config, {}, standby))
-  const { concerns } = predictFailure(makeCluster(facts as Look), [{ host: 'lvs1', tracker }])
+  const { concerns } = predictFailure(makeCluster(facts as Snapshot), [{ host: 'lvs1', tracker }])
   return { whatIf: concerns[0] ?? expect.fail(), failover: JSON.stringify(finding) }
 }
 

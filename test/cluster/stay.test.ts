@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
 import { findStandings } from '../../lib/cluster/agent/standing.ts'
 import type { Instance, Report, SentProblem, View } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { LogLine } from '../../lib/parsers/log/event.ts'
 import { success } from '../../lib/probe/outcome.ts'
@@ -65,7 +65,7 @@ const dead = reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'service-do
   values: { role: 'holder' },
 })
 
-function cluster(d1: Director, d2: Director, reports: readonly Report[] = [refused, dead]): Look {
+function cluster(d1: Director, d2: Director, reports: readonly Report[] = [refused, dead]): Snapshot {
   const directors = ['d1', 'd2'].map(name => ({ name, addresses: [] }))
   const layout = {
     name: 'shop',
@@ -103,7 +103,7 @@ const became = '(WEB) Entering MASTER STATE'
 
 type Case = readonly [config: (priority: number) => string, d1: Partial<Director>, d2?: Partial<Director>]
 
-function pairOf([config, d1, d2]: Case, reports?: readonly Report[]): Look {
+function pairOf([config, d1, d2]: Case, reports?: readonly Report[]): Snapshot {
   return cluster({ config: config(150), ...d1 }, { config: config(100), log: [succeeds], ...d2 }, reports)
 }
 
@@ -280,7 +280,7 @@ describe('no reason is given', () => {
 })
 
 describe('the advice to track the service', () => {
-  const adviceOf = (facts: Look) =>
+  const adviceOf = (facts: Snapshot) =>
     diagnose(facts).causes[0]?.steps.find(({ label }) => label === 'for the next failover')?.text
   const untracked: Case = [web('', ''), {}]
   test('keeps a standby out of FAULT if a notify script starts its service', () => {

@@ -2,7 +2,7 @@ import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { report } from '../../lib/cluster/rules/cluster.ts'
 import { findRule } from '../../lib/cluster/rules/rule-index.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import type { RuleId } from '../../lib/core/rule.ts'
@@ -14,7 +14,7 @@ export { recorded }
 export const healthy = recorded('reload')
 
 /** The output for a terminal without colours. */
-export function show(facts: Look, since?: number): string {
+export function show(facts: Snapshot, since?: number): string {
   return renderStatus(makeStatus(facts, since), { colour: false, isVerbose: false })
 }
 
@@ -38,11 +38,11 @@ export function reportOf(
   return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
 }
 
-export function withReports(facts: Look, ...reports: readonly Report[]): Look {
+export function withReports(facts: Snapshot, ...reports: readonly Report[]): Snapshot {
   return { ...facts, reports: [...facts.reports, ...reports] }
 }
 
-export function withSilentAgent(look: Look, host: string): Look {
+export function withSilentAgent(look: Snapshot, host: string): Snapshot {
   const finding = report('agent-silent', 'NRPE gets no results', { values: { reason: 'no answer in time' } })
   const silence: Report = { host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }
   return {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
 import type { Stretch, Traffic } from '../../lib/balancers/traffic/traffic.ts'
 import type { Pool, Server } from '../../lib/balancers/tree.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { dead, makePool } from '../balancers/trees.ts'
@@ -40,7 +40,7 @@ const well = seen(195, 0)
 const broken = seen(193, 191)
 
 /** Each pool has the website NAME.example.com. The first one also gets the request through the VIP. */
-function lookWith(pools: readonly Pool[], more: Partial<Look> = {}, on = 'd1'): Look {
+function lookWith(pools: readonly Pool[], more: Partial<Snapshot> = {}, on = 'd1'): Snapshot {
   const named = pools.map(({ name }) => ({
     names: [`${name}.example.com`],
     services,
@@ -59,11 +59,11 @@ function lookWith(pools: readonly Pool[], more: Partial<Look> = {}, on = 'd1'): 
   return { ...saved.look, views, ...more }
 }
 
-const show = (look: Look) =>
+const show = (look: Snapshot) =>
   renderStatus(makeStatus(look), { colour: false, isVerbose: false }).split('\n\n')[0]
-const stateOf = (look: Look) => makeStatus(look).state
+const stateOf = (look: Snapshot) => makeStatus(look).state
 
-function withOwnFailure(look: Look, clients: 'all fail' | 'some fail', reason: string): Look {
+function withOwnFailure(look: Snapshot, clients: 'all fail' | 'some fail', reason: string): Snapshot {
   const place = { host: '192.0.2.10', check: 'check_vip_service', port: 80 }
   const values = { reason, symptom: 'it fails', connections: 4 }
   return withReports(
@@ -145,7 +145,7 @@ describe('a pool that fails', () => {
     `)
   })
 
-  test.each<[string, Partial<Look>, string]>([
+  test.each<[string, Partial<Snapshot>, string]>([
     ['is off everywhere', { trafficSettings: [{ isOff: true }] }, 'OK'],
     ['is off for it', { trafficSettings: [{ of: 'shop.example.com', isOff: true }] }, 'OK'],
     ['is off for another website', { trafficSettings: [{ of: 'www.example.com', isOff: true }] }, 'WARNING'],
@@ -172,7 +172,7 @@ describe('a pool that fails', () => {
 })
 
 describe('a mail', () => {
-  const askService = (look: Look, about: string) =>
+  const askService = (look: Snapshot, about: string) =>
     ask(look, '--about', about, '--previous', 'HARD,1,OK,OK,OK,')
 
   test('waits until the harm has lasted, but does not say that clients are served', () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/balancers/tree.ts'
 import { recallUsedPools } from '../../lib/cluster/look/used-pools.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
@@ -55,7 +55,7 @@ async function run(command: typeof runStatus, look: object, ...words: string[]):
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
 }
 
-const statesOf = (look: Look, ...words: string[]) =>
+const statesOf = (look: Snapshot, ...words: string[]) =>
   ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
 
 describe('a website without a usable server', () => {

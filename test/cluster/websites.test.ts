@@ -8,7 +8,7 @@ import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
 import { publishPool } from '../../lib/balancers/program.ts'
 import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import type { Target } from '../../lib/probe/net/target.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
@@ -19,7 +19,7 @@ import { dead, makePool } from '../balancers/trees.ts'
 import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
 import { ask } from './pager/support.ts'
 
-const recorded: Look = JSON.parse(
+const recorded: Snapshot = JSON.parse(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
 ).look
 const [vip, standby, service] = ['192.0.2.10', '192.0.2.3', 'TCP 192.0.2.10:443']
@@ -104,7 +104,7 @@ async function start(names: readonly string[] = [shop, blog]) {
     },
   }
 
-  async function look(isService = false): Promise<Look> {
+  async function look(isService = false): Promise<Snapshot> {
     const backends: string = names.map(name => `backend ${name}\n server s 192.0.2.21:80\n`).join('')
     const [entrance] = parseHaproxyConfig(
       `frontend in\n mode http\n bind :443 ssl crt /a\n${own.rules}${backends}`,
@@ -134,7 +134,7 @@ async function start(names: readonly string[] = [shop, blog]) {
             },
           ]
         : [],
-    })) as Look['views']
+    })) as Snapshot['views']
     const plan = {
       hosts: [
         { kind: 'director', name: 'd2', address: standby },
@@ -158,12 +158,12 @@ async function start(names: readonly string[] = [shop, blog]) {
   return own
 }
 
-const statesOf = (look: Look, ...words: string[]): string =>
+const statesOf = (look: Snapshot, ...words: string[]): string =>
   ['clients', 'redundancy'].map(about => ask(look, '--about', about, ...words).state).join()
 
 test('each website is asked at the VIP, and the standby only shows its certificates', async () => {
   const own = await start()
-  const look: Look = await own.look()
+  const look: Snapshot = await own.look()
   expect(own.requests.toSorted()).toEqual([`${blog}/`, `${shop}/`])
   expect(own.targets).toEqual(new Set([vip, standby]))
   expect(ask(look).line).toContain('2 websites answer')
@@ -173,7 +173,7 @@ test('each website is asked at the VIP, and the standby only shows its certifica
 test('a failing website is CRITICAL, unless it has a downtime, and ends with its next answer', async () => {
   const own = await start()
   own.statuses = { [`${shop}/`]: 500 }
-  const look: Look = await own.look(true)
+  const look: Snapshot = await own.look(true)
   expect(ask(look, '--about', 'clients').line).toMatch(
     /^Clients get errors from shop.example.com\. .*status 500/,
   )
@@ -224,7 +224,7 @@ test.each<[string, Life | undefined, Life | undefined, string]>([
 ])('a certificate that %s', async (_, atVip = usual, onStandby = usual, states) => {
   const own = await start()
   Object.assign(own, { atVip: { [shop]: atVip }, onStandby: { [shop]: onStandby } })
-  const look: Look = await own.look()
+  const look: Snapshot = await own.look()
   expect(statesOf(look)).toBe(states)
   expect(ask(look).line.includes(shop)).toBe(states !== 'OK,OK')
 })
@@ -259,7 +259,7 @@ test('a website that only the standby has is asked if it has worked before', asy
 test('the service Certificates takes over the warning about a website', async () => {
   const own = await start()
   own.atVip = { [shop]: { from: -80, until: 10 } }
-  const look: Look = await own.look()
+  const look: Snapshot = await own.look()
   expect(statesOf(look, '--certificates', 'ignore')).toBe('OK,OK')
   expect(ask(look, '--certificates', 'only')).toMatchObject({
     state: 'WARNING',
@@ -325,7 +325,7 @@ test('the site file gives one website a URL, and excludes another', async () => 
   const own = await start()
   own.site = { websites: { [shop]: { url: '/health?token=s3cret' }, [blog]: { check: 'none' } } }
   own.statuses = { [`${shop}/health?token=s3cret`]: 404 }
-  const look: Look = await own.look()
+  const look: Snapshot = await own.look()
   expect(own.requests).toEqual([`${shop}/health?token=s3cret`])
   expect(ask(look)).toMatchObject({ state: 'WARNING', line: expect.stringContaining('404') })
   expect(look.websites?.skipped).toEqual([{ name: blog, reason: 'excluded' }])

@@ -1,5 +1,5 @@
 /** What today's code answers for the facts and looks of a recording. It asks no host. */
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
@@ -28,7 +28,7 @@ export async function judgeAgain(recorded: Call): Promise<Call & { readonly text
   }
 }
 
-export function showStatus(look: Look): string {
+export function showStatus(look: Snapshot): string {
   return renderStatus(makeStatus(look), { colour: false, isVerbose: false })
 }
 

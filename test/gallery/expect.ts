@@ -1,6 +1,6 @@
 /** Compares a scene with what its shape declares. A live scene and a replayed one must pass the same test. */
-import type { Statement } from '../../lib/cluster/model/problem.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Problem } from '../../lib/cluster/model/problem.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { PublishedFinding } from '../../lib/core/render.ts'
 import { diagnose } from '../cluster/diagnose.ts'
 import { openLook } from '../lab/status/look-files.ts'
@@ -26,13 +26,13 @@ export function isRaised({ state, rule, needsRoot }: Alarm, user: User, finding:
   return finding.state === state && problemsOf(finding).some(each => each.rule === rule)
 }
 
-export function isNamed(shape: Shape, { named, alarms }: Fault, look: Look): boolean {
+export function isNamed(shape: Shape, { named, alarms }: Fault, look: Snapshot): boolean {
   const { rule, on } = named ?? alarms[0] ?? {}
   const [first] = diagnose(look).causes
   // Without a site file, a real server has its address as its name.
-  const isThere = ({ host }: Statement): boolean =>
+  const isThere = ({ host }: Problem): boolean =>
     on === undefined || host === on || host === findAddress(shape, on)
-  const isIt = (each: Statement): boolean => each.rule === rule && isThere(each)
+  const isIt = (each: Problem): boolean => each.rule === rule && isThere(each)
   return first?.alike.some(isIt) ?? false
 }
 
@@ -41,7 +41,7 @@ function compareHealthy(shape: Shape, { clients, calls, looks, failedAgents = []
   if (clients.failed > 0 || clients.servers.length !== countAnswering(shape))
     problems.push(`the clients got ${JSON.stringify(clients)}`)
   for (const [way, text] of Object.entries(looks)) {
-    const look: Look = openLook(text)
+    const look: Snapshot = openLook(text)
     if (diagnose(look).state !== 'OK') problems.push(`status by ${way}: ${showStatus(look)}`)
     if (/^not safe:/m.test(showStatus(look))) problems.push(`status by ${way} warns of a failover`)
   }
@@ -102,7 +102,7 @@ function compareFault(shape: Shape, fault: Fault, { clients, calls, looks, follo
       )
   }
   for (const [way, text] of Object.entries(looks)) {
-    const look: Look = openLook(text)
+    const look: Snapshot = openLook(text)
     const causes: string[] = diagnose(look).causes.map(({ cause }) => `${cause.rule} on ${cause.host}`)
     if (!isNamed(shape, fault, look))
       problems.push(`status by ${way} names other causes: ${causes.join(', ') || 'none'}`)

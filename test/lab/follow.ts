@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { NextStep } from '../../lib/cluster/tell/words/steps.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { cleanCommand } from '../../lib/core/show-command.ts'
 import { diagnose } from '../cluster/diagnose.ts'
@@ -30,7 +30,7 @@ export interface Stage {
   run(host: string, script: string): Promise<Run>
   /** Waits for good answers to a real client. Returns the last bad one if the time is over before. */
   askClient(): Promise<string | undefined>
-  askStatus(): Promise<Look>
+  askStatus(): Promise<Snapshot>
   /** The fix must survive each of these events on the hosts that it has changed. */
   readonly events?: readonly (readonly [
     name: string,
@@ -107,7 +107,7 @@ export function findHosts(words: string, names: Names): readonly string[] | unde
 
 /** Follows the steps for all causes of a look that begin with a fix. Without such a cause, it tries the first step. */
 export async function follow(
-  look: Look,
+  look: Snapshot,
   stage: Stage,
   { byHand, skips, remains = [] }: Reader<() => Promise<unknown>>,
 ): Promise<Followed> {

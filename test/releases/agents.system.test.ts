@@ -8,7 +8,7 @@ import { readCall } from '../../lib/cluster/site/options/call.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { writeDescription } from '../../lib/cluster/wire/description/write.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
@@ -54,7 +54,7 @@ function checkNamed(name = '') {
 }
 
 /** The facts of a scene, with what these agents have answered. */
-function withAnswers(facts: Look, answers: Record<string, string>): Look {
+function withAnswers(facts: Snapshot, answers: Record<string, string>): Snapshot {
   const heard = Object.entries(answers).map(([host, text]) => ({
     host,
     ...(readAnswer(text) ?? expect.fail(text)),

@@ -1,9 +1,9 @@
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { recorded } from '../lab/status/recordings.ts'
 
 /** What the agent of one host has gathered in a scene of the lab. */
-export function factsOfHost(facts: Look, name: string): Look {
+export function factsOfHost(facts: Snapshot, name: string): Snapshot {
   return {
     ...facts,
     reports: facts.reports.filter(({ host }) => host === name),
@@ -16,7 +16,7 @@ export function writeAnswers(): Map<string, string> {
   const killed = recorded('keepalived-killed')
   const healthy = recorded('reload')
   const director = factsOfHost(healthy, 'd1')
-  const facts: Readonly<Record<string, Look>> = {
+  const facts: Readonly<Record<string, Snapshot>> = {
     'killed-d1': factsOfHost(killed, 'd1'),
     'killed-d2': factsOfHost(killed, 'd2'),
     'healthy-director': director,

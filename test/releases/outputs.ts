@@ -1,7 +1,7 @@
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { judgeCluster } from '../../lib/cluster/tell/cluster-check.ts'
 import type { History } from '../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Runner } from '../../lib/commands/serve/runner/runner.ts'
 import { describeWork } from '../../lib/commands/serve/status.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../lib/commands/status/output/data.ts'
@@ -129,7 +129,7 @@ export function describeStatusOutput(): string[] {
 }
 
 /** The recordings lack these parts. */
-function addRareFacts(facts: Look): Look[] {
+function addRareFacts(facts: Snapshot): Snapshot[] {
   const history: Required<History> = {
     events: [{ time: facts.ended - 1000, kind: 'MASTER', subject: 'VI_1' }],
     begins: facts.ended - 2000,

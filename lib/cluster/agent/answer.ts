@@ -7,7 +7,7 @@ import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 import { agentCommands } from '../site/options/agent-commands.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { type Output, versionCall } from '../wire/outputs.ts'
 import type { Section } from '../wire/settings/schema.ts'
 import { addAnswers, addSettings, type MoreAnswers, writeAnswer } from '../wire/write-answer.ts'
@@ -17,7 +17,7 @@ import { type Context, secondsLeft } from './run-check.ts'
 import { keepSent, type SettingsWatch, watchSettings } from './settings/watch.ts'
 
 /** The results of this host. It adds its settings and the output of each check, and a director its description and its own services. So one call is enough. */
-export async function answerAll(options: ClusterOptions, own: Context): Promise<Look> {
+export async function answerAll(options: ClusterOptions, own: Context): Promise<Snapshot> {
   const watch: SettingsWatch = watchSettings(own)
   const context: Context = { ...own, probes: watch.probes }
   const { probes, deadline } = context
@@ -28,7 +28,7 @@ export async function answerAll(options: ClusterOptions, own: Context): Promise<
   const gather = async (
     given: ClusterOptions,
     more?: Pick<Context, 'onResult' | 'onChecked'>,
-  ): Promise<Look> => {
+  ): Promise<Snapshot> => {
     const began: number = deadline.today()
     return { ...(await gatherOwnHost(given, { ...context, ...more })), began, ended: deadline.today() }
   }
@@ -38,7 +38,7 @@ export async function answerAll(options: ClusterOptions, own: Context): Promise<
     const { describeSelf } = await import('./describe/describe-self.ts')
     return { describe: await describeSelf(call, probes, deadline) }
   }
-  const running: Promise<Look> = gather(options, { onResult, onChecked: watch.onChecked })
+  const running: Promise<Snapshot> = gather(options, { onResult, onChecked: watch.onChecked })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
   if (calls.length > 0) await waitUntilIdle(headStart, running, deadline)

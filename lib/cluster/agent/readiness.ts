@@ -11,7 +11,7 @@ import { askIp, readInterfaces } from '../../probe/host/iproute.ts'
 import { readSockets } from '../../probe/host/sockets.ts'
 import { emptyLayout } from '../site/plan/layout.ts'
 import type { View } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { writeAnswer } from '../wire/write-answer.ts'
 import { findOwnCalls, listVips } from './own-calls.ts'
 import { type Context, factsOf, runCheck } from './run-check.ts'
@@ -28,7 +28,7 @@ export async function answerReadiness(context: Context): Promise<string> {
   return writeAnswer({ layout: emptyLayout(''), ...gathered, began, ended: context.deadline.today() })
 }
 
-async function checkAll(context: Context): Promise<Pick<Look, 'problem' | 'reports' | 'views'>> {
+async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'reports' | 'views'>> {
   const { probes, deadline } = context
   const [own, interfaces, sockets] = await Promise.all([
     findOwnCalls(context),

@@ -16,7 +16,7 @@ import {
 } from '../../runtime/run.ts'
 import { report } from '../rules/cluster.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { summarizeCertificates } from './certificates.ts'
 import { summarize } from './summarize.ts'
 
@@ -45,7 +45,7 @@ export interface Context {
   readonly onOutputs?: (address: string, outputs: string | undefined) => void
 }
 
-export type Gathered = Omit<Look, 'began' | 'ended'>
+export type Gathered = Omit<Snapshot, 'began' | 'ended'>
 
 export interface Checked {
   readonly report: Omit<Report, 'host'>

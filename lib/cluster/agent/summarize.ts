@@ -15,7 +15,7 @@ import type { Gap } from '../../core/gap.ts'
 import { say, spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 
 const mostProblems = 50
 const mostMentions = 200
@@ -60,7 +60,10 @@ function shortenGap({ subject, reason, actions }: Gap): Gap {
 }
 
 /** The reason why nothing was checked. */
-export function describeFailure(text: string, actions: readonly Action[] = []): NonNullable<Look['problem']> {
+export function describeFailure(
+  text: string,
+  actions: readonly Action[] = [],
+): NonNullable<Snapshot['problem']> {
   return { text, hint: spellHint(actions), actions }
 }
 

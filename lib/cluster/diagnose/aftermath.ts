@@ -1,8 +1,8 @@
 import type { Cluster } from '../model/cluster.ts'
-import type { Statement } from '../model/problem.ts'
-import { listRootUpsets } from '../model/problems/flapping.ts'
+import { listRootUpsets } from '../model/evaluate/flapping.ts'
+import type { Fault } from '../model/fault.ts'
+import type { Problem } from '../model/problem.ts'
 import { isExplained, isTrace } from '../model/spells.ts'
-import type { Fault } from './fault.ts'
 
 /** Each upset changes the roles twice. With its default threshold, the rule flapping accepts so many. */
 const usualUpsets: number = 2
@@ -12,7 +12,7 @@ export function isAftermath({ alike, consequences }: Fault, cluster: Cluster): b
   return [...alike, ...consequences].every(each => isTrace(each) && hasIncident(each, cluster))
 }
 
-function hasIncident({ rule, host, values: { seconds, instance } }: Statement, cluster: Cluster): boolean {
+function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {
   if (rule !== 'flapping') return seconds !== undefined && isExplained(host, seconds, cluster)
   const upsets = listRootUpsets(host, `${instance}`, cluster)
   const { length } = upsets.filter(each => !isExplained(each.host, each.seconds, cluster))

@@ -6,16 +6,16 @@ import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { type Cluster, hasConfiguration } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
+import { isDoubt } from '../model/group/harms.ts'
 import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { listProxyTrees } from '../model/trees.ts'
 import { predictFailures } from '../predict/failures.ts'
 import { makeOutlook, type Outlook } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { isDoubt } from './clients.ts'
-import type { Fault } from './fault.ts'
 
 /** Only the weaknesses that alarm. */
 export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
@@ -133,7 +133,7 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
     if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
       for (const key of services) draining.add(key)
   // A back end is drained on one director after the other.
-  const isLasting = ({ rule, about: { services = [], backEnds } }: Problem) =>
+  const isLasting = ({ rule, about: { services = [], backEnds } }: Concern) =>
     rule !== 'table-unknown' &&
     !(
       (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&

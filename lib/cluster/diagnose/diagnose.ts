@@ -1,16 +1,17 @@
 import type { Cluster } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
+import { groupFaults } from '../model/group/group-faults.ts'
 import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
-import type { Statement } from '../model/problem.ts'
+import type { Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
+import type { Details } from './details.ts'
 import { findCutOff, withoutNeedlessGuesses } from './evidence.ts'
-import type { Fault } from './fault.ts'
-import { groupFaults } from './group-faults.ts'
 import { findDisagreement } from './health-checks.ts'
 import { findStay } from './stay/stay.ts'
 
 /** Tells causes from their consequences. */
-export function findFaults(observed: Cluster): Fault[] {
+export function findFaults(observed: Cluster): (Fault & Details)[] {
   const cluster: Cluster = withoutNeedlessGuesses(observed)
   return groupFaults(cluster, expectPlanned(cluster)).map(each => ({
     ...each,
@@ -21,7 +22,7 @@ export function findFaults(observed: Cluster): Fault[] {
 }
 
 /** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */
-function expectPlanned(cluster: Cluster): (statement: Statement) => boolean {
+function expectPlanned(cluster: Cluster): (statement: Problem) => boolean {
   const { directors, planned: names, isOneHost, instances } = cluster
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>

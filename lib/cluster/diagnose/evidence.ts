@@ -3,14 +3,15 @@
 import { locateDefect } from '../../balancers/defect.ts'
 import { isUsable } from '../../balancers/tree.ts'
 import type { Cluster } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
+import { traceOrigins } from '../model/group/trace.ts'
 import { isUnanswered } from '../model/out-of-reach.ts'
 import type { Service } from '../model/parts.ts'
-import type { Statement } from '../model/problem.ts'
+import type { Problem } from '../model/problem.ts'
 import { listProxyTrees } from '../model/trees.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import type { CutOff, Fault, SignOfLife } from './fault.ts'
+import type { CutOff, SignOfLife } from './details.ts'
 import { listUsed } from './health-checks.ts'
-import { traceOrigins } from './trace.ts'
 
 /** Removes the guesses about VIPs whose failures all have a proven cause. */
 export function withoutNeedlessGuesses(cluster: Cluster): Cluster {
@@ -19,7 +20,7 @@ export function withoutNeedlessGuesses(cluster: Cluster): Cluster {
   )
   if (guesses === undefined) return cluster
   const origins = traceOrigins({ ...cluster, problems: proofs })
-  const isOpen = (symptom: Statement): boolean =>
+  const isOpen = (symptom: Problem): boolean =>
     origins.get(symptom)?.isCertain !== true || origins.get(symptom)?.causes.has(symptom) === true
   const symptoms = Map.groupBy(proofs, ({ host, shows }) => `${shows} ${host}`)
   // A packet filter often drops ping, so ping only counts if no service fails.
@@ -42,7 +43,7 @@ export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | 
 }
 
 /** The hosts of which a statement does not know whether they are running. */
-function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Statement): string[] {
+function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Problem): string[] {
   if (hasTrait(rule, 'silent host')) {
     const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
     return !isKnown && (place === 'director' || place === 'real server') ? [host] : []

@@ -1,11 +1,12 @@
 import { isProven } from '../../probe/host/health/verdict.ts'
 import type { Cluster } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
 import type { Service } from '../model/parts.ts'
-import { doClientsNotice, isOfWebsite, type Statement } from '../model/problem.ts'
+import { doClientsNotice, isOfWebsite, type Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '../wire/layout.ts'
-import type { CheckGap, Disagreement, Fault } from './fault.ts'
+import type { CheckGap, Disagreement } from './details.ts'
 
 /** Compares the health checks of a fault with what the monitoring host has asked as a client. */
 export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
@@ -24,7 +25,7 @@ export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement |
 }
 
 /** keepalived may not have noticed the failure yet. So a health check is only blind if it does not ask what has failed. */
-function findBlind(symptom: Statement, cause: Statement, cluster: Cluster): Disagreement | undefined {
+function findBlind(symptom: Problem, cause: Problem, cluster: Cluster): Disagreement | undefined {
   const { index, findVip } = cluster
   const [service] = symptom.services ?? []
   const [holder, ...others] = findVip(symptom.host).holders
@@ -84,7 +85,7 @@ const unconnected = ['silent', 'closed-port']
 const forbidding = ['403', '429']
 
 /** The director has already compared its health check with all requests that it can make itself. */
-function findWrong(cause: Statement, cluster: Cluster): Disagreement | undefined {
+function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
   if (`${values.failure}`.split(',').some(isProven)) return undefined
@@ -112,7 +113,7 @@ function listGaps(
   server: ConfiguredServer,
   service: Service,
   seconds: number,
-  { values }: Statement,
+  { values }: Problem,
 ): CheckGap[] {
   const [check, ...others] = server.checks ?? []
   if (check === undefined || check.address === undefined || others.length > 0) return []

@@ -13,7 +13,7 @@ import { makePlan } from '../site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '../site/plan/mismatches.ts'
 import { describeCluster } from '../site/plan/plan-layout.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { toSource } from './origins.ts'
 
 /**
@@ -24,7 +24,7 @@ export async function readFiles(
   options: ClusterOptions,
   version: string | undefined,
   context: Context,
-): Promise<Look> {
+): Promise<Snapshot> {
   const { site, named } = await readCluster(options, context.probes, context.deadline)
   const directors = await Promise.all(
     nameDirectors(named, new Set()).map(each => readFor(version, each, context)),

@@ -4,12 +4,12 @@ import type { Probes } from '../../probe/probes.ts'
 import { compareGenerated } from '../site/options/monitored.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import type { Lapse } from '../wire/lapse.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { nameInCache } from './last-known.ts'
 
 /** Compares a look with the generated files of the service that reads it. */
 export async function checkGenerated(
-  { layout, sources = [] }: Look,
+  { layout, sources = [] }: Snapshot,
   options: ClusterOptions,
   probes: Probes,
 ): Promise<Lapse[]> {

@@ -5,11 +5,11 @@ import { hasServer } from '../../balancers/tree.ts'
 import type { Context } from '../agent/run-check.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { flag, name, readStoredList, time } from '../wire/fields.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import { nameInCache } from './last-known.ts'
 
-type Seen = Pick<Look, 'layout' | 'reports' | 'views' | 'websites'>
+type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'websites'>
 
 const storedSchema = z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, time }))
 
@@ -19,7 +19,7 @@ export async function recallOutages(
   began: number,
   options: ClusterOptions,
   { probes, deadline }: Context,
-): Promise<Look['outages']> {
+): Promise<Snapshot['outages']> {
   const file: string = nameInCache(options, 'outages', seen.layout.vips.toSorted()[0])
   const stored = await probes.recall(file)
   const now: number = deadline.today()
@@ -39,7 +39,7 @@ export async function recallOutages(
 function listOutages(
   { reports, views, websites }: Seen,
   began: number,
-): Omit<NonNullable<Look['outages']>[number], 'seconds'>[] {
+): Omit<NonNullable<Snapshot['outages']>[number], 'seconds'>[] {
   const ofRequests = reports.flatMap(({ check, problems }) =>
     problems.flatMap(({ clients, about }) =>
       check === 'check_vip_service' && clients === 'all fail'

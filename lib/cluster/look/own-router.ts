@@ -11,7 +11,7 @@ import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
 const mostPings: number = 10
@@ -20,7 +20,7 @@ const mostPings: number = 10
 export async function findOwnOutage(
   { layout, views, reports }: Gathered,
   context: Context,
-): Promise<Look['problem']> {
+): Promise<Snapshot['problem']> {
   const { deadline } = context
   // No verdict lacks these sources.
   const probes: Context['probes'] = { ...context.probes, noteGap: () => undefined }
@@ -48,7 +48,7 @@ export async function findOwnOutage(
   return describeCutOff(`even its router ${router} does not answer`, device)
 }
 
-function describeCutOff(reason: string, device: string): Look['problem'] {
+function describeCutOff(reason: string, device: string): Snapshot['problem'] {
   const text: string = `the monitoring host is cut off: ${reason}`
   const action = look('Check the link of the monitoring host', `ip -s link show ${quoteWord(device)}`)
   return { ...describeFailure(text, [action]), isCutOff: true }

@@ -4,7 +4,7 @@ import { quote } from '../../core/text.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import type { NamedHost } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import type { SentProgram } from '../wire/program.ts'
 
 /**
@@ -13,8 +13,8 @@ import type { SentProgram } from '../wire/program.ts'
  */
 export function findPlannedHosts(
   { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
-  { layout, views, websites: asked }: Pick<Look, 'layout' | 'views' | 'websites'>,
-): Pick<Look, 'planned' | 'problem'> {
+  { layout, views, websites: asked }: Pick<Snapshot, 'layout' | 'views' | 'websites'>,
+): Pick<Snapshot, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
   const programs = views.flatMap(each => each.programs ?? [])

@@ -9,12 +9,12 @@ import type { Context } from '../agent/run-check.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
 import { readStoredList, time } from '../wire/fields.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import type { Replica } from '../wire/replication.ts'
 import { nameInCache } from './last-known.ts'
 
-type Seen = Pick<Look, 'layout' | 'reports' | 'views' | 'direct'>
+type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>
 
 const storedSchema = z.array(z.object({ key: z.string(), first: time, last: time }))

@@ -4,7 +4,7 @@ import { advise } from '../../core/nearest.ts'
 import { toSiteKey } from '../site/file/service-key.ts'
 import type { Site } from '../site/file/site.ts'
 import { isGiven, type SiteTraffic } from '../site/file/site-traffic.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import type { TrafficSetting } from '../wire/traffic.ts'
 
 export interface PlacedSettings {
@@ -17,7 +17,7 @@ type Entries = ReadonlyMap<string, SiteTraffic>
 
 export function placeTrafficSettings(
   { traffic, trafficEntries }: Site,
-  { layout, views }: Pick<Look, 'layout' | 'views'>,
+  { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
 ): PlacedSettings {
   const { websites = new Map(), services = new Map() } = trafficEntries ?? {}
   const byName: Entries = new Map([...websites].map(([name, each]) => [name.toLowerCase(), each]))

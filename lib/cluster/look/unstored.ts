@@ -1,7 +1,7 @@
 import { spellHint } from '../../core/action.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 
 /**
  * Takes a look, and adds the first write that fails. A store that the user has switched off is `missing`, which is not a fault.
@@ -10,14 +10,14 @@ import type { Look } from '../wire/look.ts'
 export async function watchStore(
   probes: Probes,
   isService: boolean,
-  takeLook: (probes: Probes) => Promise<Look>,
-): Promise<Look> {
+  takeLook: (probes: Probes) => Promise<Snapshot>,
+): Promise<Snapshot> {
   const failures: Failure[] = []
   const pass = (outcome: Outcome<string>): Outcome<string> => {
     if (!outcome.ok && outcome.kind === 'denied') failures.push(outcome)
     return outcome
   }
-  const look: Look = await takeLook({
+  const look: Snapshot = await takeLook({
     ...probes,
     remember: (name, text) => probes.remember(name, text).then(pass),
     store: { ...probes.store, write: (name, text) => probes.store.write(name, text).then(pass) },

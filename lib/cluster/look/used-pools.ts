@@ -3,13 +3,13 @@ import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { names, readStoredList } from '../wire/fields.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import { nameInCache } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
 export async function recallUsedPools(
-  { layout, views }: Pick<Look, 'layout' | 'views'>,
+  { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
   options: ClusterOptions,
   probes: Probes,
 ): Promise<string[] | undefined> {

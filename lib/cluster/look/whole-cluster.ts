@@ -19,7 +19,7 @@ import { makePlan } from '../site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '../site/plan/mismatches.ts'
 import type { Plan } from '../site/plan/plan.ts'
 import { describeCluster } from '../site/plan/plan-layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import type { SentProgram } from '../wire/program.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
@@ -50,7 +50,7 @@ interface Round {
 
 /** The results of a run, with all that is needed to ask further questions. */
 interface Surveyed {
-  readonly look: Look
+  readonly look: Snapshot
   /** Absent if nothing was checked. */
   readonly found?: AskedCluster
   /** So many reports at the end compare the configurations. */
@@ -60,7 +60,7 @@ interface Surveyed {
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   const { deadline } = context
   const began: number = deadline.today()
-  const finish = (gathered: Gathered): Look => ({
+  const finish = (gathered: Gathered): Snapshot => ({
     ...dropNeedlessErrors(gathered),
     began,
     ended: deadline.today(),

@@ -4,7 +4,7 @@ import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate, Chain } from '../wire/certificate.ts'
 import type { VirtualService } from '../wire/layout.ts'
-import type { DirectAnswer, Look } from '../wire/look.ts'
+import type { DirectAnswer, Snapshot } from '../wire/look.ts'
 import { findLimits, isExpiring } from '../wire/website-answers.ts'
 
 /** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */
@@ -15,12 +15,12 @@ export const dayMs: number = 86_400_000
  * The certificate of each service with thresholds: at its VIP, on its real servers, and on the directors that serve it.
  * @param chosen from --state
  */
-export function listCertificates(look: Look, chosen?: State): Certificate[] {
-  const { layout, reports, ended, lastCertificates = [] } = look
+export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
+  const { layout, reports, ended, lastCertificates = [] } = snapshot
   const last = lastCertificates.filter(
     ({ chain, time }) => chain !== undefined && Math.abs(ended - time) < rememberedDays * dayMs,
   )
-  if (look.problem !== undefined) return last
+  if (snapshot.problem !== undefined) return last
   const requests = reports.filter(({ check }) => check === 'check_vip_service')
   if (last.length === 0 && !requests.some(({ certificates }) => certificates)) return []
   const index = new AddressIndex(layout)
@@ -35,7 +35,7 @@ export function listCertificates(look: Look, chosen?: State): Certificate[] {
     const places: Sighting[] = [
       { chain: vip },
       ...realServers.map(({ address, chain }) => ({ host: index.nameOf(address), chain })),
-      ...listOnDirectors(service, vip, look),
+      ...listOnDirectors(service, vip, snapshot),
     ]
     return places.map(({ host, chain }) => {
       const known = chain === undefined ? earlier.find(each => each.host === host) : undefined
@@ -45,7 +45,7 @@ export function listCertificates(look: Look, chosen?: State): Certificate[] {
 }
 
 /** Each certificate of the websites once for each place, with the first name that it serves. */
-export function listWebsiteCertificates({ websites, ended }: Look, chosen?: State): Certificate[] {
+export function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
   const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
     if (answer?.certificate === undefined || answer.certificate.isForeign) return []
     // Its issuer may have renewed it since.
@@ -64,7 +64,7 @@ type Sighting = Pick<Certificate, 'host' | 'chain'>
 function listOnDirectors(
   { key, scheduler }: VirtualService,
   ofVip: Chain | undefined,
-  { layout, views, direct = [] }: Look,
+  { layout, views, direct = [] }: Snapshot,
 ): Sighting[] {
   if (scheduler !== undefined) return []
   return layout.directors.flatMap(({ name: host }): Sighting | Sighting[] => {
@@ -79,7 +79,7 @@ function listOnDirectors(
 }
 
 /** The look as it would be if no certificate were about to expire. One that has expired stays a fault. */
-export function ignoreExpiring(look: Look): Look {
+export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveReport = (each: Report): Report => {
     const rest = each.certificates?.withoutWarning
     return rest === undefined ? each : { ...each, ...rest, observed: rest.observed }
@@ -91,9 +91,9 @@ export function ignoreExpiring(look: Look): Look {
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
   return {
-    ...look,
-    reports: look.reports.map(forgiveReport),
-    direct: look.direct?.map(forgiveAnswer),
-    websites: look.websites && { ...look.websites, ignoresExpiring: true },
+    ...snapshot,
+    reports: snapshot.reports.map(forgiveReport),
+    direct: snapshot.direct?.map(forgiveAnswer),
+    websites: snapshot.websites && { ...snapshot.websites, ignoresExpiring: true },
   }
 }

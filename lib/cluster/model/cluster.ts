@@ -8,14 +8,16 @@ import { toSiteKey } from '../site/file/service-key.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
+import { isOfFollower } from './evaluate/leaders.ts'
+import { collectEvidence } from './evidence/collect.ts'
+import type { Evidence } from './evidence/evidence.ts'
 import { listHosts } from './hosts.ts'
 import { findLeaderships } from './leaderships.ts'
 import type { Parts, Service } from './parts.ts'
 import { correctLook, listProblems } from './passes.ts'
-import type { Statement } from './problem.ts'
-import { isOfFollower } from './problems/leaders.ts'
+import type { Problem } from './problem.ts'
 import { makeServices } from './services.ts'
 import { ClusterSettings } from './settings/settings.ts'
 import { addFollowers, makeSituation } from './situation.ts'
@@ -25,21 +27,22 @@ import { indexVips } from './vips.ts'
 export interface Cluster
   extends Parts,
     Pick<
-      Look,
+      Snapshot,
       'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'isStarved' | 'age' | 'websites'
     >,
     Required<
       Pick<
-        Look,
+        Snapshot,
         'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'spells' | 'grace'
       >
     > {
   /** Why nothing was checked. */
-  readonly failure: Look['problem']
+  readonly failure: Snapshot['problem']
+  readonly evidence: Evidence
   /** In the order of the configuration. An answer of a service has removed those that it refutes. */
-  readonly problems: readonly Statement[]
+  readonly problems: readonly Problem[]
   /** From waitForLasting(): the harm that is too new for a mail. */
-  readonly brief?: readonly Statement[]
+  readonly brief?: readonly Problem[]
   /** A service of the monitoring system asks, so the spells decide about lost servers, and about the traces of incidents. */
   readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
@@ -64,31 +67,35 @@ export interface Cluster
 const usualGrace: number = 300
 
 /** @param states from --state */
-export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
-  const look: Look = correctLook(taken, makeParts)
-  const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = look
-  const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
-  const parts = makeParts(look)
-  const chosen = new Map([...(look.states ?? []).map(each => [each.rule, each.state] as const), ...states])
-  const vouched = new Set<string | undefined>(look.failoverTested)
-  const problems = listProblems(look, parts, chosen)
+export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
+  const snapshot: Snapshot = correctLook(taken, makeParts)
+  const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = snapshot
+  const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = snapshot
+  const parts = makeParts(snapshot)
+  const chosen = new Map([
+    ...(snapshot.states ?? []).map(each => [each.rule, each.state] as const),
+    ...states,
+  ])
+  const vouched = new Set<string | undefined>(snapshot.failoverTested)
+  const problems = listProblems(snapshot, parts, chosen)
   const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
-    list(look, chosen.get('certificate-expires')),
+    list(snapshot, chosen.get('certificate-expires')),
   )
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
     age,
-    isStarved: look.isStarved,
-    spells: look.spells ?? [],
-    grace: look.grace ?? usualGrace,
-    websites: look.websites,
-    unusedPools: look.unusedPools ?? [],
-    failure: look.problem,
+    isStarved: snapshot.isStarved,
+    spells: snapshot.spells ?? [],
+    grace: snapshot.grace ?? usualGrace,
+    websites: snapshot.websites,
+    unusedPools: snapshot.unusedPools ?? [],
+    failure: snapshot.problem,
+    evidence: collectEvidence(snapshot, parts),
     problems,
     results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),
     certificates,
-    settings: new ClusterSettings(look, parts, certificates),
+    settings: new ClusterSettings(snapshot, parts, certificates),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
     ),
@@ -102,14 +109,14 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
   }
 }
 
-function makeParts(look: Look): Parts {
-  const { layout } = look
-  const findVip = indexVips(look)
-  const { directors, realServers } = listHosts(look, findVip)
+function makeParts(snapshot: Snapshot): Parts {
+  const { layout } = snapshot
+  const findVip = indexVips(snapshot)
+  const { directors, realServers } = listHosts(snapshot, findVip)
   const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
-  const leaderships = findLeaderships(look, directors)
+  const leaderships = findLeaderships(snapshot, directors)
   const finders = { directors, realServers, findDirector, findVip, leaderships }
-  const { services, trees } = makeServices(look, finders)
+  const { services, trees } = makeServices(snapshot, finders)
   return {
     ...finders,
     name: layout.name,
@@ -133,9 +140,9 @@ const shortestForMail: number = 45
 /** A stranger's short burst must wake nobody. */
 export function waitForLasting(cluster: Cluster): Cluster {
   // Agents before 0.12.0 do not measure that.
-  const isBrief = ({ rule, values: { lasted = shortestForMail } }: Statement): boolean =>
+  const isBrief = ({ rule, values: { lasted = shortestForMail } }: Problem): boolean =>
     hasTrait(rule, 'of traffic') && lasted < shortestForMail
-  const brief: Statement[] = cluster.problems.filter(isBrief)
+  const brief: Problem[] = cluster.problems.filter(isBrief)
   const problems = cluster.problems.flatMap(each => (isBrief(each) ? (each.replaces ?? []) : each))
   return brief.length === 0 ? cluster : { ...cluster, problems, brief }
 }

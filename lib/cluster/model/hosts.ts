@@ -2,14 +2,17 @@ import { type FailingTracker, joinObserved, type Observed } from '../../core/obs
 import { undescribed } from '../site/file/directors.ts'
 import type { Instance, Report, View } from '../wire/answer.ts'
 import type { NamedHost } from '../wire/layout.ts'
-import type { Look, Source } from '../wire/look.ts'
+import type { Snapshot, Source } from '../wire/look.ts'
 import { listDrops } from './filtered-adverts.ts'
 import { type Director, Observation, type ObservedInstance, type Parts, type RealServer } from './parts.ts'
 
-export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'directors' | 'realServers'> {
-  const { layout, planned = [] } = look
-  const reportsOf = Map.groupBy(look.reports, ({ host }) => host)
-  const views = new Map(look.views.toReversed().map(each => [each.host, each]))
+export function listHosts(
+  snapshot: Snapshot,
+  findVip: Parts['findVip'],
+): Pick<Parts, 'directors' | 'realServers'> {
+  const { layout, planned = [] } = snapshot
+  const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
+  const views = new Map(snapshot.views.toReversed().map(each => [each.host, each]))
   const makeHost = (named: NamedHost): RealServer => {
     const reports: readonly Report[] = reportsOf.get(named.name) ?? []
     const view: View | undefined = views.get(named.name)
@@ -31,8 +34,8 @@ export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'd
     const { name } = named
     return {
       ...makeHost(named),
-      ...readConfiguration(name, look),
-      ...readDirector(views.get(name), reportsOf.get(name) ?? [], floating.includes(name), look),
+      ...readConfiguration(name, snapshot),
+      ...readDirector(views.get(name), reportsOf.get(name) ?? [], floating.includes(name), snapshot),
     }
   }
   return { directors: layout.directors.map(makeDirector), realServers: layout.realServers.map(makeHost) }
@@ -47,7 +50,7 @@ export function observeUp(view: View | undefined, reports: readonly Report[]): O
   return new Observation(view ? true : joinFacts(reports).isUp)
 }
 
-function readConfiguration(name: string, { sources = [], origins = [], reports }: Look) {
+function readConfiguration(name: string, { sources = [], origins = [], reports }: Snapshot) {
   const source: Source = sources.find(each => each.name === name) ?? {
     name,
     configId: name,
@@ -66,18 +69,20 @@ function readDirector(
   view: View | undefined,
   reports: readonly Report[],
   holdsFloating: boolean,
-  look: Look,
+  snapshot: Snapshot,
 ) {
   const { instances, table, kernel, history, clock = { ahead: 0, error: 0 } } = view ?? {}
   const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
   const runs: boolean | undefined =
     instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
-  const isUnheard: boolean = view !== undefined && listDrops(view, look.views).length > 0
+  const isUnheard: boolean = view !== undefined && listDrops(view, snapshot.views).length > 0
   return {
     keepalived: new Observation(runs),
     manager: view?.manager,
     programs: view?.programs?.map(({ pools: _pools, websites: _websites, ...program }) => program) ?? [],
-    instances: new Observation(instances?.map(each => markFollower(each, failing, look.leaderScripts ?? []))),
+    instances: new Observation(
+      instances?.map(each => markFollower(each, failing, snapshot.leaderScripts ?? [])),
+    ),
     failing,
     stuck,
     lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,

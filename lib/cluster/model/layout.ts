@@ -6,10 +6,10 @@ import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
 import { translateKey } from '../../simulation/ipvs/twins.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { emptyLayout, listServices } from '../site/plan/layout.ts'
-import type { Look, Source } from '../wire/look.ts'
+import type { Snapshot, Source } from '../wire/look.ts'
 
 /** The facts, for directors that have themselves as a server: each has that address, and only that of the holder serves. */
-export function followOwnServers(facts: Look): Look {
+export function followOwnServers(facts: Snapshot): Snapshot {
   const { layout, sources = [], views } = facts
   const found = findOwnServers(
     sources.map(({ name, model, description }) => ({
@@ -41,7 +41,7 @@ export function followOwnServers(facts: Look): Look {
 }
 
 /** The facts, for directors that give the same clients different firewall marks: one service, with the mark of the active one. */
-export function joinTwinMarks(facts: Look): Look {
+export function joinTwinMarks(facts: Snapshot): Snapshot {
   const { layout, sources = [], views } = facts
   const isActive = (name: string): boolean =>
     views.some(({ host, instances = [] }) => host === name && instances.some(({ held }) => held.length > 0))
@@ -58,13 +58,13 @@ export function joinTwinMarks(facts: Look): Look {
 }
 
 /** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
-export function refuseTwins(look: Look): Look {
-  const { layout, began, ended, sources = [] } = look
+export function refuseTwins(snapshot: Snapshot): Snapshot {
+  const { layout, began, ended, sources = [] } = snapshot
   const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
   const keyOf = ({ description: each }: Source) =>
     JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
   const [one, other] = groupAlike(described, keyOf).find(({ length }) => length > 1) ?? []
-  if (one === undefined || other === undefined) return look
+  if (one === undefined || other === undefined) return snapshot
   const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
     fix('Name each director once, by its own address'),
   ])
@@ -72,6 +72,11 @@ export function refuseTwins(look: Look): Look {
 }
 
 /** The look of a run that has checked nothing. */
-export function makeFailedLook(name: string, problem: Look['problem'], began: number, ended = began): Look {
+export function makeFailedLook(
+  name: string,
+  problem: Snapshot['problem'],
+  began: number,
+  ended = began,
+): Snapshot {
   return { problem, layout: emptyLayout(name), began, ended, reports: [], views: [] }
 }

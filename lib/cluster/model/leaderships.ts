@@ -3,10 +3,10 @@
 import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Tracked } from '../../simulation/situation.ts'
 import type { Instance } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 
-export function findLeaderships({ leaderScripts }: Look, directors: readonly Director[]): Leadership[] {
+export function findLeaderships({ leaderScripts }: Snapshot, directors: readonly Director[]): Leadership[] {
   return [...new Set(leaderScripts)].map(script => ({
     script,
     members: directors.flatMap(each => readCandidate(each, script) ?? []),

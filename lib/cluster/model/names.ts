@@ -6,7 +6,7 @@ import { shortenKey } from '../../core/service.ts'
 import { keyForClients } from '../site/plan/address-index.ts'
 import type { VirtualService } from '../wire/layout.ts'
 import type { Parts } from './parts.ts'
-import type { Statement } from './problem.ts'
+import type { Problem } from './problem.ts'
 
 /** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
 export function nameService(service: VirtualService): string {
@@ -24,8 +24,8 @@ export function listSockets(service: VirtualService): string {
 export type Length = 'whole' | 'short' | 'terse'
 
 /** The sentence of a check, for a reader who does not know where it ran. */
-export function describeStatement(statement: Statement, parts: Parts, length: Length = 'whole'): string {
-  const { host, peer, place, text: phrase } = statement
+export function describeProblem(problem: Problem, parts: Parts, length: Length = 'whole'): string {
+  const { host, peer, place, text: phrase } = problem
   const { index, isOneHost } = parts
   const isOnHost = !index.isVip(host) && place !== 'monitoring host'
   const named = new Set<string>()
@@ -35,24 +35,23 @@ export function describeStatement(statement: Statement, parts: Parts, length: Le
     if (of === 'peer') return peer ?? text
     if (of === 'pair') return peer === undefined ? text : `${host} and ${peer}`
     if (of === 'forecast') return length === 'whole' ? text : ''
-    const name = isOwnAddress(address, statement, parts) ? host : index.nameOf(address)
+    const name = isOwnAddress(address, problem, parts) ? host : index.nameOf(address)
     if (of !== 'address' || name === address) return text
     if (length === 'terse') return name
     if (named.has(name)) return text
     named.add(name)
     return `${name} at ${text}`
   })
-  const isClear =
-    !isOnHost || peer !== undefined || place === 'VIP' || isOneHost || namesHost(statement, parts)
+  const isClear = !isOnHost || peer !== undefined || place === 'VIP' || isOneHost || namesHost(problem, parts)
   return isClear ? tidy(text) : `on ${host}, ${tidy(text)}`
 }
 
-export function namesHost(statement: Statement, parts: Parts): boolean {
-  const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, statement, parts)
-  return partsOf(statement.text).some(part => typeof part !== 'string' && isHost(part))
+export function namesHost(problem: Problem, parts: Parts): boolean {
+  const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, problem, parts)
+  return partsOf(problem.text).some(part => typeof part !== 'string' && isHost(part))
 }
 
 /** The check has asked this address from outside. */
-function isOwnAddress(address: string | undefined, { about, host }: Statement, { index }: Parts): boolean {
+function isOwnAddress(address: string | undefined, { about, host }: Problem, { index }: Parts): boolean {
   return address !== undefined && address === about.host && !index.isVip(host)
 }

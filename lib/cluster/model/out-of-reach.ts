@@ -18,9 +18,9 @@ import { usualPrefix } from '../../simulation/ipvs/gateways.ts'
 import { summarize } from '../agent/summarize.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
+import { listGateways } from './evaluate/gateways.ts'
 import type { Parts, RealServer, Vip } from './parts.ts'
-import { listGateways } from './problems/gateways.ts'
 
 const gaps = {
   server: {
@@ -46,21 +46,21 @@ const gaps = {
 } as const satisfies Record<string, Gap>
 
 /** Replaces the silence of real servers and gateway VIPs with gaps, if it only shows that the monitoring host has no way there. */
-export function excuseUnreached(look: Look, makeParts: (look: Look) => Parts): Look {
+export function excuseUnreached(snapshot: Snapshot, makeParts: (look: Snapshot) => Parts): Snapshot {
   const silences = new Map(
-    look.reports.flatMap(({ host, check, problems }) => {
+    snapshot.reports.flatMap(({ host, check, problems }) => {
       const silence = check === 'check_vip_service' ? undefined : problems.find(isSilence)
       return silence === undefined ? [] : [[host, silence] as const]
     }),
   )
   const excused = new Map<string, Gap>(
-    look.layout.realServers.flatMap(({ name, isUnreachable }) =>
+    snapshot.layout.realServers.flatMap(({ name, isUnreachable }) =>
       isUnreachable ? [[name, gaps.declared]] : [],
     ),
   )
-  if (silences.size + excused.size === 0) return look
-  const parts: Parts = makeParts(look)
-  for (const { name, agent } of listUnreached(silences, parts, look))
+  if (silences.size + excused.size === 0) return snapshot
+  const parts: Parts = makeParts(snapshot)
+  for (const { name, agent } of listUnreached(silences, parts, snapshot))
     excused.set(name, agent.or(false) ? gaps.ping : gaps.server)
   for (const vip of parts.vips)
     if (
@@ -69,16 +69,16 @@ export function excuseUnreached(look: Look, makeParts: (look: Look) => Parts): L
       isInner(vip, parts)
     )
       excused.set(vip.address, gaps.vip)
-  if (excused.size === 0) return look
+  if (excused.size === 0) return snapshot
   const isExcused = (address: string): boolean => excused.has(parts.index.nameOf(address))
-  const reports = look.reports.flatMap((report): Report | [] => {
+  const reports = snapshot.reports.flatMap((report): Report | [] => {
     if (report.check === 'check_vip_service') return dropDirectRequests(report, isExcused)
     const isOfSilence = report.problems.some(isSilence) || report.observed?.agentAnswers === false
     return excused.has(report.host) && isOfSilence ? [] : report
   })
   const own = { check: 'check_lvs_cluster', target: '', state: 'OK', problems: [], metrics: [] } as const
   return {
-    ...look,
+    ...snapshot,
     reports: [...reports, ...[...excused].map(([host, gap]) => ({ ...own, host, unchecked: [gap] }))],
   }
 }
@@ -88,20 +88,24 @@ function isSilence({ rule }: SentProblem): boolean {
 }
 
 /** The silent real servers of networks in which none answers ping, although the directors reach one. */
-function listUnreached(silences: ReadonlyMap<string, SentProblem>, parts: Parts, look: Look): RealServer[] {
+function listUnreached(
+  silences: ReadonlyMap<string, SentProblem>,
+  parts: Parts,
+  snapshot: Snapshot,
+): RealServer[] {
   // A ping without a result, as on an overloaded host, says nothing about the network.
   const asked = new Set(
-    look.reports.flatMap(({ host, state }) => (state !== 'UNKNOWN' || silences.has(host) ? host : [])),
+    snapshot.reports.flatMap(({ host, state }) => (state !== 'UNKNOWN' || silences.has(host) ? host : [])),
   )
   const findNetwork = ({ addresses: [address = ''] }: RealServer) =>
     networkOf(address, usualPrefix[familyOf(address)])
   // In a large cluster only suspects are asked. Without NAT, their silence says nothing about their network.
-  const tried = new Set(look.reports.map(({ host }) => host))
+  const tried = new Set(snapshot.reports.map(({ host }) => host))
   const sampled = new Set(parts.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
   const witnesses = parts.realServers.filter(
     each => asked.has(each.name) && (each.isBehindNat || !sampled.has(findNetwork(each))),
   )
-  const reached: ReadonlySet<string> = listReached(parts, look)
+  const reached: ReadonlySet<string> = listReached(parts, snapshot)
   return groupAlike(witnesses, findNetwork).flatMap(servers => {
     // With DR and TUN, a packet filter that only drops ping stays a WARNING.
     const isHeard = ({ name, agent, isBehindNat }: RealServer): boolean =>
@@ -121,7 +125,7 @@ export function isUnanswered(failure: KnownValues['failure']): boolean {
 }
 
 /** The names of the real servers that answer the directors, even if only with an error. */
-function listReached({ directors, services, index }: Parts, { reports }: Look): Set<string> {
+function listReached({ directors, services, index }: Parts, { reports }: Snapshot): Set<string> {
   const tables = directors.flatMap(({ isActive, table }) => (isActive ? table.or([]) : []))
   const used = services.flatMap(({ key, servers, answers }) => {
     const rows = tables.flatMap(table => table.get(key)?.servers ?? [])
@@ -190,10 +194,10 @@ function dropDirectRequests(report: Report, isExcused: (address: string) => bool
 }
 
 /** A host whose agent has answered is up, although it may drop ping, or be behind a jump host. */
-export function trustAgents(look: Look): Look {
-  const answering = new Set(look.views.map(({ host }) => host))
-  const reports = look.reports.flatMap(each => (answering.has(each.host) ? correctHostCheck(each) : each))
-  return { ...look, reports }
+export function trustAgents(snapshot: Snapshot): Snapshot {
+  const answering = new Set(snapshot.views.map(({ host }) => host))
+  const reports = snapshot.reports.flatMap(each => (answering.has(each.host) ? correctHostCheck(each) : each))
+  return { ...snapshot, reports }
 }
 
 function correctHostCheck(report: Report): Report | [] {

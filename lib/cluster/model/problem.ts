@@ -10,7 +10,7 @@ import type { Report } from '../wire/answer.ts'
 import type { Parts, Service } from './parts.ts'
 
 /** Something that is wrong, or that would be after an event. Faults, weaknesses and the concerns of predictions are all this record. */
-export interface Problem<Text extends Phrase = string, Own = ConcernValues> {
+export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   /** A stable id: `service-down`, `vip-would-stay`. */
   readonly rule: RuleId | ConcernId
   /** Of a prediction, OK is advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. */
@@ -29,8 +29,8 @@ export interface Problem<Text extends Phrase = string, Own = ConcernValues> {
 }
 
 /** A problem that a check has found, with its place in the cluster. */
-export interface Statement
-  extends Problem<Phrase, KnownValues>,
+export interface Problem
+  extends Concern<Phrase, KnownValues>,
     Subjects<Service>,
     Links,
     Pick<Report, 'host' | 'check' | 'peer'> {
@@ -40,7 +40,7 @@ export interface Statement
   readonly values: KnownValues
   readonly place: Place
   /** Of traffic: the problems of our own requests that it shows better. */
-  readonly replaces?: readonly Statement[]
+  readonly replaces?: readonly Problem[]
 }
 
 /** In the order in which an operator looks for a fault. */
@@ -49,20 +49,20 @@ export const places = ['monitoring host', 'director', 'real server', 'VIP', 'ser
 export type Place = (typeof places)[number]
 
 /** Several connections to a service were tried, and all have failed. */
-export function isOutage({ shows, clients, values }: Statement): boolean {
+export function isOutage({ shows, clients, values }: Problem): boolean {
   return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
 }
 
-export function hostsOf(statements: readonly Statement[]): string[] {
-  return [...new Set(statements.map(({ host }) => host))]
+export function hostsOf(problems: readonly Problem[]): string[] {
+  return [...new Set(problems.map(({ host }) => host))]
 }
 
-export function doClientsNotice({ clients }: Statement): boolean {
+export function doClientsNotice({ clients }: Problem): boolean {
   return clients !== 'nothing yet' && clients !== 'unknown'
 }
 
 /** What a statement is about, with the name of its director or real server. */
-export function aboutOf({ about, host }: Statement): About {
+export function aboutOf({ about, host }: Problem): About {
   return { ...about, host: host || undefined }
 }
 
@@ -70,15 +70,11 @@ export function aboutOf({ about, host }: Statement): About {
  * Clients use neither a standby, nor a real server that keepalived has removed.
  * @param others the statements that may show such a removal
  */
-export function doesHurt(
-  statement: Statement,
-  others: readonly Statement[],
-  { findDirector }: Parts,
-): boolean {
-  const { place, host, services } = statement
-  if (!doClientsNotice(statement)) return false
+export function doesHurt(problem: Problem, others: readonly Problem[], { findDirector }: Parts): boolean {
+  const { place, host, services } = problem
+  if (!doClientsNotice(problem)) return false
   if (place === 'director') return findDirector(host)?.isActive === true
-  const isRemoval = (each: Statement) =>
+  const isRemoval = (each: Problem) =>
     each.shows === 'member' &&
     each.servers?.has(host) &&
     !(services?.size && each.services?.isDisjointFrom(services))
@@ -86,11 +82,11 @@ export function doesHurt(
 }
 
 /** A request for the name of a website has shown it, and not that of its service. */
-export function isOfWebsite({ check, about }: Statement): boolean {
+export function isOfWebsite({ check, about }: Problem): boolean {
   return check === 'check_lvs_cluster' && about.websites !== undefined
 }
 
 /** A standby has no server in a pool that works on the director with the clients. */
-export function lacksPool({ rule, values }: Statement): boolean {
+export function lacksPool({ rule, values }: Problem): boolean {
   return rule === 'no-back-end' && values.role === 'standby'
 }

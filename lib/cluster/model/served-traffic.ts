@@ -3,12 +3,12 @@ import { joinTraffic, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { type Server, splitAddress } from '../../balancers/tree.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import type { Served } from '../wire/traffic.ts'
 import type { OwnTree } from './parts.ts'
 
 /** Virtual servers that no log tells apart get the very same object. */
-export function addServedTraffic(tree: OwnTree, { views, layout }: Look): OwnTree {
+export function addServedTraffic(tree: OwnTree, { views, layout }: Snapshot): OwnTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
   if (byHost.size === 0) return tree
   const services = new Map(layout.services.map(each => [each.key, each]))

@@ -1,7 +1,7 @@
 import type { RequestResult } from '../../core/observed.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
-import type { DirectAnswer, Look } from '../wire/look.ts'
+import type { DirectAnswer, Snapshot } from '../wire/look.ts'
 import type { Replica } from '../wire/replication.ts'
 import { isFollowerOf } from './leaderships.ts'
 import { type Branch, Observation, type OwnTree, type Parts, type Service } from './parts.ts'
@@ -9,8 +9,8 @@ import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
 type Finders = Pick<Parts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
-export function makeServices(look: Look, finders: Finders): Pick<Parts, 'services' | 'trees'> {
-  const { layout, reports, direct = [] } = look
+export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 'services' | 'trees'> {
+  const { layout, reports, direct = [] } = snapshot
   const index = new AddressIndex(layout)
   const requests = Map.groupBy(
     reports.filter(({ check }) => check === 'check_vip_service'),
@@ -19,10 +19,10 @@ export function makeServices(look: Look, finders: Finders): Pick<Parts, 'service
   const listResults = (key: string): RequestResult[] =>
     requests.get(key)?.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }]) ?? []
   const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(key))
-  const trees: OwnTree[] = listTrees(look, { ...finders, index, findDirect })
+  const trees: OwnTree[] = listTrees(snapshot, { ...finders, index, findDirect })
   const listBranches = indexBranches(trees, finders.findDirector)
   const answers = Map.groupBy(direct, ({ key }) => key)
-  const replicas = Map.groupBy(look.replicas ?? [], ({ service }) => service)
+  const replicas = Map.groupBy(snapshot.replicas ?? [], ({ service }) => service)
   const services = layout.services.map(configured => {
     const own = requests.get(configured.key) ?? []
     const results: RequestResult[] = listResults(configured.key)

@@ -3,7 +3,7 @@ import { limits } from '../../core/limits.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Spell } from '../wire/spell.ts'
 import type { Cluster } from './cluster.ts'
-import type { Statement } from './problem.ts'
+import type { Problem } from './problem.ts'
 
 type Trouble = Pick<Spell, 'kind' | 'subject'>
 
@@ -12,22 +12,22 @@ const keptMs: number = 3_600_000
 const gracePeriods: number = 3
 
 /** It only shows that something has happened, not that it lasts. */
-export function isTrace({ rule, values }: Statement): boolean {
+export function isTrace({ rule, values }: Problem): boolean {
   return rule === 'flapping' || (rule === 'log-errors' && values.lasts === undefined)
 }
 
 /** The real servers or back ends that are out of service. Whoever notices that first, the fault is theirs. */
-export function listLostServers({ rule, host, place, shows, servers, values }: Statement): string[] {
+export function listLostServers({ rule, host, place, shows, servers, values }: Problem): string[] {
   const isDrained: boolean = rule === 'weight-differs' && Number(values.weightless) > 0
   if (servers !== undefined && (isDrained || shows === 'member' || shows === 'program')) return [...servers]
   return place === 'real server' && hasTrait(rule, 'absence') ? [host] : []
 }
 
-function listTroubles(statement: Statement): Trouble[] {
-  const { rule, host, place, state } = statement
-  const lost: string[] = listLostServers(statement)
+function listTroubles(problem: Problem): Trouble[] {
+  const { rule, host, place, state } = problem
+  const lost: string[] = listLostServers(problem)
   if (lost.length > 0) return lost.map(subject => ({ kind: 'lost server', subject }))
-  if (isTrace(statement) || state === 'UNKNOWN') return []
+  if (isTrace(problem) || state === 'UNKNOWN') return []
   if (place === 'director' && hasTrait(rule, 'absence')) return [{ kind: 'absence', subject: host }]
   return place === 'director' || place === 'service' ? [{ kind: 'fault', subject: `${host} ${rule}` }] : []
 }

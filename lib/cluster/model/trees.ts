@@ -15,7 +15,7 @@ import type { Observed } from '../../core/observed.ts'
 import type { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report, View } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import { joinFacts } from './hosts.ts'
 import type { Branch, Director, OwnTree, Parts, Service, Vip } from './parts.ts'
@@ -26,11 +26,11 @@ interface Sources extends Pick<Parts, 'directors' | 'realServers'> {
   readonly findDirect: (key: string) => Service['findDirect']
 }
 
-export function listTrees(look: Look, sources: Sources): OwnTree[] {
-  const findHost = indexHosts(look, sources)
+export function listTrees(snapshot: Snapshot, sources: Sources): OwnTree[] {
+  const findHost = indexHosts(snapshot, sources)
   return sources.directors.flatMap(director => {
-    const view: View | undefined = look.views.find(({ host }) => host === director.name)
-    const reports: Report[] = look.reports.filter(({ host }) => host === director.name)
+    const view: View | undefined = snapshot.views.find(({ host }) => host === director.name)
+    const reports: Report[] = snapshot.reports.filter(({ host }) => host === director.name)
     const proxies = (view?.programs ?? []).flatMap((program): OwnTree | [] => {
       const { websites, pools } = readTree(program, reports)
       const placed: Pool[] = pools.map(pool => ({
@@ -41,14 +41,14 @@ export function listTrees(look: Look, sources: Sources): OwnTree[] {
       const own = { director: director.name, balancer: findBalancer(name), socket, reload }
       return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed, traffic }
     })
-    const ofIpvs: OwnTree[] = readIpvs(view, look, reports, director, sources)
-    return [...ofIpvs.map(tree => addServedTraffic(tree, look)), ...proxies]
+    const ofIpvs: OwnTree[] = readIpvs(view, snapshot, reports, director, sources)
+    return [...ofIpvs.map(tree => addServedTraffic(tree, snapshot)), ...proxies]
   })
 }
 
 /** Returns the search for the host of a server. Each director has its own loopback and its own sockets. */
 function indexHosts(
-  { views }: Look,
+  { views }: Snapshot,
   { directors, realServers }: Sources,
 ): (address: string, director: string) => string {
   const hosts = new Map<string | undefined, string>()
@@ -72,7 +72,7 @@ function indexHosts(
 
 function readIpvs(
   view: View | undefined,
-  { layout: { services }, timings = [] }: Look,
+  { layout: { services }, timings = [] }: Snapshot,
   reports: readonly Report[],
   director: Director,
   { index, findDirect }: Sources,

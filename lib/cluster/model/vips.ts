@@ -1,16 +1,16 @@
 import type { View } from '../wire/answer.ts'
 import { listSightings, type Sighting } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Snapshot } from '../wire/look.ts'
 import { observeUp } from './hosts.ts'
 import { Observation, type Parts, type Vip } from './parts.ts'
 
 type Claim = Pick<Sighting, 'host' | 'instance' | 'isHeld'>
 
 /** Returns the search for a VIP. That includes the floating addresses of the site file. */
-export function indexVips(look: Look): Parts['findVip'] {
-  const { layout, reports } = look
-  const views = orderViews(look)
+export function indexVips(snapshot: Snapshot): Parts['findVip'] {
+  const { layout, reports } = snapshot
+  const views = orderViews(snapshot)
   const claims = listClaims(layout, views)
   const pings = Map.groupBy(
     reports.filter(({ check }) => check === 'check_vip_ping'),
@@ -18,7 +18,7 @@ export function indexVips(look: Look): Parts['findVip'] {
   )
   const alive = layout.directors.filter(({ name }) => {
     const isOwn = ({ host }: { readonly host: string }) => host === name
-    return observeUp(look.views.find(isOwn), reports.filter(isOwn)).or(true)
+    return observeUp(snapshot.views.find(isOwn), reports.filter(isOwn)).or(true)
   })
   const makeVip = (address: string): Vip => {
     const own = claims.get(address) ?? []
@@ -43,7 +43,7 @@ export function indexVips(look: Look): Parts['findVip'] {
 }
 
 /** The order of the answers must not decide which holder is named first. */
-export function orderViews({ layout, views }: Look): View[] {
+export function orderViews({ layout, views }: Snapshot): View[] {
   return layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
 }
 

@@ -7,7 +7,7 @@ import { translateKey } from '../../simulation/ipvs/twins.ts'
 import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
 import { judgeLeaders } from './leaders.ts'
@@ -176,6 +176,6 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
 }
 
 /** The prediction for a real server reports the unknown tables of its own services. */
-function repeats({ rule }: Problem, { concerns }: Prediction): boolean {
+function repeats({ rule }: Concern, { concerns }: Prediction): boolean {
   return rule === 'table-unknown' && concerns.some(each => each.rule === rule)
 }

@@ -6,14 +6,14 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { mostTrackers } from '../../parsers/keepalived/candidate.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { describeStatement } from '../model/names.ts'
+import { describeProblem } from '../model/names.ts'
 import type { Director } from '../model/parts.ts'
-import type { Problem, Statement } from '../model/problem.ts'
+import type { Concern, Problem } from '../model/problem.ts'
 import type { ReasonId } from '../rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
 import { cannotPredict } from './words.ts'
 
-export type Explanation = Pick<Problem, 'actions' | 'location'> & { readonly because: string }
+export type Explanation = Pick<Concern, 'actions' | 'location'> & { readonly because: string }
 
 function because(text: string, ...actions: readonly Action[]): Explanation {
   return { because: text, actions: actions.map(elsewhere) }
@@ -25,7 +25,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'silent': {
       const silence = cluster.problems.find(each => each.host === director && each.state === 'UNKNOWN')
       return because(
-        silence ? describeStatement(silence, cluster, 'short') : `${director} has not reported its roles`,
+        silence ? describeProblem(silence, cluster, 'short') : `${director} has not reported its roles`,
         ...(silence?.actions ?? [findCause]),
       )
     }
@@ -74,12 +74,12 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
 }
 
 /** What leaves every prediction for this cluster in doubt. */
-export function listGeneralDoubts(cluster: Cluster): Problem[] {
+export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const { directors, problems, isFilesOnly } = cluster
   const doubt = (director: string, reason: ReasonId, because: string, actions: readonly Action[] = []) =>
     cannotPredict(because, actions, { values: { reason, director } })
-  const fromProblem = (each: Statement) =>
-    doubt(each.host, each.rule, describeStatement(each, cluster, 'short'), each.actions)
+  const fromProblem = (each: Problem) =>
+    doubt(each.host, each.rule, describeProblem(each, cluster, 'short'), each.actions)
   if (isFilesOnly)
     return problems
       .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
@@ -117,11 +117,11 @@ export function describeSilence(host: string, silence: Director['silence']): str
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
-function contradictsRoles({ rule, place, state, breaks = [] }: Statement): boolean {
+function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
   if (place !== 'director' || state !== 'CRITICAL') return false
   return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
 }
 
-function filtersAdverts({ rule, variant }: Statement): boolean {
+function filtersAdverts({ rule, variant }: Problem): boolean {
   return variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses')
 }

@@ -7,7 +7,7 @@ import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
@@ -99,7 +99,7 @@ function isCutOff({ host, tracker }: Failure, { findDirector }: Cluster): boolea
 }
 
 /** A director with several addresses may have its servers on another interface. */
-function judgeLostLink(failure: Failure, rest: Cluster): Problem[] {
+function judgeLostLink(failure: Failure, rest: Cluster): Concern[] {
   const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
   if (subject === undefined || isCutOff(failure, rest)) return []
@@ -116,7 +116,7 @@ function judgeLostLink(failure: Failure, rest: Cluster): Problem[] {
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Problem | [] {
+function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern | [] {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
   const blind = listSelfFinding(host, cluster)
   const users = instances.flatMap(({ name, held, standing }) => {
@@ -146,7 +146,7 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Problem |
 }
 
 /** The death of a host is rare. That of its program is not. A known program has a prediction of its own. */
-function adviseTracking(host: string, cluster: Cluster): Problem | [] {
+function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
   const blind = (director?.model.instances ?? []).filter(
     ({ name, candidate }) =>

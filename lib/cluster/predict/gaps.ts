@@ -5,7 +5,7 @@ import type { Gap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { describeStatement } from '../model/names.ts'
+import { describeProblem } from '../model/names.ts'
 import { listUnlogged } from '../model/situation.ts'
 import { fitToHost, makeGap } from './words.ts'
 
@@ -56,7 +56,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     .filter(({ host, state }) => host === director && state === 'UNKNOWN')
     .map(each => ({
       subject: `a part of ${each.check}`,
-      reason: describeStatement(each, cluster, 'short'),
+      reason: describeProblem(each, cluster, 'short'),
       actions: each.actions,
     }))
   // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.

@@ -8,7 +8,7 @@ import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { type Explanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
@@ -21,11 +21,11 @@ const gaps = { slow: 30, harmful: 120 }
 const usualOverlap = 1.5
 
 /** A concern that VIPs with the same fate can share. */
-interface Fate extends Partial<Explanation>, Pick<Problem, 'rule' | 'state' | 'isByDesign' | 'values'> {
+interface Fate extends Partial<Explanation>, Pick<Concern, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
 
-export function judgeVips(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
   const fates = moves.flatMap(move => {
     const fate = findFate(move, cluster)
     return fate === undefined ? [] : { move, fate }

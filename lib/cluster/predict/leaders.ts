@@ -7,7 +7,7 @@ import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { listFollowers } from '../model/leaderships.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 
 function fails({ failing }: Director, script: string): boolean {
@@ -49,7 +49,7 @@ export function explainStandby(
   obstacle: Obstacle,
   actions: readonly Action[],
   { leaderships, situation }: Cluster,
-): Partial<Pick<Problem, 'because' | 'actions' | 'isByDesign'>> {
+): Partial<Pick<Concern, 'because' | 'actions' | 'isByDesign'>> {
   const [only, other] = obstacle.kind === 'FAULT' ? obstacle.failing : []
   const standby = findSimulated(situation, obstacle.director)
   if (only === undefined || other !== undefined || standby === undefined || !fails(standby, only.name))
@@ -61,9 +61,9 @@ export function explainStandby(
 }
 
 /** With a weight, a standby can become MASTER although it is not the leader. */
-export function judgeLeaders(moves: readonly Move[], after: Situation, { leaderships }: Cluster): Problem[] {
+export function judgeLeaders(moves: readonly Move[], after: Situation, { leaderships }: Cluster): Concern[] {
   return leaderships.flatMap(({ script }) =>
-    after.directors.flatMap((director): Problem | [] => {
+    after.directors.flatMap((director): Concern | [] => {
       const { name: host, model } = director
       const own = listFollowers(model, script).flatMap(each => [
         each.name,

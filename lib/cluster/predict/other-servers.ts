@@ -3,7 +3,7 @@
 import { fix, look } from '../../core/action.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Director, Service } from '../model/parts.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import type { Subject } from './services/subjects.ts'
 import { aboutServices, cannotPredict, nameServices } from './words.ts'
 
@@ -20,7 +20,7 @@ export function listOtherServices({ services }: Cluster, { addresses }: Subject)
 }
 
 /** @param isStop the admin stops the server on purpose, and it does not die */
-export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean): Problem[] {
+export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean): Concern[] {
   const services: Service[] = listOtherServices(cluster, subject)
   if (services.length === 0) return []
   const { name, addresses } = subject

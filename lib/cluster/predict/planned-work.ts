@@ -3,7 +3,7 @@
 import { type Action, daemon, elsewhere, fix, look } from '../../core/action.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { addServers, assess, assessStart, combine } from './assess.ts'
 import { findSimulated, hasMoved } from './moves.ts'
 import { hasKeepalived } from './other-servers.ts'
@@ -46,7 +46,7 @@ export function predictReboot(cluster: Cluster, host: string, restored: Return):
 
 function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
   const later = (text: string) => `after the boot, ${text}`
-  const keyOf = ({ rule, state, about, values }: Problem) => JSON.stringify([rule, state, about, values])
+  const keyOf = ({ rule, state, about, values }: Concern) => JSON.stringify([rule, state, about, values])
   const known = new Set(down.concerns.map(keyOf))
   const concerns = up.concerns.flatMap(each =>
     known.has(keyOf(each)) ? [] : { ...each, text: later(each.text) },
@@ -111,7 +111,7 @@ export function markCondition(holds: boolean, { isFilesOnly }: Cluster): Step['s
 }
 
 /** A director in maintenance may go away at any moment. */
-export function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Problem[] {
+export function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Concern[] {
   const busy = planned.filter(
     name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
   )

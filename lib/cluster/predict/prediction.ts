@@ -4,7 +4,7 @@ import { type State, severity, worst } from '../../core/state.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Situation, Tracked } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {
@@ -14,7 +14,7 @@ export interface Prediction {
   /** What happens if nothing is wrong: `192.0.2.10 moves to lvs2 within 3.6 s`. */
   readonly outcome: string
   /** The worst first. */
-  readonly concerns: readonly Problem[]
+  readonly concerns: readonly Concern[]
   readonly vips: readonly VipCourse[]
   /** Only those that the event changes. */
   readonly services: readonly ServiceCourse[]
@@ -65,7 +65,7 @@ export function isAllowed(prediction: Pick<Prediction, 'concerns'>): boolean {
 }
 
 /** The worst first. */
-export function sortConcerns(concerns: readonly Problem[]): Problem[] {
+export function sortConcerns(concerns: readonly Concern[]): Concern[] {
   return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }
 

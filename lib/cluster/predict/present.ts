@@ -5,8 +5,8 @@ import { joinAbout } from '../../core/finding.ts'
 import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { describeStatement, nameService } from '../model/names.ts'
-import { doClientsNotice, doesHurt, isOfWebsite, type Problem, type Statement } from '../model/problem.ts'
+import { describeProblem, nameService } from '../model/names.ts'
+import { type Concern, doClientsNotice, doesHurt, isOfWebsite, type Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause } from './words.ts'
@@ -14,17 +14,17 @@ import { findCause } from './words.ts'
 type Fate = 'cured' | 'lasts' | 'unknown'
 
 /** Each failure asks for them. */
-const known = new WeakMap<Cluster['problems'], readonly Statement[]>()
+const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** The failures of all real servers have the same moves. */
-const fatesAfter = new WeakMap<readonly Move[], Map<Statement, [Fate, culprit?: string]>>()
+const fatesAfter = new WeakMap<readonly Move[], Map<Problem, [Fate, culprit?: string]>>()
 
 /** What clients feel now. The failures that a connection has shown come first. */
-export function listHurting(cluster: Cluster): readonly Statement[] {
+export function listHurting(cluster: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(cluster.problems, problems => {
     // Ping is the only witness for a VIP whose services nobody asks.
     const isUnasked = (vip: string) =>
       cluster.services.every(each => each.vip !== vip || each.test !== 'asked')
-    const hasFailed = ({ place, shows, host, state, clients }: Statement) =>
+    const hasFailed = ({ place, shows, host, state, clients }: Problem) =>
       state === 'CRITICAL' &&
       (place === 'service' ? clients !== 'nothing yet' : shows === 'VIP' && isUnasked(host))
     return problems
@@ -41,7 +41,7 @@ export function listHurting(cluster: Cluster): readonly Statement[] {
  * @param moves where each VIP is after the event
  * @param leaving the real server that the event takes out
  */
-export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): Problem[] {
+export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): Concern[] {
   const hurting = listHurting(cluster)
   if (hurting.length === 0) return []
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
@@ -68,7 +68,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
         ? websites
         : pools.map(each => `the pool ${each}`)
   const common = {
-    because: describeStatement(first, cluster, 'short'),
+    because: describeProblem(first, cluster, 'short'),
     actions: [elsewhere(findCause)],
     about: { services: services.map(({ key }) => key) },
     values: { reason: first.rule, isPresent: true },
@@ -85,7 +85,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
 }
 
 /** The one real server behind a problem. Health checks keep clients away from it when it is gone. */
-function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
+function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   const { place, servers, clients } = problem
   // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
   if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of back end'))
@@ -95,7 +95,7 @@ function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
   return names.size === 1 ? [...names][0] : undefined
 }
 
-function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
+function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
   const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
@@ -106,7 +106,7 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
     // The next director has the same tunnels, but it may have other routes.
     if (rule === 'large-packets-rejected') return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
     const [holder, second] = after
-    const isSameThere = (each: Statement) =>
+    const isSameThere = (each: Problem) =>
       each.host === holder &&
       each.rule === rule &&
       !(services?.size && each.services?.isDisjointFrom(services))
@@ -129,29 +129,28 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
 }
 
 /** Only evidence shows that another director does better: a request that only it answers, or a fault of the one that the VIP leaves. */
-function judgeMove(problem: Statement, from: readonly string[], to: string, cluster: Cluster): Fate {
+function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): Fate {
   const [service] = problem.services ?? []
   const answers = from.includes(to) ? undefined : service?.answersOn(to).or(undefined)
   if (answers === false) return 'lasts'
   if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
   const related = listRelated(problem, cluster)
-  const isThere = ({ rule, place, host }: Statement) =>
+  const isThere = ({ rule, place, host }: Problem) =>
     place === 'real server' || rule === 'server-outlier' || host === to
   if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }
 
 /** The problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
-function listRelated({ services: [service] = new Set() }: Statement, cluster: Cluster): Statement[] {
-  const isOnTheWay = ({ services, vips, servers, breaks = [] }: Statement) =>
+function listRelated({ services: [service] = new Set() }: Problem, cluster: Cluster): Problem[] {
+  const isOnTheWay = ({ services, vips, servers, breaks = [] }: Problem) =>
     service === undefined ||
     (services?.has(service) ??
       (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
   const hurting = new Set(listHurting(cluster))
-  const isFelt = (each: Statement) =>
-    each.place === 'real server' ? hurting.has(each) : doClientsNotice(each)
+  const isFelt = (each: Problem) => (each.place === 'real server' ? hurting.has(each) : doClientsNotice(each))
   return cluster.problems.filter(
     each => each.place !== 'service' && each.shows !== 'answers' && isOnTheWay(each) && isFelt(each),
   )

@@ -12,7 +12,7 @@ import { isSameTracker, keyOf, listWatches } from '../../simulation/vrrp/tracker
 import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
 import type { Service } from '../model/parts.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { findSimulated } from './moves.ts'
 import { makePrediction, type Prediction } from './prediction.ts'
@@ -38,7 +38,7 @@ export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
       trackers.every(({ sight }) => sight === 'blind'),
     )
     if (blind.length === 0 || listGeneralDoubts(cluster).length > 0) return []
-    const concerns: Problem[] = [reportUntracked(host, program, blind)]
+    const concerns: Concern[] = [reportUntracked(host, program, blind)]
     return makePrediction(
       { kind: 'fail', host, program: program.name },
       { outcome: 'no VIP moves', concerns },
@@ -127,7 +127,7 @@ function listNames({ name, unit, process }: OwnProgram): string[] {
   return names.filter(each => each !== undefined)
 }
 
-function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dependent[]): Problem {
+function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dependent[]): Concern {
   const services: Service[] = blind.flatMap(each => each.services)
   const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
   const instances: string[] = blind.map(({ instance }) => instance)

@@ -6,10 +6,10 @@ import { describeReplication, isBroken } from '../../core/replication.ts'
 import { joinWords } from '../../core/text.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Cluster } from '../model/cluster.ts'
+import { listReplicaGaps } from '../model/evaluate/replicas.ts'
 import { nameService } from '../model/names.ts'
 import type { Service } from '../model/parts.ts'
-import type { Problem } from '../model/problem.ts'
-import { listReplicaGaps } from '../model/problems/replicas.ts'
+import type { Concern } from '../model/problem.ts'
 import type { Replica } from '../wire/replication.ts'
 import type { Move } from './moves.ts'
 import type { Subject } from './services/subjects.ts'
@@ -22,7 +22,7 @@ interface Succession {
   readonly candidates: readonly Replica[]
 }
 
-export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Concern[] {
   return listTakeovers(moves, cluster).flatMap(each => judgeSuccession(each, cluster))
 }
 
@@ -34,7 +34,7 @@ export function judgeSuccessors(
   courses: readonly ServiceCourse[],
   lost: Subject,
   cluster: Cluster,
-): Problem[] {
+): Concern[] {
   return listPromotions(courses, lost, cluster).flatMap(each => judgeSuccession(each, cluster))
 }
 
@@ -79,7 +79,7 @@ function listUnseen(all: readonly Succession[]): Gap[] {
   )
 }
 
-function judgeSuccession({ service, candidates }: Succession, { problems }: Cluster): Problem | [] {
+function judgeSuccession({ service, candidates }: Succession, { problems }: Cluster): Concern | [] {
   // --state may have switched the rule off.
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')
   const broken: Replica[] = isReported ? candidates.filter(isBroken) : []

@@ -5,7 +5,7 @@ import { joinWords } from '../../core/text.ts'
 import { poolsOf } from '../../simulation/ipvs/pool.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 import { assess, assessStart, combine } from './assess.ts'
 import { findGap, findSimulated, hasMoved } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'
@@ -74,7 +74,7 @@ function join(down: Played, up: Played): Played {
     return after.join() === host && !doubt ? pause + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
   }
   const moved = down.vips.filter(hasMoved)
-  const limit = (concern: Problem): Problem => {
+  const limit = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
     const own = moved.filter(each => vips.length === 0 || each.vips.some(vip => vips.includes(vip)))
     const seconds = own.reduce((most, each) => Math.max(most, secondsAway(each)), 0)
@@ -111,7 +111,7 @@ function listKeys({ vips, instance }: VipCourse): readonly string[] {
 }
 
 /** An outage may be the reason for the restart. The model does not know each cause, so it cannot tell whether that lasts. */
-function doubtCure(concern: Problem, { question, vips }: Played): Problem {
+function doubtCure(concern: Concern, { question, vips }: Played): Concern {
   if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
   const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
   const text = `it is unknown whether that ends the trouble of ${services || 'clients'}`
@@ -119,7 +119,7 @@ function doubtCure(concern: Problem, { question, vips }: Played): Problem {
 }
 
 /** Without a standby no virtual server moves, so nothing else notices that the edited file lacks one. */
-function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Problem[] {
+function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Concern[] {
   const [director, next] = [findSimulated(cluster.situation, host), cluster.findDirector(host)?.next]
   if (director === undefined || next === undefined) return []
   const held = new Set(vips.flatMap(each => (each.after.includes(host) ? each.vips : [])))

@@ -11,7 +11,7 @@ import { shortenKey } from '../../core/service.ts'
 import { joinWords } from '../../core/text.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Problem } from '../model/problem.ts'
+import type { Concern } from '../model/problem.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
 export function formatSeconds(seconds: number): string {
@@ -71,7 +71,7 @@ export function makeGap(subject: string, reason: string, action?: Action): Gap {
   return { subject, reason, actions: action === undefined ? [] : [action] }
 }
 
-export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Problem>): Problem {
+export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Concern>): Concern {
   const unknown = { rule: 'cannot-predict', state: 'UNKNOWN', text: 'the result is unknown' } as const
   return { ...unknown, because, actions: actions.map(elsewhere), about: {}, ...more }
 }

@@ -4,8 +4,8 @@ import type { Metric } from '../../core/metric.ts'
 import { fitsFirstLine } from '../../core/show-command.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
 import { type Cluster, waitForLasting } from '../model/cluster.ts'
-import { describeStatement } from '../model/names.ts'
-import { aboutOf, type Statement } from '../model/problem.ts'
+import { describeProblem } from '../model/names.ts'
+import { aboutOf, type Problem } from '../model/problem.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
 import { type ClusterOptions, isService } from '../site/options/options.ts'
 import { noteAge } from '../site/options/sharing.ts'
@@ -78,7 +78,7 @@ function reportCause(fault: ToldFault, { cluster }: Story): Finding {
   const { cause, about, state: level, clients, sentence, lines, consequences } = fault
   const listed = consequences
     .slice(0, mostListed)
-    .map(each => reportStatement(each, describeStatement(each, cluster)))
+    .map(each => reportStatement(each, describeProblem(each, cluster)))
   const rest = consequences.length - listed.length
   const more =
     rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
@@ -100,9 +100,9 @@ function listActions({ steps }: ToldFault, { naming }: Cluster): Action[] {
   )
 }
 
-function reportStatement(statement: Statement, text: string): Finding {
-  const { rule, clients, values } = statement
-  return { ...state(statement.state, text), rule, about: aboutOf(statement), clients, values, actions: [] }
+function reportStatement(problem: Problem, text: string): Finding {
+  const { rule, clients, values } = problem
+  return { ...state(problem.state, text), rule, about: aboutOf(problem), clients, values, actions: [] }
 }
 
 function listHistory(cluster: Cluster, seconds: number, write: (line: string) => string): Finding[] {
@@ -137,7 +137,7 @@ function judgeStandbys({ cluster, causes }: Story): Finding {
   const problems = causes
     .flatMap(({ alike, consequences }) => [...alike, ...consequences])
     .filter(({ values }) => values.role === 'standby')
-    .map(each => ({ ...reportStatement(each, describeStatement(each, cluster)), actions: each.actions }))
+    .map(each => ({ ...reportStatement(each, describeProblem(each, cluster)), actions: each.actions }))
   const tested = listTestedStandbys(cluster)
   const text =
     tested.length === 0

@@ -8,13 +8,14 @@ import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import type { KnownValues } from '../../core/values.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
-import { isDoubt, listAsked } from '../diagnose/clients.ts'
+import type { Details } from '../diagnose/details.ts'
 import { findFaults } from '../diagnose/diagnose.ts'
-import type { Fault } from '../diagnose/fault.ts'
-import { isGuess, isUnexplained } from '../diagnose/group-faults.ts'
 import { type Inquiry, inquire, listCutOff } from '../diagnose/settings/suspects.ts'
 import type { Cluster } from '../model/cluster.ts'
-import { aboutOf, type Problem, type Statement } from '../model/problem.ts'
+import type { Fault } from '../model/fault.ts'
+import { isGuess, isUnexplained } from '../model/group/group-faults.ts'
+import { isDoubt, listAsked } from '../model/group/harms.ts'
+import { aboutOf, type Concern, type Problem } from '../model/problem.ts'
 import { followClients } from '../predict/way/follow.ts'
 import { lowerFirst } from '../predict/words.ts'
 import type { ConcernValues } from '../rules/concerns.ts'
@@ -66,7 +67,7 @@ export interface Story {
 
 /** What a reader is told about one problem, whether it was found or predicted. */
 export interface Account {
-  readonly cause: Pick<Problem<Phrase, KnownValues | ConcernValues>, 'rule' | 'about' | 'values'>
+  readonly cause: Pick<Concern<Phrase, KnownValues | ConcernValues>, 'rule' | 'about' | 'values'>
   /** With its consequences. */
   readonly state: State
   readonly clients: Impact
@@ -79,7 +80,7 @@ export interface Account {
   readonly steps: readonly NextStep[]
 }
 
-export interface ToldFault extends Fault, Omit<Account, 'cause'> {
+export interface ToldFault extends Fault, Details, Omit<Account, 'cause'> {
   /** The first line: who is affected, then the cause. */
   readonly sentence: string
   /** The sentences that follow it. */
@@ -137,12 +138,12 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
 
 /** @param served the sentence about clients if none is hurt */
 export function explain(
-  fault: Fault & Pick<ToldFault, 'inquiry'>,
+  fault: Fault & Details & Pick<ToldFault, 'inquiry'>,
   cluster: Cluster,
   served?: string,
 ): ToldFault {
   const { inquiry, alike, consequences, uncertain, stay, disagreement, harms } = fault
-  const isTold = (each: Statement): boolean =>
+  const isTold = (each: Problem): boolean =>
     isMeasured(each) && harms.some(({ statement }) => statement === each)
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(

@@ -147,7 +147,7 @@ export const lookSchema = z.object({
 })
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
-export interface Look extends TypeOf<typeof lookSchema> {
+export interface Snapshot extends TypeOf<typeof lookSchema> {
   /** With --describe or --boot: the answer. */
   readonly description?: string
   /** Only in the look of another service: its age in seconds. */

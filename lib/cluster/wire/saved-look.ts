@@ -9,7 +9,7 @@ import { describeExcess, list } from '../../parsers/schema.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
 import * as field from './fields.ts'
-import { type Look, lookSchema, type Source } from './look.ts'
+import { lookSchema, type Snapshot, type Source } from './look.ts'
 import { admitOlder, isOlder } from './older-text.ts'
 
 /** A later version may add keys. Any other change needs a new number. */
@@ -23,9 +23,9 @@ const most = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 
 const mostPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
 export interface SavedLook {
-  readonly look: Look
+  readonly look: Snapshot
   /** The other clusters of a monitoring host. undefined if the question was about one cluster or host. */
-  readonly others?: readonly Look[]
+  readonly others?: readonly Snapshot[]
   readonly remarks?: readonly string[]
   /** Seconds of the timeline. */
   readonly since?: number
@@ -67,7 +67,7 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
   return own.clone({ ...own.def, shape })
 }
 
-const look = (adapt(lookSchema) as z.ZodType<Look>).superRefine(
+const look = (adapt(lookSchema) as z.ZodType<Snapshot>).superRefine(
   ({ layout, views, sources = [], origins = [] }, context) => {
     const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
       ['layout.directors', layout.directors.map(({ name }) => name), most.directors],

@@ -6,7 +6,7 @@ import { formatSize, limits, outputLimits } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { View } from './answer.ts'
-import type { Look } from './look.ts'
+import type { Snapshot } from './look.ts'
 import { moveRedirections } from './redirections.ts'
 import type { Section } from './settings/schema.ts'
 
@@ -27,10 +27,10 @@ const limit = 60_000
  * @param reserved the bytes that will be added. It is compressed for them, but loses nothing.
  */
 export function writeAnswer(
-  { problem, began, ended, reports: own, views: [view] }: Look,
+  { problem, began, ended, reports: own, views: [view] }: Snapshot,
   reserved: number = 0,
 ): string {
-  const reports: Look['reports'] = own.map(each => ({
+  const reports: Snapshot['reports'] = own.map(each => ({
     ...each,
     problems: each.problems.map(moveRedirections),
   }))

@@ -4,7 +4,7 @@ import { describeFailure } from '../../cluster/agent/summarize.ts'
 import { gatherCluster } from '../../cluster/gather.ts'
 import { makeFailedLook } from '../../cluster/model/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options/options.ts'
-import type { Look } from '../../cluster/wire/look.ts'
+import type { Snapshot } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -79,7 +79,7 @@ async function askSites(
 }
 
 /** A cluster is named after its file if it was not checked, or if another one has the same name. */
-function nameClusters(all: readonly Look[], paths: readonly string[]): Look[] {
+function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snapshot[] {
   const names = all.map(({ problem, layout }, at) =>
     problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
   )
@@ -109,12 +109,12 @@ function mentionSiteFiles(paths: readonly string[]): string {
   return `this host also has ${files}; for a whole cluster: lvs-checks status --site ${quoteWord(paths[0])}`
 }
 
-function describeUnreadable({ text, kind, hint }: Failure): Look {
+function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
   const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
   return makeFailedLook('lvs', describeFailure(text, actions), Date.now())
 }
 
-async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Look> {
+async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Snapshot> {
   const look = await gatherInTime(options, signal, asking)
   const { recording, probes } = asking
   if (recording === undefined || signal.aborted || !namesCluster(options)) return look
@@ -139,7 +139,7 @@ async function gatherInTime(
   options: ClusterOptions,
   signal: AbortSignal,
   { checks, probes, progress, isForPage }: Asking,
-): Promise<Look> {
+): Promise<Snapshot> {
   const deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()
   try {

@@ -4,7 +4,7 @@ import { findPlannedHosts } from '../../cluster/look/planned-hosts.ts'
 import { formatSpan } from '../../cluster/site/options/moment.ts'
 import type { ClusterOptions, StatusOptions } from '../../cluster/site/options/options.ts'
 import { Refusal } from '../../cluster/site/options/refusal.ts'
-import type { Look } from '../../cluster/wire/look.ts'
+import type { Snapshot } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { spellHint } from '../../core/action.ts'
 import { formatTime } from '../../core/days.ts'
@@ -91,7 +91,10 @@ export function mentionMoment(
   return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 
-function addOptions(look: Look, { planned, preference, 'leader-script': scripts }: ClusterOptions): Look {
+function addOptions(
+  look: Snapshot,
+  { planned, preference, 'leader-script': scripts }: ClusterOptions,
+): Snapshot {
   if (planned.length + preference.length + scripts.length === 0) return look
   const found = findPlannedHosts({ planned: [], downtimes: [...(look.planned ?? []), ...planned] }, look)
   const leaderScripts = [...(look.leaderScripts ?? []), ...scripts]
@@ -99,8 +102,11 @@ function addOptions(look: Look, { planned, preference, 'leader-script': scripts 
 }
 
 /** A sentence about the first host of --planned that none of these looks has. */
-export function describeStranger({ planned }: ClusterOptions, looks: readonly Look[]): string | undefined {
-  const lacks = (look: Look, host: string): boolean =>
+export function describeStranger(
+  { planned }: ClusterOptions,
+  looks: readonly Snapshot[],
+): string | undefined {
+  const lacks = (look: Snapshot, host: string): boolean =>
     look.problem === undefined &&
     findPlannedHosts({ planned: [host], downtimes: [] }, look).problem !== undefined
   const stranger = planned.find(host => looks.every(look => lacks(look, host)))

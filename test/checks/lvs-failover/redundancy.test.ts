@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { withoutSecrets } from '../../../lib/parsers/keepalived/without-secrets.ts'
 import { examine, readCall } from '../../../lib/runtime/run.ts'
@@ -30,7 +30,7 @@ async function gather(
   const call = readCall(check, ['--site', siteFile, '-t', '600', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf(directors, site, asked)
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Look
+  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
 }
 
 const askAbout = async (...given: Parameters<typeof gather>) =>

@@ -5,7 +5,7 @@ import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { report } from '../../../lib/cluster/rules/cluster.ts'
 import { undescribed } from '../../../lib/cluster/site/file/directors.ts'
 import type { Instance, View } from '../../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { spell } from '../../../lib/core/phrase.ts'
 import type { State } from '../../../lib/core/state.ts'
 import { withSilentAgent } from '../support.ts'
@@ -14,11 +14,11 @@ import { questions, type Views } from './views.ts'
 export interface Doubt {
   readonly kind: string
   readonly subject: string
-  readonly make: () => Look
+  readonly make: () => Snapshot
 }
 
 /** A host with a problem keeps its observations: they are not all good. */
-export function listDoubts(look: Look): Doubt[] {
+export function listDoubts(look: Snapshot): Doubt[] {
   const { reports, views, direct = [], sources = [], origins } = look
   const isWell = (host: string) => reports.every(each => each.host !== host || each.state === 'OK')
   const ofViews = views.filter(({ host }) => isWell(host)).flatMap(view => listDoubtsOfHost(view, look))
@@ -47,7 +47,7 @@ export function listDoubts(look: Look): Doubt[] {
     if (description === undefined || !isWell(name)) return []
     const silence = 'no answer in time'
     const finding = report('description-missing', silence, { values: { reason: silence } })
-    const make = (): Look => ({
+    const make = (): Snapshot => ({
       ...look,
       reports: [...reports, { host: name, check: 'check_lvs_cluster', target: '', ...summarize(finding) }],
       sources: sources.with(at, { name, configId, model: undescribed({}).model, silence: { text: silence } }),
@@ -58,7 +58,7 @@ export function listDoubts(look: Look): Doubt[] {
   return [...ofViews, ...ofRequests, ...ofDirect, ...ofSources]
 }
 
-function listDoubtsOfHost(view: View, look: Look): Doubt[] {
+function listDoubtsOfHost(view: View, look: Snapshot): Doubt[] {
   const { host, table, instances = [], services = [] } = view
   const change = (kind: string, subject: string, more: Partial<View>): Doubt => ({
     kind,

@@ -11,7 +11,7 @@ import { judgeFailover } from '../../../lib/cluster/tell/failover-check.ts'
 import type { ClusterSample } from '../../../lib/cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
 import { judgeQuestion } from '../../../lib/cluster/tell/pager/judge.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { renderStatusJson } from '../../../lib/commands/status/output/data.ts'
 import { makeStatus, type Status } from '../../../lib/commands/status/output/status.ts'
@@ -34,12 +34,12 @@ const restored = { concerns: [], changes: [], unseen: [], startsKeepalived: true
 
 /** All that users can see of one look. Each view is computed once, and only if a property needs it. */
 export class Views {
-  readonly look: Look
+  readonly look: Snapshot
   readonly status: Status
   readonly cluster: Cluster
   readonly #known = new Map<string, unknown>()
 
-  constructor(look: Look) {
+  constructor(look: Snapshot) {
     this.look = look
     this.status = makeStatus(look, 3_600)
     this.cluster = this.status.cluster
@@ -55,7 +55,7 @@ export class Views {
 
   /** Without its `facts`. */
   get json(): string {
-    return this.#once('json', () => renderStatusJson({ ...this.status, look: {} as Look }))
+    return this.#once('json', () => renderStatusJson({ ...this.status, look: {} as Snapshot }))
   }
 
   get board(): Board {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import type { Story } from '../../../lib/cluster/tell/story.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { logNotes } from '../../../lib/cluster/wire/write-answer.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
@@ -27,7 +27,7 @@ const sentences: ReadonlySet<string> = new Set(
 const quoting: readonly unknown[] = ['agent-silent', 'not-checked', 'description-missing']
 
 /** The same look, but each sentence is other nonsense. An agent before 0.4.0 sends only sentences, so these stay. */
-export function garble(look: Look): Look {
+export function garble(look: Snapshot): Snapshot {
   let turn = 0
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`
   const messages = new Map<unknown, string>()
@@ -47,11 +47,11 @@ export function garble(look: Look): Look {
     const message = quoting.includes(copy.rule) ? messages.getOrInsertComputed(reason, next) : reason
     return { ...copy, phrase: undefined, mentions: [], values: { ...values, reason: message } }
   }
-  return visit(look, '') as Look
+  return visit(look, '') as Snapshot
 }
 
 /** The same answers in another order. */
-export function shuffle(facts: Look, seed: number): Look {
+export function shuffle(facts: Snapshot, seed: number): Snapshot {
   const mix = <T>(items: readonly T[]) =>
     fc
       .sample(fc.noBias(fc.shuffledSubarray([...items], { minLength: items.length })), { seed, numRuns: 1 })

@@ -1,14 +1,14 @@
 import { summarizeCertificates } from '../../../lib/cluster/agent/certificates.ts'
 import { summarize } from '../../../lib/cluster/agent/summarize.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { applyStates, describeTarget, readCall } from '../../../lib/runtime/run.ts'
 import { checks } from '../../support/plan.ts'
 
 /** A look before anything is judged. A report without a check, such as agent-silent, stays as it was. */
-export interface Unjudged extends Omit<Look, 'reports'> {
+export interface Unjudged extends Omit<Snapshot, 'reports'> {
   readonly reports: readonly (MadeUpCheck | Report)[]
 }
 
@@ -21,7 +21,7 @@ export interface MadeUpCheck extends Pick<Report, 'host' | 'port'> {
 }
 
 /** Gives made-up facts to the real judges. */
-export function judgeAll(unjudged: Unjudged): Look {
+export function judgeAll(unjudged: Unjudged): Snapshot {
   const reports = unjudged.reports.map((each): Report => {
     if (!('words' in each)) return each
     const report = judge(each)

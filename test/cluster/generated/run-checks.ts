@@ -11,7 +11,7 @@ import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Description } from '../../../lib/cluster/wire/description/description.ts'
 import { packOutline } from '../../../lib/cluster/wire/description/outline.ts'
-import type { DirectAnswer, Look } from '../../../lib/cluster/wire/look.ts'
+import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
@@ -36,7 +36,7 @@ import { connect, ping, requestPage } from './network.ts'
 import { gatherRealServer } from './real-server.ts'
 
 /** What `lvs-checks status` would gather. The plan and the judges are the real ones; only the facts are made up. */
-export async function runChecks(cluster: Cluster): Promise<Look> {
+export async function runChecks(cluster: Cluster): Promise<Snapshot> {
   const { directors, applications } = cluster
   const configured = await Promise.all(directors.map(each => configure(cluster, each)))
   const sources = configured.map(({ description }, at) => ({

@@ -4,7 +4,7 @@ import { listTakeovers } from '../../../lib/cluster/tell/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { VirtualService } from '../../../lib/cluster/wire/layout.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readWallScene } from '../../lab/status/wall.ts'
 import { healthy, recorded } from '../support.ts'
 import { addMeasurements, measured, planned, renderMetrics, tookOver, unreadable } from './scenes.ts'
@@ -135,7 +135,7 @@ describe('2,000 real servers, of which one is down', () => {
     const services = keys.map(key => ({ key, vip: '192.0.2.10', scheduler: 'rr', servers }))
     const rows = addresses.slice(1).map(address => [address, 80, 'DR', 1, 0] as const)
     const table = keys.map(key => ({ key, scheduler: 'rr', servers: rows }))
-    const facts: Look = addMeasurements({
+    const facts: Snapshot = addMeasurements({
       ...healthy,
       layout: { ...healthy.layout, services },
       views: healthy.views.flatMap(view => (view.table ? { ...view, table } : [])),

@@ -8,7 +8,7 @@ import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { tracking, vip } from '../../checks/lvs-failover/cluster.ts'
@@ -20,7 +20,7 @@ import { lookWithTraffic } from './traffic.ts'
 
 export const tookOver: number = 1_700_000_000_000
 
-export function addMeasurements(facts: Look, state: TrackerState['state'] = 'succeeds'): Look {
+export function addMeasurements(facts: Snapshot, state: TrackerState['state'] = 'succeeds'): Snapshot {
   const measureInstance = (each: Instance, priority: number): Instance => ({
     ...each,
     standing: {
@@ -50,12 +50,12 @@ export function addMeasurements(facts: Look, state: TrackerState['state'] = 'suc
   return { ...facts, views }
 }
 
-export const measured: Look = addMeasurements(healthy)
+export const measured: Snapshot = addMeasurements(healthy)
 
 /** d1 is stopped, and somebody has announced that. */
-export const planned: Look = { ...recorded('keepalived-stopped'), planned: ['d1'] }
+export const planned: Snapshot = { ...recorded('keepalived-stopped'), planned: ['d1'] }
 
-export const unreadable: Look = {
+export const unreadable: Snapshot = {
   ...healthy,
   layout: emptyLayout('shop'),
   reports: [],
@@ -72,7 +72,7 @@ const pair = [150, 100].map((priority, at) => {
 })
 
 /** Nothing is broken, but the weight of a script is too small. */
-export const weak: Look = lookOf(pair, {
+export const weak: Snapshot = lookOf(pair, {
   layout: describeCluster(makePlan(pair, emptySite), pair, emptySite),
   reports: [],
   views: [
@@ -81,9 +81,9 @@ export const weak: Look = lookOf(pair, {
   ],
 })
 
-export const expiring: Look = withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 })
+export const expiring: Snapshot = withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 })
 
-export const withRareSeries: readonly Look[] = [
+export const withRareSeries: readonly Snapshot[] = [
   expiring,
   lookWithTraffic({ share: 1 }),
   lookWithTraffic({}, {}, 'connections'),
@@ -94,7 +94,7 @@ export const withRareSeries: readonly Look[] = [
 ]
 
 /** What `lvs-checks status --output prometheus` prints for the cluster under this name, if the run ends at this time. */
-export function renderMetrics(facts: Look, name: string = facts.layout.name, ended?: number): string {
+export function renderMetrics(facts: Snapshot, name: string = facts.layout.name, ended?: number): string {
   const times = ended === undefined ? {} : { began: ended - 2_000, ended }
   return renderStatusMetrics(makeStatus({ ...facts, ...times, layout: { ...facts.layout, name } }))
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { pairRecordings } from '../../lab/status/recordings.ts'
@@ -19,7 +19,7 @@ class Watch {
   #file: { text: string; time: number } | undefined
 
   /** Returns the kinds of the new mails. */
-  async see(look: Look, minutes: number): Promise<string[]> {
+  async see(look: Snapshot, minutes: number): Promise<string[]> {
     const { length } = this.monitor.mails
     const probes: Probes = {
       ...deafProbes,
@@ -128,7 +128,7 @@ describe('a line in the log', () => {
 })
 
 test('a monitoring host that is cut off neither begins nor ends an alarm about the reserve', () => {
-  const cutOff: Look = {
+  const cutOff: Snapshot = {
     ...healthy,
     reports: [],
     views: [],

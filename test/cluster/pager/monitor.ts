@@ -1,4 +1,4 @@
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { State } from '../../../lib/core/state.ts'
 import { ask } from './support.ts'
 
@@ -33,7 +33,7 @@ export class Monitor {
   }
 
   /** One check of the main service, then one of each numbered service that is not late. */
-  run(facts: Look, late: readonly number[] = []): void {
+  run(facts: Snapshot, late: readonly number[] = []): void {
     for (const at of [1, 2, 3].filter(each => !late.includes(each))) {
       const [main] = this.services as [Service]
       const stamp = `${main.number}${main.isTold && main.state !== 'CRITICAL' ? '/CRITICAL' : ''}`
@@ -45,7 +45,7 @@ export class Monitor {
   }
 
   /** Runs until every change has had its time, and returns the new mails. */
-  settle(facts: Look): string[] {
+  settle(facts: Snapshot): string[] {
     const before = this.mails.length
     for (let round = 0; round < 6; round++) this.run(facts)
     return this.mails.slice(before)

@@ -1,13 +1,13 @@
 import { findPlannedHosts } from '../../../lib/cluster/look/planned-hosts.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { renderText } from '../../../lib/core/render.ts'
 import { readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { healthy, reportOf, withReports } from '../support.ts'
 
 /** What check_lvs_cluster prints about these facts. `line` is its first line, without state and perfdata. */
-export function ask(facts: Look, ...words: readonly string[]) {
+export function ask(facts: Snapshot, ...words: readonly string[]) {
   const call = readCall(check, ['--site', '/etc/lvs-checks/shop.yaml', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
   const planned = findPlannedHosts(call.values as unknown as ClusterOptions, facts)
@@ -27,7 +27,7 @@ const problems = {
 } as const
 
 /** The healthy cluster, but with these troubles on the ports of 192.0.2.10. */
-export function withPorts(ports: Readonly<Record<number, Trouble | undefined>>, facts = healthy): Look {
+export function withPorts(ports: Readonly<Record<number, Trouble | undefined>>, facts = healthy): Snapshot {
   const reports = Object.entries(ports).flatMap(([port, trouble]) => {
     if (trouble === undefined) return []
     const [rule, more] = problems[trouble]

@@ -5,7 +5,7 @@ import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { findEnd, followClients } from '../../../lib/cluster/predict/way/follow.ts'
 import type { LocalService, Report } from '../../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { spell } from '../../../lib/core/phrase.ts'
 import { balancing, instance, pair, tracking, vip } from '../../checks/lvs-failover/cluster.ts'
 import * as files from '../../commands/what-if/support.ts'
@@ -21,7 +21,7 @@ const director = { host: 'lvs2', check: 'check_lvs_director' } as const
 const well: Report = { ...director, target: '', state: 'OK', problems: [], metrics: [] }
 
 /** The verdict on the death of the MASTER, with the hop that decides it. */
-function failOver(look: Look): string {
+function failOver(look: Snapshot): string {
   const prediction = predictFailure(makeCluster(look), [{ host: 'lvs1' }])
   return [stateOf(prediction), prediction.concerns.find(({ state }) => state !== 'OK')?.values?.hop]
     .join(' ')
@@ -29,7 +29,7 @@ function failOver(look: Look): string {
 }
 
 /** A pair with a proxy, whose standby has this socket and has got no request. */
-async function lookAtProxy(socket: LocalService['socket'], site = ''): Promise<Look> {
+async function lookAtProxy(socket: LocalService['socket'], site = ''): Promise<Snapshot> {
   const look = await lookAt(pair(tracking(-60)), program + site)
   const views = look.views.map(({ whyNoServices: _, ...view }) => {
     const isHeld = view.host === 'lvs1'
@@ -38,8 +38,11 @@ async function lookAtProxy(socket: LocalService['socket'], site = ''): Promise<L
   return { ...look, views, direct: [] }
 }
 
-const withReport = (look: Look, report: Report): Look => ({ ...look, reports: [...look.reports, report] })
-const withoutRequests = (look: Look): Look => ({
+const withReport = (look: Snapshot, report: Report): Snapshot => ({
+  ...look,
+  reports: [...look.reports, report],
+})
+const withoutRequests = (look: Snapshot): Snapshot => ({
   ...look,
   reports: look.reports.filter(({ check }) => check !== 'check_vip_service'),
 })
@@ -178,7 +181,7 @@ describe('the present', () => {
   })
 
   test('an answer proves each hop, and a table stands in for it', async () => {
-    const listEnds = (look: Look) => followClients(makeCluster(look)).ways.map(findEnd)
+    const listEnds = (look: Snapshot) => followClients(makeCluster(look)).ways.map(findEnd)
     const blind = await lookAt(pair(balancing(), { view: { table: undefined } }))
     expect(listEnds(blind)).toEqual([undefined])
     expect(listEnds(withoutRequests(blind))).toEqual(['service'])

@@ -1,6 +1,6 @@
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import { rememberSettings } from '../../../lib/cluster/remember-settings.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { SettingKind } from '../../../lib/core/setting.ts'
@@ -42,7 +42,7 @@ export class Monitor {
   now = new Date(2026, 11, 31, 3, 9).getTime()
 
   /** @param own for some hosts, the sections that replace or extend the usual ones */
-  async look(scene: string, own: Record<string, Section[] | 'silent'> = {}): Promise<Look> {
+  async look(scene: string, own: Record<string, Section[] | 'silent'> = {}): Promise<Snapshot> {
     this.now += 60_000
     const probes: Probes = {
       ...deafProbes,

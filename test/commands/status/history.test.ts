@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { type Recording, recordLook } from '../../../lib/cluster/history.ts'
 import { historyLimits } from '../../../lib/cluster/wire/history.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { runStatus } from '../../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../../lib/commands/what-if/command.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
@@ -34,14 +34,14 @@ async function takeLook(
   first: Partial<Director>,
   second: Partial<Director>,
   ...words: string[]
-): Promise<Look> {
+): Promise<Snapshot> {
   const hosts = probesOf(pair(config, first, second))
   return JSON.parse((await run(runStatus, hosts, '--site', siteFile, '--output', 'json', ...words)).stdout)
     .facts
 }
 
 /** One letter for each look of a night. */
-const looks: Record<string, Look> = {
+const looks: Record<string, Snapshot> = {
   o: await takeLook({}, {}),
   s: await takeLook({}, stopped),
   u: await takeLook({}, { isSilent: true }),
@@ -59,7 +59,7 @@ const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
 function makeHost(files: Map<string, string> = new Map()) {
   const store = makeStore(files)
   const root: Probes = { ...nothing, storesOfMonitoring: async () => [store] }
-  const add = (look: Look, time: number, site = siteFile, recording?: Recording) =>
+  const add = (look: Snapshot, time: number, site = siteFile, recording?: Recording) =>
     recordLook(
       { ...look, began: time - 1000, ended: time },
       { site, config: [], 'ssh-option': [] },
@@ -97,7 +97,7 @@ describe('recording', () => {
   test('two runs at once give one incident, and leave no files behind', async () => {
     const host = await makeHost().play('oo')
     for (const [at, letter] of [...'ssssooo'].entries())
-      await Promise.all([0, 5].map(ms => host.add(looks[letter] as Look, night + (2 + at) * minute + ms)))
+      await Promise.all([0, 5].map(ms => host.add(looks[letter] as Snapshot, night + (2 + at) * minute + ms)))
     expect(await host.list()).toMatchObject([{ incidents: [{ outcome: 'ended' }] }])
     await host.play('o', night + 9 * minute)
     expect(host.files.size).toBe(8)
@@ -106,7 +106,7 @@ describe('recording', () => {
   test('never throws', async () => {
     const store = { ...nothing.store, list: () => Promise.reject(new Error('broken')) }
     const naming = { site: siteFile, config: [], 'ssh-option': [] }
-    await expect(recordLook(looks.o as Look, naming, { ...nothing, store })).resolves.toBeUndefined()
+    await expect(recordLook(looks.o as Snapshot, naming, { ...nothing, store })).resolves.toBeUndefined()
   })
 
   test('a flapping cluster keeps an older incident, its own start, and its newest looks', async () => {
@@ -127,8 +127,8 @@ describe('recording', () => {
     const host = makeHost()
     const text = 'x'.repeat(historyLimits.look)
     for (const [at, letter] of [...'ososos'].entries())
-      await host.add(looks[letter] as Look, night + at * minute, siteFile, { text })
-    await host.add(looks.o as Look, night + 6 * minute, siteFile, { text: `${text}x` })
+      await host.add(looks[letter] as Snapshot, night + at * minute, siteFile, { text })
+    await host.add(looks.o as Snapshot, night + 6 * minute, siteFile, { text: `${text}x` })
     expect(host.files.size).toBe(historyLimits.bytes / historyLimits.look)
     expect([...host.files.keys()].at(-1)).toContain(`${night + 5 * minute}.json`)
   })
@@ -182,7 +182,7 @@ describe('--at', () => {
   test('a slow pace leaves no gap', async () => {
     const host = makeHost()
     for (const at of [0, 10, 20])
-      await host.add(looks.o as Look, night + at * minute, siteFile, { interval: 600 })
+      await host.add(looks.o as Snapshot, night + at * minute, siteFile, { interval: 600 })
     expect((await host.at('03:05')).exitCode).toBe(0)
   })
 
@@ -210,8 +210,8 @@ describe('--at', () => {
 
   test('answers for each cluster, or for the chosen one', async () => {
     const host = await makeHost().play('ooosso')
-    const { layout } = looks.o as Look
-    await host.add({ ...(looks.o as Look), layout: { ...layout, name: 'mail' } }, night, '/srv/post.yaml')
+    const { layout } = looks.o as Snapshot
+    await host.add({ ...(looks.o as Snapshot), layout: { ...layout, name: 'mail' } }, night, '/srv/post.yaml')
     expect((await host.at('03:03')).stdout).toMatch(/^mail is UNKNOWN: no look covers/m)
     for (const words of [
       ['--cluster', 'mail'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { listForecasts } from '../../../lib/cluster/predict/outlook/forecasts.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { addRuns, mostRuns, type Runs } from '../../../lib/commands/status/page/board.ts'
 import { toneOf } from '../../../lib/commands/status/page/symbols.ts'
 import { weak } from '../../cluster/metrics/scenes.ts'
@@ -14,7 +14,7 @@ import { addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
 
-function listVerdicts(facts: Look): string[] {
+function listVerdicts(facts: Snapshot): string[] {
   const { clients, reserve } = boardOf(facts).verdicts
   return [clients, reserve].map(each => `${toneOf(each)}: ${each.title}`)
 }
@@ -87,7 +87,8 @@ test('the numbers of the page do not hide a real server or a connection', () => 
 })
 
 test('a UDP service without an answer is never drawn as one that answers', () => {
-  const findCard = (facts: Look) => /:53\/udp<\/b><span class="time">([^<]*)/.exec(renderClusters(facts))?.[1]
+  const findCard = (facts: Snapshot) =>
+    /:53\/udp<\/b><span class="time">([^<]*)/.exec(renderClusters(facts))?.[1]
   const reports = healthy.reports.filter(({ protocol }) => protocol !== 'UDP')
   const silent = { ...healthy, reports }
   const sent: Report = {

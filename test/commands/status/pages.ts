@@ -1,21 +1,21 @@
 import { type Browser, launch } from 'puppeteer-core'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { addRuns, type Board, makeBoard, type Runs } from '../../../lib/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/commands/status/page/page.ts'
 import { findProgram } from '../../../lib/probe/programs/command.ts'
 
-export function boardOf(facts: Look): Board {
+export function boardOf(facts: Snapshot): Board {
   return makeBoard(makeStatus(facts))
 }
 
 /** The page of one run. */
-export function renderClusters(first: Look, ...others: readonly Look[]): string {
+export function renderClusters(first: Snapshot, ...others: readonly Snapshot[]): string {
   return renderPage([boardOf(first), ...others.map(each => boardOf(each))])
 }
 
 /** The page that --every writes after these runs of one cluster. */
-export function renderRuns(earlier: readonly Look[], last: Look): string {
+export function renderRuns(earlier: readonly Snapshot[], last: Snapshot): string {
   const runs = [...earlier, last].reduce<Runs>((all, each) => addRuns(all, [boardOf(each)]), new Map())
   return renderPage([boardOf(last)], { every: 30, staleAfter: 120, runs })
 }

@@ -1,20 +1,20 @@
 /** Clusters that the lab does not have, made from its recordings. */
 
 import type { NamedHost, VirtualService } from '../../../lib/cluster/wire/layout.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { TableRow } from '../../../lib/simulation/situation.ts'
 import { healthy } from '../../cluster/support.ts'
 
-export function rename(facts: Look, name: string): Look {
+export function rename(facts: Snapshot, name: string): Snapshot {
   return { ...facts, layout: { ...facts.layout, name } }
 }
 
-export function addDomain(facts: Look): Look {
+export function addDomain(facts: Snapshot): Snapshot {
   return JSON.parse(JSON.stringify(facts).replace(/\b(lvs|web)\d\b/g, '$&.production.example.com'))
 }
 
 /** The third director is a copy of the standby in the `calm` run. */
-export function addThirdDirector(facts: Look, calm: Look = healthy): Look {
+export function addThirdDirector(facts: Snapshot, calm: Snapshot = healthy): Snapshot {
   const second = calm.layout.directors[1]?.name ?? ''
   const name = second.replace('2', '3')
   const directors = [...facts.layout.directors, { name, addresses: ['192.0.2.4'] }]
@@ -23,7 +23,7 @@ export function addThirdDirector(facts: Look, calm: Look = healthy): Look {
 }
 
 /** 2,000 real servers in so many services. The last but one is missing from the table. */
-export function makeLarge(serviceCount: number): Look {
+export function makeLarge(serviceCount: number): Snapshot {
   const realServers = Array.from(
     { length: 2_000 },
     (_, at): NamedHost => ({ name: `web${at + 1}`, addresses: [`2001:db8:2::${at + 1}`] }),

@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { spellAllowed } from '../../../lib/commands/ssh/script.ts'
 import { listTargets } from '../../../lib/commands/ssh/setup.ts'
 import type { Run } from '../../support/binary.ts'
@@ -120,11 +120,11 @@ export class Pair implements AsyncDisposable {
   }
 
   /** The same, with its saved look. */
-  async askStatus(argv: readonly string[]): Promise<Run & { readonly look: Look }> {
+  async askStatus(argv: readonly string[]): Promise<Run & { readonly look: Snapshot }> {
     const run: Run = await this.runStatus([...argv, '--save', '/run/look.json'])
     const file: string = this.hosts.m.path('/run/look.json')
     if (!existsSync(file)) throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
-    const look: Look = openLook(readFileSync(file, 'utf8'))
+    const look: Snapshot = openLook(readFileSync(file, 'utf8'))
     rmSync(file)
     return { ...run, look }
   }

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { setupUser } from '../../../lib/cluster/site/file/ssh-login.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { Run } from '../../support/binary.ts'
 import type { Followed, Reader } from '../follow.ts'
 import { type Design, loginOf } from './configs.ts'
@@ -47,7 +47,7 @@ export interface Result {
   readonly falseStatements: readonly string[]
   /** The output of `status`, or the reason why the scene was not played. */
   readonly output: string
-  readonly look?: Look | undefined
+  readonly look?: Snapshot | undefined
   readonly followed?: Followed | undefined
 }
 
@@ -72,7 +72,7 @@ export async function playScene(scene: ListedScene, follows: boolean): Promise<R
     await scene.play(pair)
     const argv = scene.argv ?? []
     // Older releases cannot save a look.
-    const asked: Promise<Run & { look?: Look }> = follows ? pair.askStatus(argv) : pair.runStatus(argv)
+    const asked: Promise<Run & { look?: Snapshot }> = follows ? pair.askStatus(argv) : pair.runStatus(argv)
     const isCompared: boolean = scene.cause !== undefined && loginOf(scene.design) === setupUser
     const [{ exitCode, stdout, stderr, look }, ofRoot] = await Promise.all([
       asked,

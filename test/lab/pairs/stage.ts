@@ -1,4 +1,4 @@
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { type Followed, follow, type Stage } from '../follow.ts'
 import { type Director, directors } from './configs.ts'
 import type { Pair } from './pair.ts'
@@ -6,7 +6,7 @@ import type { Scene } from './scene.ts'
 import { firewallCmd, reloadZone } from './surroundings.ts'
 
 /** Follows the printed steps. The fix must survive a reload and a reboot of each director that it has changed. */
-export function followInPair(pair: Pair, scene: Scene, look: Look): Promise<Followed> {
+export function followInPair(pair: Pair, scene: Scene, look: Snapshot): Promise<Followed> {
   const { byHand, cannotPlay, ...reader } = scene.reader ?? {}
   const onDirectors =
     (happen: (director: Director) => Promise<unknown>) => async (hosts: readonly string[]) => {

@@ -1,6 +1,6 @@
-import type { Statement } from '../../../lib/cluster/model/problem.ts'
+import type { Problem } from '../../../lib/cluster/model/problem.ts'
 import type { ToldFault } from '../../../lib/cluster/tell/story.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/commands/status/output/text.ts'
 import { diagnose } from '../../cluster/diagnose.ts'
@@ -33,12 +33,12 @@ export function expectationOf(fault: Fault): {
 /** True if the sentence of a cause names the rule and the host of a fault, as the cause or as its main consequence. */
 function names({ alike, headline }: ToldFault, fault: Fault): boolean {
   const { rules, on } = expectationOf(fault)
-  const isIt = ({ rule, host }: Statement) => rules.includes(rule) && (on === undefined || host === on)
+  const isIt = ({ rule, host }: Problem) => rules.includes(rule) && (on === undefined || host === on)
   return [...alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
 }
 
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */
-export function findMismatch(faults: readonly Fault[], facts: Look): string | undefined {
+export function findMismatch(faults: readonly Fault[], facts: Snapshot): string | undefined {
   const others = faults.flatMap(({ besides = [] }) => besides)
   const isOwn = (cause: ToldFault) => faults.some(fault => names(cause, fault))
   const causes = diagnose(facts).causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 
 export function readTexts(file: URL): Map<string, string> {
@@ -17,7 +17,7 @@ export function writeTexts(file: URL, texts: Iterable<readonly [name: string, te
   writeFileSync(file, zstdCompressSync(lines.join('\n'), { params }))
 }
 
-export function openLook(text: string): Look {
+export function openLook(text: string): Snapshot {
   const read = readSavedLook(text)
   if (!read.ok) throw new Error(`cannot open a saved look: ${read.text}`)
   return read.value.look

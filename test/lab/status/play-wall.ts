@@ -1,4 +1,4 @@
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { stopKeepalived } from '../changes.ts'
 import {
   startCluster,
@@ -58,7 +58,7 @@ export async function playWallScene(): Promise<WallScene> {
   }
   const [nice = '', ...rest] = gently
   const status = 'status --site /run/site/shop.yaml -t 70 --output json --html /var/cache/lvs-checks/lvs.html'
-  const askAfter = async (faults: number, step: () => Promise<unknown>): Promise<Look> => {
+  const askAfter = async (faults: number, step: () => Promise<unknown>): Promise<Snapshot> => {
     await step()
     // The health checks need this time to notice a change.
     await pause(12)

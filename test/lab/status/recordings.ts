@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { buildFolder } from '../machine/build.ts'
 import { openLook, readTexts, writeTexts } from './look-files.ts'
@@ -12,7 +12,7 @@ class Recordings {
   /** Compressing takes long, so new recordings wait here until all scenes are played. */
   private readonly waiting: string
   private readonly texts: Map<string, string>
-  private readonly opened = new Map<string, Look>()
+  private readonly opened = new Map<string, Snapshot>()
 
   constructor(command: string, name: string) {
     this.command = command
@@ -25,13 +25,13 @@ class Recordings {
     return [...this.texts.keys()]
   }
 
-  open(name: string): Look {
+  open(name: string): Snapshot {
     const text = this.texts.get(name)
     if (text === undefined) throw new Error(`no recording: npm run lab -- ${this.command} --write ${name}`)
     return this.opened.getOrInsertComputed(name, () => openLook(text))
   }
 
-  add(name: string, look: Look): void {
+  add(name: string, look: Snapshot): void {
     mkdirSync(this.waiting, { recursive: true })
     writeFileSync(join(this.waiting, `${name}.json`), writeSavedLook({ look }))
   }
@@ -55,6 +55,6 @@ export function listRecorded(): string[] {
 }
 
 /** The look of a scene of the lab with IPVS. */
-export function recorded(name: string): Look {
+export function recorded(name: string): Snapshot {
   return labRecordings.open(name)
 }

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
 import { Turns } from '../../../lib/probe/turns.ts'
 import { diagnose } from '../../cluster/diagnose.ts'
@@ -24,7 +24,7 @@ export interface StatusScene {
 }
 
 export interface Answered extends Done {
-  readonly last: Look | undefined
+  readonly last: Snapshot | undefined
   readonly runs: number
   /** The answer is not as declared. Unlike other problems, this leaves the cluster intact. */
   readonly mismatch?: string | undefined
@@ -77,7 +77,7 @@ export async function playScene(cluster: Cluster, { faults, day }: StatusScene, 
   await learnCluster(cluster, as)
   const ask = () => turns.run(() => askStatus(cluster, extras, as))
   if (day !== undefined) return liveDay(cluster, day, ask)
-  let last: Look | undefined
+  let last: Snapshot | undefined
   let mismatch: string | undefined
   let first: string | undefined
   let runs = 0
@@ -123,7 +123,7 @@ function join(faults: readonly Fault[]): Fault {
 }
 
 /** Asks whenever the plan waits. It may only name what the day allows, and nothing at the end. */
-async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Look>): Promise<Answered> {
+async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Snapshot>): Promise<Answered> {
   const problems: string[] = []
   let runs = 0
   const round = async () => {

@@ -1,4 +1,4 @@
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { nrpeLine } from '../../../lib/commands/objects/write/escape.ts'
 import { renderNrpe } from '../../../lib/commands/objects/write/nrpe.ts'
 import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
@@ -170,7 +170,7 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
 const lookFile = '/var/cache/lvs-checks/look.json'
 
 /** Runs `lvs-checks status --save` for the whole cluster, as nobody on the monitoring host. */
-export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Look> {
+export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Snapshot> {
   const { m } = cluster.hosts
   const words = [
     '--site',

@@ -1,4 +1,4 @@
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { stopKeepalived } from '../changes.ts'
 import { type Cluster, reloadKeepalived, settle, startKeepalived } from '../cluster.ts'
 import type { Fault, Step } from '../fault.ts'
@@ -80,8 +80,8 @@ const removeSettings: Step = {
 export async function followInLab(
   cluster: Cluster,
   fault: Fault,
-  look: Look,
-  askStatus: () => Promise<Look>,
+  look: Snapshot,
+  askStatus: () => Promise<Snapshot>,
 ): Promise<Followed> {
   const { byHand, runsOn, undo = fault.fix.map(ignoreErrors), ...reader } = fault.reader ?? {}
   let isUndone = false

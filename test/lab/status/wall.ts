@@ -1,11 +1,13 @@
 /** A scene of several runs with all that the page shows: logs, priorities and the result of each single failure. */
 
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { openLook, readTexts, writeTexts } from './look-files.ts'
 
 /** The runs in their order. */
-export type WallScene = Readonly<Record<'healthy' | 'serverDown' | 'repaired' | 'failedOver' | 'back', Look>>
+export type WallScene = Readonly<
+  Record<'healthy' | 'serverDown' | 'repaired' | 'failedOver' | 'back', Snapshot>
+>
 
 const file = new URL('../../fixtures/status/wall.txt.zst', import.meta.url)
 

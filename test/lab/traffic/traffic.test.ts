@@ -1,7 +1,7 @@
 /** Judges what the kernel of the lab has shown. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import type { Stretch } from '../../../lib/balancers/traffic/traffic.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { type Connection, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
@@ -40,13 +40,14 @@ describe.each(Object.entries(scenesOfShapes))('%s', (shape, scenes) => {
   })
 })
 
-const slow: Look = openLook(texts.get('look:dr-handbook/slow-pages-a-minute-later') ?? '')
+const slow: Snapshot = openLook(texts.get('look:dr-handbook/slow-pages-a-minute-later') ?? '')
 const service: string = 'TCP 192.0.2.10:80'
-const showFirst = (look: Look): string => showStatus(look).split('\n\n')[0] ?? ''
-const notify = (look: Look): string => ask(look, '--about', 'clients', '--previous', 'HARD,1,OK,OK,OK,').state
+const showFirst = (look: Snapshot): string => showStatus(look).split('\n\n')[0] ?? ''
+const notify = (look: Snapshot): string =>
+  ask(look, '--about', 'clients', '--previous', 'HARD,1,OK,OK,OK,').state
 
 /** The same cluster, but only our own requests have shown that web2 is slow. */
-function withTimings(requests: number = 3): Look {
+function withTimings(requests: number = 3): Snapshot {
   const timings = [4, 4_000].map((ms, at) => {
     const stretches: Stretch[] = [{ age: 0, seconds: 4, requests, failed: 0, ms }]
     return {
@@ -98,7 +99,7 @@ describe('the advice to drain', () => {
     ]
 
   test.each(cases)('with %s: %s', (_, isGiven, { block, real, expires = 0 }) => {
-    const look: Look = structuredClone(withTimings())
+    const look: Snapshot = structuredClone(withTimings())
     const blocks = look.sources?.flatMap(({ model }) => model.virtualServers) ?? []
     for (const each of blocks) Object.assign(each, block)
     for (const each of blocks.flatMap(({ realServers }) => realServers)) Object.assign(each, real)

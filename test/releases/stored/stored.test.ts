@@ -15,7 +15,7 @@ import { addOwnPast, rememberSettings } from '../../../lib/cluster/remember-sett
 import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { recallMemory } from '../../../lib/cluster/stored-memory.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
@@ -60,7 +60,7 @@ const signal = new AbortController().signal
 const read = (release: string, path: string) => readFileSync(locateStored(release, path), 'utf8')
 
 /** 0.10.0 saved no looks, but the next release has played the same stages. */
-function lookOf(release: string, stage: Stage): Look {
+function lookOf(release: string, stage: Stage): Snapshot {
   return openLook(read(release === '0.10.0' ? '0.11.0' : release, `looks/${stage}.json`))
 }
 
@@ -269,10 +269,10 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
   const repaired = lookOf(release, 'repaired')
   const time = repaired.ended + 1_000
   const deadline = { ...makeManualDeadline(), today: () => time }
-  const next: Look = { ...repaired, began: time, ended: time, past: undefined, spells: undefined }
+  const next: Snapshot = { ...repaired, began: time, ended: time, past: undefined, spells: undefined }
   const findFile = (folder: string, start: string) =>
     readdirSync(folder).find(name => name.startsWith(start)) ?? expect.fail(`${start} is missing`)
-  const listChanges = ({ past }: Look) => new Unpacker().readChanges(past?.hosts[0]?.journal ?? '')
+  const listChanges = ({ past }: Snapshot) => new Unpacker().readChanges(past?.hosts[0]?.journal ?? '')
 
   test('the next look keeps the changes of settings, and adds none', async () => {
     using host = upgrade(release)

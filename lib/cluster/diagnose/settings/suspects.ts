@@ -1,13 +1,13 @@
 /** Asks for each fault what has changed since it worked, and how the failing host differs from one that works. */
 
 import type { Cluster } from '../../model/cluster.ts'
-import { hostsOf, type Statement } from '../../model/problem.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isGuess } from '../../model/group/group-faults.ts'
+import { hostsOf, type Problem } from '../../model/problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
-import type { Fault } from '../fault.ts'
-import { isGuess } from '../group-faults.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { rate } from './rate.ts'
 import { findWay, isBeside, namesFailing, type Way } from './way.ts'
@@ -48,7 +48,7 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const { alike, hurting, hurtsUsers } = fault
   const known: string[] = cluster.settings.listHosts()
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
-  const seen: Statement[] = hurting.filter(({ place }) => place === 'service')
+  const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
   const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
   const way: Way = findWay(fault, good, cluster)
   const hosts: string[] = known.filter(each => way.hosts.has(each))

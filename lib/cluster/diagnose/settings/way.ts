@@ -3,12 +3,12 @@ import { locateDefect } from '../../../balancers/defect.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { type SettingKind, wordOfSetting } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Fault } from '../../model/fault.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Problem } from '../../model/problem.ts'
 import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
-import type { Fault } from '../fault.ts'
 import { hasTakenOver } from './past.ts'
 
 export interface Way {
@@ -42,7 +42,7 @@ export function findWay(
 ): Way {
   const { index, findVip } = cluster
   // A symptom of two faults is only among the consequences of the first.
-  const all: Statement[] = [...alike, ...consequences, ...hurting]
+  const all: Problem[] = [...alike, ...consequences, ...hurting]
   const services: Service[] = [...new Set(all.flatMap(each => [...(each.services ?? [])]))]
   const vips: string[] = [
     ...new Set([...all.flatMap(each => [...(each.vips ?? [])]), ...services.flatMap(each => each.vip ?? [])]),

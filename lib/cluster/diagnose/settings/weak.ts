@@ -1,13 +1,13 @@
 /** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
 
 import type { Cluster } from '../../model/cluster.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isGuess } from '../../model/group/group-faults.ts'
+import type { Problem } from '../../model/problem.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
 import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
-import type { Fault } from '../fault.ts'
-import { isGuess } from '../group-faults.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
 import { isBeside, namesFailing, type Way } from './way.ts'
 
@@ -43,7 +43,7 @@ export function findAlibi(
   // A failover brings other settings into play.
   if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
     return undefined
-  const isSame = ({ host, check, rule }: Statement): boolean => {
+  const isSame = ({ host, check, rule }: Problem): boolean => {
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
       way.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
     return (

@@ -4,7 +4,7 @@ import { findDefeat, toObstacle } from '../../../simulation/vrrp/election.ts'
 import { findPriority } from '../../../simulation/vrrp/priority.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Problem } from '../../model/problem.ts'
 import type { Trackers, Unnoticed } from '../../predict/stay.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
@@ -23,7 +23,7 @@ export interface Holder {
   readonly members: readonly Known[]
   readonly instances: readonly Instance[]
   /** Those in its keepalived.conf. */
-  readonly mistakes: readonly Statement[]
+  readonly mistakes: readonly Problem[]
 }
 
 function isKnown(instance: Instance | undefined): instance is Known {

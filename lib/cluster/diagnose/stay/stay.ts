@@ -1,8 +1,9 @@
 import type { Cluster } from '../../model/cluster.ts'
+import type { Fault } from '../../model/fault.ts'
 import type { Service } from '../../model/parts.ts'
-import { isOfWebsite, type Statement } from '../../model/problem.ts'
+import { isOfWebsite, type Problem } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { Fault, Stay } from '../fault.ts'
+import type { Stay } from '../details.ts'
 import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
 
 /** Seconds after a change of role in which a service that does not run has probably never started. */
@@ -35,7 +36,7 @@ export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
 }
 
 function findCaveat(
-  own: readonly Statement[],
+  own: readonly Problem[],
   service: Service | undefined,
   { directors }: Cluster,
 ): Stay['caveat'] {
@@ -46,7 +47,7 @@ function findCaveat(
 }
 
 /** The notify script of the new MASTER that an address has not followed. */
-function findMover({ host, vips, variant }: Statement, cluster: Cluster): Stay | undefined {
+function findMover({ host, vips, variant }: Problem, cluster: Cluster): Stay | undefined {
   const [vip] = vips ?? []
   const instance = vip === undefined ? undefined : findOwner(vip, host, cluster)
   const notify =
@@ -59,7 +60,7 @@ function findMover({ host, vips, variant }: Statement, cluster: Cluster): Stay |
     : undefined
 }
 
-function isLocalOutage({ place, state, services = new Set() }: Statement): boolean {
+function isLocalOutage({ place, state, services = new Set() }: Problem): boolean {
   return (
     place === 'service' && state === 'CRITICAL' && [...services].some(each => each.scheduler === undefined)
   )

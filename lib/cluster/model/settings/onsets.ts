@@ -1,12 +1,12 @@
 /** A cluster may have some warning for months. So each problem has its own last good look. */
 import { checksum } from '../../../core/checksum.ts'
 import type { GoodLook, SettingsPast } from '../../wire/settings/schema.ts'
-import { doClientsNotice, type Statement } from '../problem.ts'
+import { doClientsNotice, type Problem } from '../problem.ts'
 
 type Onsets = SettingsPast['onsets']
 
 /** Its family, and what tells it from the others. */
-export function identifyProblem(problem: Statement): string {
+export function identifyProblem(problem: Problem): string {
   const { rule, host, about } = problem
   const subjects: string = `${rule} ${host} ${Object.values(about).flat().filter(Boolean).sort().slice(0, 20)}`
   return `${doClientsNotice(problem) ? 'harm' : rule} ${checksum(subjects).toString(16)}`
@@ -17,7 +17,7 @@ export function identifyProblem(problem: Statement): string {
  * @param last the look before, with its problems
  */
 export function continueOnsets(
-  problems: readonly Statement[],
+  problems: readonly Problem[],
   last: (GoodLook & { readonly onsets: Onsets }) | undefined,
 ): Onsets {
   const present = new Set(problems.map(identifyProblem))

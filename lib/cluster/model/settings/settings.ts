@@ -4,11 +4,11 @@ import { compareSettings, type Identities } from '../../../core/compare-settings
 import { formatCount, limits } from '../../../core/limits.ts'
 import { markTime, type Setting, wordOfSetting } from '../../../core/setting.ts'
 import type { Certificate } from '../../wire/certificate.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
 import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
 import type { Parts } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 import { identifyProblem } from './onsets.ts'
 
 export interface Comparison {
@@ -43,7 +43,7 @@ export class ClusterSettings {
   /** In a saved look, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * limits.settingsOfLook
 
-  constructor({ views, past }: Look, parts: Parts, certificates: readonly Certificate[]) {
+  constructor({ views, past }: Snapshot, parts: Parts, certificates: readonly Certificate[]) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
     this.#pasts = new Map(past?.hosts.map(each => [each.host, each]))
     this.#onsets = new Map(past?.onsets.map(({ problem, before }) => [problem, before]))
@@ -140,7 +140,7 @@ export class ClusterSettings {
   }
 
   /** The last look without any of these problems. undefined if none is known. */
-  findGoodLook(problems: readonly Statement[]): GoodLook | undefined {
+  findGoodLook(problems: readonly Problem[]): GoodLook | undefined {
     const known = this.#onsets
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
     return looks.includes(undefined)

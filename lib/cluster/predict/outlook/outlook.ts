@@ -7,7 +7,7 @@ import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { severity } from '../../../core/state.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import type { FailoverRule } from '../../rules/failover.ts'
 import { predictFailures } from '../failures.ts'
@@ -28,7 +28,7 @@ const ofTracker: readonly (ReasonId | undefined)[] = [
 ]
 
 interface Sighting {
-  readonly concern: Problem
+  readonly concern: Concern
   readonly prediction: Prediction
   readonly isPlanned: boolean
 }
@@ -36,7 +36,7 @@ interface Sighting {
 /** @param isPlanned tells whether a concern only exists because of maintenance */
 export function makeOutlook(
   predictions: readonly Prediction[],
-  isPlanned: (concern: Problem) => boolean = () => false,
+  isPlanned: (concern: Concern) => boolean = () => false,
 ): Outlook {
   const sightings = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
@@ -64,7 +64,7 @@ export function makeOutlook(
 }
 
 /** What a concern is, without the hosts and numbers that change with the roles. */
-export function keyOf({ rule, about, values = {} }: Problem): string {
+export function keyOf({ rule, about, values = {} }: Concern): string {
   const trackers = ofTracker.includes(values.reason) ? (about.trackers ?? []) : []
   return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
 }
@@ -112,7 +112,7 @@ export interface Outlook {
 }
 
 /** One reason why some single failures are not safe. Its words are those of the first failure. */
-export interface Weakness extends Problem {
+export interface Weakness extends Concern {
   readonly rule: FailoverRule
   /** The first of the failures that show it: `chk_haproxy fails on lvs1`. */
   readonly conditions: readonly string[]
@@ -175,12 +175,12 @@ export function playFailures(cluster: Cluster): Outlook {
   }
 }
 
-function isProblem({ state, isByDesign }: Problem): boolean {
+function isProblem({ state, isByDesign }: Concern): boolean {
   return state !== 'OK' && !isByDesign
 }
 
 /** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
-function matchPlanned(cluster: Cluster): ((concern: Problem) => boolean) | undefined {
+function matchPlanned(cluster: Cluster): ((concern: Concern) => boolean) | undefined {
   const { planned, directors, realServers, services, trees } = cluster
   const paused = new Set(planned)
   for (const { servers } of trees.flatMap(({ pools }) => pools))

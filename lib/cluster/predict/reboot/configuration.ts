@@ -3,7 +3,7 @@ import { spell } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
@@ -12,7 +12,7 @@ import { findTestFailure, preventsStart } from '../reload/pending.ts'
 import { aboutServices, nameServices } from '../words.ts'
 
 interface Judged {
-  readonly concerns: Problem[]
+  readonly concerns: Concern[]
   readonly changes: Change[]
   /** keepalived does not start with this file. */
   readonly isFatal?: true
@@ -35,7 +35,7 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
     ending ?? (strict && (findTestFailure(mistakes, strict === 'insecure') ?? refusal))
   if (fatal !== undefined) {
     const { text, actions, place = file } = fatal
-    const concern: Problem = {
+    const concern: Concern = {
       rule: 'file-prevents-start',
       state: 'WARNING',
       text: 'keepalived does not start',
@@ -53,7 +53,7 @@ export function judgeConfiguration(cluster: Cluster, host: string, strict: BootA
   const because: string = isKnown
     ? `${file} has changed since keepalived loaded it`
     : `${file} is newer than keepalived, and no log shows a reload`
-  const concern: Problem = {
+  const concern: Concern = {
     rule: isKnown ? 'file-not-loaded' : 'boot-unknown',
     state: isKnown ? 'WARNING' : 'UNKNOWN',
     text: `keepalived ${isKnown ? 'starts' : 'may start'} with a different configuration`,
@@ -80,7 +80,7 @@ function judgeOthers({ services }: Cluster, host: string, description: Descripti
   const unknown = services.filter(({ origin, isUnused }) => origin === 'table' && !isUnused)
   if (unknown.length === 0) return { concerns: [], changes: restored }
   const subject: string = nameServices(unknown.map(({ key }) => ({ key })))
-  const concern: Problem = {
+  const concern: Concern = {
     rule: 'boot-unknown',
     state: 'UNKNOWN',
     text: `${subject} may be missing from the IPVS table`,

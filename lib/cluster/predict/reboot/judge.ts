@@ -5,7 +5,7 @@ import { count, plural } from '../../../core/text.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { BootAnswer, BootFact, HeardBoot } from '../../wire/boot.ts'
 import { playAll } from '../moves.ts'
 import { type Change, sortConcerns } from '../prediction.ts'
@@ -16,7 +16,7 @@ import { describeLoss, explainFate, nameFact } from './words.ts'
 
 /** Whether a host comes back as it is. The text of each concern follows "if you reboot HOST,". */
 export interface Return {
-  readonly concerns: Problem[]
+  readonly concerns: Concern[]
   readonly changes: Change[]
   readonly unseen: Gap[]
   /** Only false if keepalived certainly does not start. */
@@ -59,7 +59,7 @@ function toChange(fact: BootFact): Change {
   return { effect: fact.effect, subject: nameFact(fact), ...(detail && { detail }) }
 }
 
-function judgeSilence(heard: Outcome<HeardBoot>, host: string): Problem[] {
+function judgeSilence(heard: Outcome<HeardBoot>, host: string): Concern[] {
   const text = 'nothing shows whether it comes back as it is'
   const concern = { rule: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
   if (!heard.ok) {
@@ -82,7 +82,7 @@ interface Rebooted {
 const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 
 /** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
-function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Problem[] {
+function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Concern[] {
   const open = answer.facts.filter(({ effect }) => effect !== 'restored')
   if (open.length === 0) return []
   const findHarm = makeHarmFinder(answer.facts, rebooted, startsKeepalived)
@@ -102,7 +102,7 @@ function judgeGroup(
   harm: string | undefined,
   answer: BootAnswer,
   { host, model }: Rebooted,
-): Problem {
+): Concern {
   const [first] = facts
   const gap = first.hiddenBy === undefined ? undefined : answer.gaps[first.hiddenBy]
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
@@ -127,7 +127,7 @@ function judgeGroup(
 }
 
 /** A bond or a bridge is often up before it passes adverts. */
-function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Rebooted): Generator<Problem> {
+function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Rebooted): Generator<Concern> {
   if (model === undefined || cluster.directors.length < 2 || model.global.delays !== undefined) return
   const link = facts.find(
     ({ kind, name, type = '' }) =>

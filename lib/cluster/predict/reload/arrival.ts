@@ -6,7 +6,7 @@ import type { SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { judgeIdle } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
@@ -68,7 +68,7 @@ function hasChecksum(entries: Outline): boolean {
   return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
 }
 
-function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]): Generator<Problem> {
+function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]): Generator<Concern> {
   const pools = plan.services.flatMap(({ before }) => before ?? [])
   const configured = new Set(pools.map(({ key }) => key))
   // With nftables_ipvs, keepalived makes services of its own.

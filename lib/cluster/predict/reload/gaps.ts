@@ -7,7 +7,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Edit } from '../../../simulation/reload/plan.ts'
 import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { cannotPredict, makeGap, nameServices } from '../words.ts'
 import { hasKeyword, type Pending } from './pending.ts'
@@ -16,7 +16,7 @@ const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** These could change the verdict. */
-export function* listDoubts({ host, plan, source: { description }, file }: Pending): Generator<Problem> {
+export function* listDoubts({ host, plan, source: { description }, file }: Pending): Generator<Concern> {
   const about = { host }
   if (plan.compared === 'only the model') {
     const text = 'other keywords may change too, and keepalived may refuse them'
@@ -75,7 +75,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
 }
 
 /** The agent checks the files on its disk, so it knows their scripts before the reload. */
-export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Cluster): Problem[] {
+export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Cluster): Concern[] {
   if (waiting === undefined || !hasNew(plan.edits, script)) return []
   return problems
     .filter(each => each.host === host && each.check === 'check_keepalived_config')

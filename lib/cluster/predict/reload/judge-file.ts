@@ -6,14 +6,14 @@ import { joinWords, withVerb } from '../../../core/text.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
 import type { Edit } from '../../../simulation/reload/plan.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Mistake } from '../../wire/description/description.ts'
 import { describeEdit } from './changes.ts'
 import { type Pending, placeOf } from './pending.ts'
 
 /** @param held the VIPs that the director has */
-export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Problem {
+export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Concern {
   const rest = held.length === 0 ? '' : `, and may leave ${joinWords(held, 3)} behind: a split brain`
   const text = `keepalived ends there${rest}`
   return { rule: 'keepalived-would-end', state: 'CRITICAL', text, ...explain(mistake, host) }
@@ -27,7 +27,7 @@ function explain({ rule, text, actions, place }: Mistake, host: string) {
 export function judgeRejection(
   { host, plan, mistakes, testFailure }: Pending,
   held: readonly string[],
-): Problem[] {
+): Concern[] {
   const fatal = mistakes.filter(({ isFatal }) => isFatal)
   const text = 'keepalived refuses the whole file, and keeps the loaded one'
   const refusal = { rule: 'reload-would-be-refused', state: 'WARNING', text, about: { host } } as const
@@ -61,8 +61,8 @@ function keywordOf({ before, after }: Edit): string | undefined {
   return (after[0] ?? before[0])?.[0]
 }
 
-export function judgeMistakes({ host, loaded, mistakes }: Pending): Problem[] {
-  return mistakes.flatMap((each): Problem | [] => {
+export function judgeMistakes({ host, loaded, mistakes }: Pending): Concern[] {
+  return mistakes.flatMap((each): Concern | [] => {
     const rule = findConfigRule(each.rule)
     if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
       return []
@@ -78,11 +78,11 @@ function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
 }
 
 /** Of a file that keepalived loads. */
-export function judgeEdits(pending: Pending): Problem[] {
+export function judgeEdits(pending: Pending): Concern[] {
   return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
 }
 
-function* judgeMovedVips(pending: Pending): Generator<Problem> {
+function* judgeMovedVips(pending: Pending): Generator<Concern> {
   const { movedVips } = pending.plan
   const [first] = movedVips
   if (first === undefined) return
@@ -108,7 +108,7 @@ const defectWords: Readonly<Record<DefectName, string>> = {
   'checker crashes': 'the process of the health checks may crash, because a sorry server is gone',
 }
 
-function judgeDefects({ host, plan, loaded }: Pending): Problem[] {
+function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
   return plan.defects.map(name => ({
     rule: 'keepalived-defect',
     state: 'WARNING',
@@ -125,7 +125,7 @@ function judgeDefects({ host, plan, loaded }: Pending): Problem[] {
 }
 
 /** `state` only names the first role, and nobody expects more of it. */
-function* judgeIgnored({ host, plan }: Pending): Generator<Problem> {
+function* judgeIgnored({ host, plan }: Pending): Generator<Concern> {
   const edits = plan.edits.filter(
     each => each.effect === 'ignored until a restart' && keywordOf(each) !== 'state',
   )

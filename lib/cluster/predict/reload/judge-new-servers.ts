@@ -7,7 +7,7 @@ import { spell } from '../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isServing } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { SentProblem } from '../../wire/answer.ts'
 import type { Prediction } from '../prediction.ts'
 import { aboutServices, lowerFirst, makeGap, nameServices } from '../words.ts'
@@ -36,9 +36,9 @@ export function judgeNewServers(
     all.filter(({ name, doubt }) => doubt !== undefined && !failing.has(name)),
     ({ name }) => name,
   )
-  const problems: Problem[] = judgeProblems(all, loader)
+  const problems: Concern[] = judgeProblems(all, loader)
   if (isFilesOnly) return { concerns: problems, notes: [], unseen: doubted.map(describeGap) }
-  const concerns: Problem[] = [...problems, ...doubted.map(each => reportDoubt(each, loader))]
+  const concerns: Concern[] = [...problems, ...doubted.map(each => reportDoubt(each, loader))]
   return { concerns, notes: [...describeProofs(all)], unseen: [] }
 }
 
@@ -46,7 +46,7 @@ function isHarmful({ state, clients }: SentProblem): boolean {
   return state === 'CRITICAL' || clients === 'some fail' || clients === 'all fail'
 }
 
-function judgeProblems(all: readonly Readiness[], loader: Loader): Problem[] {
+function judgeProblems(all: readonly Readiness[], loader: Loader): Concern[] {
   const found = all.flatMap(({ server, name, problems }) =>
     problems.map(problem => ({ server, name, problem, delay: findDelay(server, loader) })),
   )
@@ -103,7 +103,7 @@ function moveTo(name: string, action: Action): Action {
     : elsewhere({ ...action, text: `On ${name}, ${lowerFirst(action.text)}` })
 }
 
-function reportDoubt(group: Group, { host }: Loader): Problem {
+function reportDoubt(group: Group, { host }: Loader): Concern {
   const [{ name, doubt }] = group
   const servers: NewServer[] = group.map(({ server }) => server)
   const addresses: string[] = [...new Set(servers.map(({ address }) => address))]

@@ -18,7 +18,7 @@ import {
 import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { addUp } from '../prediction.ts'
 import { adviseOnHash, describeQuorum, explainHash, harms } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
@@ -34,12 +34,12 @@ export interface Setting extends Reload {
 }
 
 /** Services and real servers with the same finding share a concern. */
-interface SharedConcern extends Pick<Problem, 'rule' | 'state'> {
+interface SharedConcern extends Pick<Concern, 'rule' | 'state'> {
   /** Tells findings with the same rule apart. */
   readonly kind?: unknown
   readonly members?: readonly Member[]
   readonly mark?: Mark
-  describe(group: Group): Pick<Problem, 'text' | 'because' | 'actions'>
+  describe(group: Group): Pick<Concern, 'text' | 'because' | 'actions'>
 }
 
 /** All that shares a concern, and its names. */
@@ -52,7 +52,7 @@ interface Group {
 
 type SharedConcerns = Generator<SharedConcern>
 
-export function judgeServices(setting: Setting): Problem[] {
+export function judgeServices(setting: Setting): Concern[] {
   const judges = [
     judgeRemoval,
     judgeOutcome,

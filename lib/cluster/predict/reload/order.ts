@@ -4,7 +4,7 @@ import { severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Event } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { assess } from '../assess.ts'
 import { formatLongestGap, hasMoved } from '../moves.ts'
 import { scheduleDowntime } from '../planned-work.ts'
@@ -18,7 +18,7 @@ export interface Sequence {
   readonly reloads: readonly Reload[]
   readonly played: readonly Played[]
   /** Of all its steps. */
-  readonly concerns: readonly Problem[]
+  readonly concerns: readonly Concern[]
 }
 
 /** With more directors, only two orders are tried. */

@@ -7,7 +7,7 @@ import type { Outline } from '../../../simulation/reload/outline.ts'
 import { type Configuration, planReload, type ReloadPlan } from '../../../simulation/reload/plan.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
 import { unpackOutline } from '../../wire/description/outline.ts'
@@ -44,7 +44,7 @@ export interface Pending extends Request {
 
 /** A reload of which one side is unknown. */
 export interface Obscure extends Request {
-  readonly concern: Problem
+  readonly concern: Concern
   /** Of the new file, if that side is known. */
   readonly mistakes?: readonly Mistake[]
 }

@@ -5,7 +5,7 @@ import { severity } from '../../../core/state.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
 import { keyOf } from '../outlook/outlook.ts'
 import { isAllowed, makePrediction, type Prediction, sortConcerns, stateOf } from '../prediction.ts'
@@ -68,7 +68,7 @@ function predictSequence(
   if (isMismatch && others.length > 0)
     notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
   const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
-  const advise = (each: Problem) =>
+  const advise = (each: Concern) =>
     detour && each.rule === 'vip-would-split'
       ? { ...each, actions: [detour.action], location: undefined }
       : each
@@ -105,14 +105,14 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
  * Does a failover still work with the new files? Lists the single failures that end worse after the reloads than they would now.
  * @param isPartial other directors keep their files for now. Each change begins so, and a slight difference is then only advice
  */
-function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Problem[] {
+function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Concern[] {
   const now = new Map(predictFailures(cluster).map(each => [JSON.stringify(each.question), each]))
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))
     // Nobody knows whether it is worse.
-    const isOpen = ({ state, values }: Problem) => state === 'UNKNOWN' && values?.hop === undefined
+    const isOpen = ({ state, values }: Concern) => state === 'UNKNOWN' && values?.hop === undefined
     if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isOpen)) return []
-    const isNew = ({ rule, state, isByDesign }: Problem) =>
+    const isNew = ({ rule, state, isByDesign }: Concern) =>
       before === undefined
         ? !isByDesign
         : !before.concerns.some(each => each.rule === rule && severity(each.state) <= severity(state))

@@ -9,7 +9,7 @@ import { applyServices } from '../../../simulation/reload/services.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findLeaders, findSimulated, playAll } from '../moves.ts'
@@ -133,7 +133,7 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
 }
 
 /** An outage may be the reason for the edit. The model does not know each cause of an outage, so it cannot tell whether it lasts. */
-function judgeRepair(concern: Problem, { plan, isActive }: Setting, { services }: Cluster): Problem {
+function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }: Cluster): Concern {
   const { services: keys = [] } = concern.about
   const failing = services.filter(({ key }) => keys.includes(key))
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
@@ -147,11 +147,11 @@ function judgeRepair(concern: Problem, { plan, isActive }: Setting, { services }
 
 /** A VIP may lack a holder on purpose: it is new, or the new file removes it. */
 function judgeIntended(
-  concern: Problem,
+  concern: Concern,
   { loaded, next, plan }: Reload,
   { vips: courses }: Played,
   cluster: Cluster,
-): Problem {
+): Concern {
   const { vips = [] } = concern.about
   if (concern.rule !== 'vip-would-vanish' || vips.length === 0) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>

@@ -3,8 +3,8 @@ import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
-import { findTableScript } from '../../model/problems/table-scripts.ts'
+import { findTableScript } from '../../model/evaluate/table-scripts.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, checkDrift, formatPlace, formatSeconds, nameServices } from '../words.ts'
 import { findTreePool } from './lose.ts'
@@ -17,7 +17,7 @@ export function judgeServices(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   { isPlanned }: { readonly isPlanned: boolean },
-): Problem[] {
+): Concern[] {
   if (courses.length === 0) return []
   const served = courses.filter(({ outcome }) => outcome === 'served')
   const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
@@ -52,7 +52,7 @@ const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string
 }
 
 /** The health checks of the new director have not run yet. */
-function judgeUnchecked(group: Group, cluster: Cluster): Problem {
+function judgeUnchecked(group: Group, cluster: Cluster): Concern {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
   const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
@@ -75,7 +75,7 @@ function judgeUnchecked(group: Group, cluster: Cluster): Problem {
   }
 }
 
-function judgeDrained(group: Group, cluster: Cluster): Problem {
+function judgeDrained(group: Group, cluster: Cluster): Concern {
   const [{ director, from }] = group
   const drained = listWrong(group)
   const names = nameServers(cluster, drained)
@@ -96,7 +96,7 @@ export function listLacking({ before, after, was }: ServiceCourse): string[] {
   return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
 }
 
-export function judgeFewer(group: Group, cluster: Cluster): Problem {
+export function judgeFewer(group: Group, cluster: Cluster): Concern {
   const [{ director, from, pool }] = group
   const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs
   const lacking = [...new Set(group.flatMap(listLacking))]

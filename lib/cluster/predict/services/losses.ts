@@ -7,7 +7,7 @@ import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { addUp, type Prediction } from '../prediction.ts'
 import { aboutServices, cannotPredict, setOnDirectors } from '../words.ts'
@@ -19,7 +19,7 @@ export function judgeLosses(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   isPlanned: boolean,
-): Problem[] {
+): Concern[] {
   const stopped = new Set(
     cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
   )
@@ -100,7 +100,7 @@ function describeLoss(
 }
 
 /** Before planned work, "safe" means that the connections were counted. */
-function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Problem[] {
+function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
   const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
@@ -111,13 +111,13 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   return [reportUncounted(because, aboutServices(uncounted, host), check)]
 }
 
-export function reportUncounted(because: string, about: About, ...actions: readonly Action[]): Problem {
+export function reportUncounted(because: string, about: About, ...actions: readonly Action[]): Concern {
   const text = 'open connections may break'
   return cannotPredict(because, actions, { rule: 'connections-unknown', text, about })
 }
 
 /** A busy cluster always has some, so waiting would not help. */
-function adviseYoung(courses: readonly ServiceCourse[]): Problem[] {
+function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
   const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
   const young = addUp(own, each => each.young)
   return own.slice(0, 1).map(({ director }) => ({

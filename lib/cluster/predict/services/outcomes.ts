@@ -8,7 +8,7 @@ import { joinWords, plural } from '../../../core/text.ts'
 import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import { aboutServices, checkDrift, expireTemplates, formatPlace, nameServices } from '../words.ts'
@@ -17,7 +17,7 @@ import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'
 
 export type Group = NonEmpty<ServiceCourse>
-type Words = Pick<Problem, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
+type Words = Pick<Concern, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
 
 /** What the clients get, whether a failure or a reload is the reason. */
 export const harms = {
@@ -57,7 +57,7 @@ export function judgeOutcomes(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   server?: string,
-): Problem[] {
+): Concern[] {
   const keyOf = (course: ServiceCourse) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
@@ -101,8 +101,8 @@ export function judgeOutcomes(
 export function judgeGroups(
   courses: readonly ServiceCourse[],
   keyOf: (course: ServiceCourse) => string | false | undefined,
-  judge: (group: Group) => Problem | undefined,
-): Problem[] {
+  judge: (group: Group) => Concern | undefined,
+): Concern[] {
   const alike = groupAlike(courses.filter(keyOf), each => `${each.director} ${keyOf(each)} ${each.mayStay}`)
   return alike.flatMap(group => {
     const concern = judge(group)

@@ -6,7 +6,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { poolsOf, type SimulatedPool } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, makeGap, nameServices } from '../words.ts'
 
@@ -34,7 +34,7 @@ function loadModule(host: string, scheduler: string) {
 }
 
 /** Before keepalived starts again. */
-export function judgeSchedulers(cluster: Cluster, host: string): Problem[] {
+export function judgeSchedulers(cluster: Cluster, host: string): Concern[] {
   return [...findUnproven(cluster, host, cluster.findDirector(host)?.next)].map(([scheduler, pools]) => ({
     rule: 'cannot-predict',
     state: 'UNKNOWN',

@@ -8,7 +8,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { isForNames } from '../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { doubtRemoval } from '../other-servers.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { judgeSuccessors, listUnseenSuccessors } from '../replicas.ts'
@@ -33,7 +33,7 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
   const first: Placed[] = listActivePlaces(cluster, host)
   const services: ServiceCourse[] = loseSubject(cluster, host)
   const question: Question = { kind: 'fail', host: host.name }
-  const doubts: Problem[] = doubtRemoval(cluster, host, false)
+  const doubts: Concern[] = doubtRemoval(cluster, host, false)
   return makePrediction(question, {
     outcome:
       services.length === 0 && doubts.length > 0
@@ -58,7 +58,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   const { isFilesOnly } = cluster
   const question: Question = { kind: 'stop', host: name }
   const progress = findProgress(cluster, host)
-  const doubts: Problem[] = doubtRemoval(cluster, host, true)
+  const doubts: Concern[] = doubtRemoval(cluster, host, true)
   if (doubts.length > 0 && progress.uses.length === 0)
     return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
   const { services, concerns, unseen } = predictServerFailure(cluster, host)
@@ -100,7 +100,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
 }
 
 /** These concerns of a failure have their own wording for planned work, or a drain avoids them. */
-function isJudgedAgain(concern: Problem, { serving, leading }: Progress): boolean {
+function isJudgedAgain(concern: Concern, { serving, leading }: Progress): boolean {
   const { rule, values, about } = concern
   if (rule === 'failure-would-go-unnoticed') return about.backEnds !== undefined
   const led = new Set(
@@ -117,7 +117,7 @@ function isJudgedAgain(concern: Problem, { serving, leading }: Progress): boolea
   )
 }
 
-function isOfFlows({ rule, values }: Problem): boolean {
+function isOfFlows({ rule, values }: Concern): boolean {
   return rule === 'clients-would-stay' && values?.cause !== 'persistence'
 }
 
@@ -172,7 +172,7 @@ function describeRemoval(services: readonly ServiceCourse[], { name, addresses }
 }
 
 /** The configuration has stood for a table that nobody has seen. */
-function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Problem[] {
+function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Concern[] {
   const unread = places.filter(({ director }) => !isFilesOnly && director.table === undefined)
   return groupAlike(unread, ({ director }) => director).map(own => {
     const { name } = own[0].director
@@ -211,7 +211,7 @@ function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen:
 }
 
 /** UDP has no handshake that fails. A client that keeps its port also keeps its entry, and so its dead real server. */
-function judgeFlows(courses: readonly ServiceCourse[], server: string): Problem[] {
+function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[] {
   const keyOf = ({ flows, key }: ServiceCourse) => flows && `${flows} ${isForNames(key)}`
   return judgeGroups(courses, keyOf, group => {
     const [{ director, flows, key }] = group

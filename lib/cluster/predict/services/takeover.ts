@@ -6,7 +6,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { listMissingWebsites, listProxyTrees } from '../../model/trees.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { aboutServices, cannotPredict } from '../words.ts'
@@ -15,7 +15,7 @@ import { type Group, judgeGroups } from './outcomes.ts'
 import { findWebsites, listActive } from './subjects.ts'
 
 /** The simulation compares IPVS tables, and judgeHandicaps() reports an empty pool. */
-export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (listProxyTrees(cluster).length === 0) return []
   const moved = new Map(
     moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
@@ -66,7 +66,7 @@ function compareTrees(
   return websites.length === 0 ? smaller : [...smaller, missing]
 }
 
-function reportMissing(group: Group): Problem {
+function reportMissing(group: Group): Concern {
   const [{ director, from }] = group
   const websites: string[] = [...new Set(group.flatMap(each => each.websites ?? []))]
   const these: string = plural(websites.length, 'this website', 'these websites')
@@ -81,7 +81,7 @@ function reportMissing(group: Group): Problem {
 }
 
 /** Any server may stand on a host that dies, as long as a proxy with clients has not shown its pools. */
-export function judgeUnknownPools(cluster: Cluster, host: string): Problem[] {
+export function judgeUnknownPools(cluster: Cluster, host: string): Concern[] {
   return cluster.directors.flatMap(({ name, programs }) =>
     programs.flatMap(program => {
       const keys: string[] = program.hasUnknownPools

@@ -7,7 +7,7 @@ import { count, joinWords } from '../../../core/text.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import { readTranslated } from '../../../parsers/settings/filter.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { HostSections } from '../../model/settings/settings.ts'
 import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -50,7 +50,7 @@ export function describeDifferences(moves: readonly Move[], cluster: Cluster): s
   })
 }
 
-export function judgeGateway(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeGateway(moves: readonly Move[], cluster: Cluster): Concern[] {
   return listHandovers(moves, cluster).flatMap(handover => {
     const { holder, host, vips } = handover
     // A notify script may set up the gateway. The rule for NAT of IPVS knows more.

@@ -7,7 +7,7 @@ import { adviseOnDrops } from '../../../parsers/keepalived/lint-model.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { cannotPredict, formatPlace } from '../words.ts'
 import { type Hop, type Visit, yes } from './hop.ts'
@@ -60,8 +60,8 @@ export function checkDrop({ cluster, service, vip = '', director, after, from, i
 }
 
 /** keepalived only removes the rule at a reload from 2.2.5 on, and only if the new file still uses the packet filter. */
-export function judgeStaleDrops(moves: readonly Move[], after: Situation, { situation }: Cluster): Problem[] {
-  return after.directors.flatMap(({ name: host }): Problem | [] => {
+export function judgeStaleDrops(moves: readonly Move[], after: Situation, { situation }: Cluster): Concern[] {
+  return after.directors.flatMap(({ name: host }): Concern | [] => {
     const [dropped, stillDropped] = [findDrops(situation, host), findDrops(after, host)]
     if (dropped.size === 0) return []
     const vips = moves

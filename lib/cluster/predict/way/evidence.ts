@@ -11,9 +11,9 @@ import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.t
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeStatement } from '../../model/names.ts'
+import { findTableScript } from '../../model/evaluate/table-scripts.ts'
+import { describeProblem } from '../../model/names.ts'
 import type { Director, Service } from '../../model/parts.ts'
-import { findTableScript } from '../../model/problems/table-scripts.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
@@ -69,7 +69,7 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   const findUnread = (isFilter: boolean): Hop | undefined => {
     const first = unread.find(({ rule }) => (rule === 'firewall-unreadable') === isFilter)
     return (
-      first && doubt(name, first.rule, describeStatement(first, cluster, 'short'), { actions: first.actions })
+      first && doubt(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })
     )
   }
   const gap = cluster.gaps.find(

@@ -5,7 +5,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Event, Situation } from '../../../simulation/situation.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Problem, Statement } from '../../model/problem.ts'
+import type { Concern, Problem } from '../../model/problem.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listHurting } from '../present.ts'
@@ -36,7 +36,7 @@ export interface Ways {
   /** One for each service, and for each VIP without any. */
   readonly ways: readonly Way[]
   /** What the simulation and the checks object to. A hop that one of these decides has no reason of its own. */
-  readonly objections: readonly Problem[]
+  readonly objections: readonly Concern[]
 }
 
 const unknown: Hop = { is: 'unknown' }
@@ -118,7 +118,7 @@ export function findEnd({ hops }: Way): HopName | undefined {
   return hopNames.find(each => hops[each].is === 'no') ?? hopNames.find(each => hops[each].is !== 'yes')
 }
 
-type Objections = Partial<Record<HopName, readonly Problem[]>>
+type Objections = Partial<Record<HopName, readonly Concern[]>>
 
 function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Objections {
   if (aftermath === undefined) return {}
@@ -201,7 +201,7 @@ function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, v
 const knownHurt = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
 
 function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string | undefined): boolean {
-  const listTargets = ({ services, vips }: Statement): (Service | string)[] =>
+  const listTargets = ({ services, vips }: Problem): (Service | string)[] =>
     services?.size ? [...services] : vips?.size ? [...vips] : ['all']
   const hurt = knownHurt.getOrInsertComputed(
     cluster.problems,

@@ -6,8 +6,8 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import type { Part } from '../../../core/part.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeStatement, nameService } from '../../model/names.ts'
-import { lacksPool, type Problem, type Statement } from '../../model/problem.ts'
+import { describeProblem, nameService } from '../../model/names.ts'
+import { type Concern, lacksPool, type Problem } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { lowerFirst, makeGap } from '../words.ts'
@@ -22,16 +22,16 @@ export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<s
   return new Map(groups.map(own => [own[0].after.join(), new Set(own.flatMap(({ vips }) => vips))]))
 }
 
-export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const arrivals = groupArrivals(moves)
   return cluster.problems.flatMap(each => judgeHandicap(each, arrivals.get(each.host), cluster))
 }
 
-function isHandicap(statement: Statement): boolean {
-  const { rule, check, place, state, breaks = [] } = statement
+function isHandicap(problem: Problem): boolean {
+  const { rule, check, place, state, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
-  if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(statement)) return true
+  if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(problem)) return true
   // The election knows about interfaces and sync groups.
   return (
     check === 'check_lvs_director' &&
@@ -43,10 +43,10 @@ function isHandicap(statement: Statement): boolean {
 }
 
 function judgeHandicap(
-  problem: Statement,
+  problem: Problem,
   arrived: ReadonlySet<string> | undefined,
   cluster: Cluster,
-): Problem | [] {
+): Concern | [] {
   if (arrived === undefined || !isHandicap(problem)) return []
   const { host, rule, check, services, values } = problem
   const concerned = [...(services ?? [])].filter(({ vip }) => vip === undefined || arrived.has(vip))
@@ -68,7 +68,7 @@ function judgeHandicap(
     because:
       rule === 'standby-unready' && values.symptom
         ? `on ${host}, ${values.symptom}`
-        : describeStatement(problem, cluster, 'short'),
+        : describeProblem(problem, cluster, 'short'),
     actions: problem.actions.map(each => addHost(each, host)),
     about: { host, vips, services: concerned.map(({ key }) => key) },
     values: { reason: rule, director: host },

@@ -2,7 +2,7 @@ import type { RuleId } from '../../../core/rule.ts'
 import type { Director as Simulated } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director, Service } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 
 /** In the order of a packet: one director has the VIP, it keeps it, its filter lets clients in, it has the service, and a server answers. */
@@ -17,7 +17,7 @@ export interface Hop {
 }
 
 /** The words for all ways that end at the same hop. */
-export interface HopReason extends Pick<Problem, 'actions' | 'location' | 'isByDesign'> {
+export interface HopReason extends Pick<Concern, 'actions' | 'location' | 'isByDesign'> {
   readonly rule?: RuleId
   /** The same in each run. */
   readonly id: ReasonId

@@ -3,13 +3,13 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Concern } from '../../model/problem.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import { type Aftermath, findEnd, followClients } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
 /** The concerns of a prediction. Ways that end for the same reason share one. */
-export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
+export function judgeWays(cluster: Cluster, aftermath: Aftermath): Concern[] {
   const { ways, objections } = followClients(cluster, aftermath)
   const ends = ways.flatMap(way => {
     const hop = findEnd(way)
@@ -20,7 +20,7 @@ export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
     ends,
     ({ is, reason }) => `${is} ${reason.host} ${reason.because} ${reason.describe('')}`,
   )
-  const own = alike.map((same): Problem => {
+  const own = alike.map((same): Concern => {
     const [{ hop, is, reason }] = same
     const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
     const vips = [...new Set(same.flatMap(({ vip }) => vip ?? []))]

@@ -1,13 +1,14 @@
 /** The keys under which the question about redundancy remembers a fault. A new key sends a mail. */
-import type { Fault } from '../../diagnose/fault.ts'
+
 import type { Cluster } from '../../model/cluster.ts'
-import { isOfWebsite, type Statement } from '../../model/problem.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isOfWebsite, type Problem } from '../../model/problem.ts'
 import { listLostServers } from '../../model/spells.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { Levels } from '../../wire/levels.ts'
 
 /** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
-export function keyOfLoss(server: string, { host, rule }: Statement, told: Levels): string {
+export function keyOfLoss(server: string, { host, rule }: Problem, told: Levels): string {
   const former: string = `${host}\t${rule} ${server}`
   return told.has(former) ? former : keyOfAbsence(server)
 }
@@ -17,25 +18,25 @@ function keyOfAbsence(host: string): string {
 }
 
 /** Each dead service of a director counts, although one tracked script may stand for all of them. */
-export function listFaults({ alike, consequences }: Fault): Statement[] {
+export function listFaults({ alike, consequences }: Fault): Problem[] {
   return [...alike, ...consequences.filter(isDeadOnDirector)]
 }
 
-function isDeadOnDirector({ rule, place, values }: Statement): boolean {
+function isDeadOnDirector({ rule, place, values }: Problem): boolean {
   return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
 }
 
 const mostWebsites: number = 20
 
 /** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
-export function listFaultKeys(statement: Statement, told: Levels): string[] {
-  const { rule, host, place, shows, servers, services = new Set() } = statement
-  if (isOfWebsite(statement))
-    return (statement.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
-  const lost: string[] = listLostServers(statement)
-  if (lost.length > 0) return lost.map(name => keyOfLoss(name, statement, told))
+export function listFaultKeys(problem: Problem, told: Levels): string[] {
+  const { rule, host, place, shows, servers, services = new Set() } = problem
+  if (isOfWebsite(problem))
+    return (problem.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
+  const lost: string[] = listLostServers(problem)
+  if (lost.length > 0) return lost.map(name => keyOfLoss(name, problem, told))
   // A dead program and the tracked script that notices it later are one fault.
-  if (isDeadOnDirector(statement))
+  if (isDeadOnDirector(problem))
     return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
   // The steps of a shutdown and a start are one fault.
   if (hasTrait(rule, 'absence') && place !== 'service') return [keyOfAbsence(host)]
@@ -49,12 +50,12 @@ export function hostOfFault(key: string): string {
 }
 
 /** A mistake in a file notifies at once, and the missing reload minutes later. Both are one edit. An open alarm keeps its key. */
-export function findFirstSign(statement: Statement, { problems }: Cluster, told: Levels): Statement {
-  if (statement.rule !== 'config-not-loaded' || listFaultKeys(statement, told).some(key => told.has(key)))
-    return statement
-  const isToldMistake = (each: Statement): boolean =>
-    [each.host, each.peer].includes(statement.host) &&
+export function findFirstSign(problem: Problem, { problems }: Cluster, told: Levels): Problem {
+  if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, told).some(key => told.has(key)))
+    return problem
+  const isToldMistake = (each: Problem): boolean =>
+    [each.host, each.peer].includes(problem.host) &&
     isMistakeInFile(each.check, each.rule) &&
     listFaultKeys(each, told).some(key => told.has(key))
-  return problems.find(isToldMistake) ?? statement
+  return problems.find(isToldMistake) ?? problem
 }

@@ -6,11 +6,11 @@ import { aboutAll } from '../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { overload } from '../../../probe/overload.ts'
 import { isAftermath } from '../../diagnose/aftermath.ts'
-import { isDoubt } from '../../diagnose/clients.ts'
-import type { Fault } from '../../diagnose/fault.ts'
-import { isGuess } from '../../diagnose/group-faults.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isGuess } from '../../model/group/group-faults.ts'
+import { isDoubt } from '../../model/group/harms.ts'
+import type { Problem } from '../../model/problem.ts'
 import { isInGrace, listLostServers } from '../../model/spells.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -133,7 +133,7 @@ export function describeBlindness(story: Story): string | undefined {
     : undefined
 }
 
-function emptiesPool({ rule, shows }: Statement): boolean {
+function emptiesPool({ rule, shows }: Problem): boolean {
   return shows === 'pool' || rule === 'no-back-end'
 }
 
@@ -152,11 +152,11 @@ function isBehindOutage({ cause, alike, consequences }: Fault, ofClients: readon
 
 /** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
 function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
-  const isNewLoss = (statement: Statement): boolean => {
-    const servers: string[] = listLostServers(statement)
+  const isNewLoss = (problem: Problem): boolean => {
+    const servers: string[] = listLostServers(problem)
     return (
       servers.length > 0 &&
-      servers.every(name => !told.has(keyOfLoss(name, statement, told)) && isInGrace(name, cluster))
+      servers.every(name => !told.has(keyOfLoss(name, problem, told)) && isInGrace(name, cluster))
     )
   }
   return ![...fault.alike, ...fault.consequences].some(emptiesPool) && listFaults(fault).every(isNewLoss)

@@ -5,13 +5,13 @@ import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import { isLeftOver, listAsked } from '../../diagnose/clients.ts'
-import type { Harm, Target } from '../../diagnose/fault.ts'
 import { hasDoubtfulTraffic } from '../../diagnose/traffic-doubts.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Harm, Target } from '../../model/fault.ts'
+import { isLeftOver, listAsked } from '../../model/group/harms.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Problem } from '../../model/problem.ts'
 import { listHolders } from '../../model/vips.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { keyForClients } from '../../site/plan/address-index.ts'
@@ -66,7 +66,7 @@ function nounOf(targets: readonly Target[]): string {
 }
 
 /** Its own sentence has the share or the time. */
-export function isMeasured({ rule, place }: Statement): boolean {
+export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
 

@@ -2,26 +2,26 @@ import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeStatement, nameService } from '../../model/names.ts'
-import { hostsOf, type Statement } from '../../model/problem.ts'
+import { describeProblem, nameService } from '../../model/names.ts'
+import { hostsOf, type Problem } from '../../model/problem.ts'
 import type { VirtualService } from '../../wire/layout.ts'
 
 /** Consequences of one kind, in a few words. */
 export interface Brief {
   readonly text: string
-  readonly statements: readonly Statement[]
+  readonly statements: readonly Problem[]
   /** It belongs into the sentence about the cause. */
   readonly isHeadline: boolean
 }
 
 interface Kind {
-  readonly is: (statement: Statement) => boolean
-  readonly say: (statements: NonEmpty<Statement>, cluster: Cluster) => string
+  readonly is: (statement: Problem) => boolean
+  readonly say: (statements: NonEmpty<Problem>, cluster: Cluster) => string
 }
 
 const has =
   (...rules: readonly RuleId[]) =>
-  ({ rule }: Statement) =>
+  ({ rule }: Problem) =>
     rules.includes(rule)
 
 /** These belong into the sentence about the cause. The most important ones come first. */
@@ -29,7 +29,7 @@ const headlines: readonly Kind[] = [
   {
     is: ({ rule, variant }) =>
       rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
-    say: ([first], cluster) => describeStatement(first, cluster, 'short'),
+    say: ([first], cluster) => describeProblem(first, cluster, 'short'),
   },
   { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}` },
   { is: has('realserver-answers'), say: all => `a real server answers for ${listVips(all)}` },
@@ -100,47 +100,47 @@ const kinds: readonly Kind[] = [
 ]
 
 /** Folds the consequences of a cause into a few phrases. */
-export function summarizeConsequences(statements: readonly Statement[], cluster: Cluster): Brief[] {
-  const findKind = (statement: Statement) => kinds.find(({ is }) => is(statement))
+export function summarizeConsequences(problems: readonly Problem[], cluster: Cluster): Brief[] {
+  const findKind = (problem: Problem) => kinds.find(({ is }) => is(problem))
   const rankOf = ({ kind }: { kind?: Kind }) => (kind === undefined ? kinds.length : kinds.indexOf(kind))
-  return groupAlike(statements, each => findKind(each) ?? each.rule)
+  return groupAlike(problems, each => findKind(each) ?? each.rule)
     .map(own => ({ own, kind: findKind(own[0]) }))
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map(({ own, kind }) => ({
-      text: kind?.say(own, cluster) ?? shorten(describeStatement(own[0], cluster), 100),
+      text: kind?.say(own, cluster) ?? shorten(describeProblem(own[0], cluster), 100),
       statements: own,
       isHeadline: kind !== undefined && headlines.includes(kind),
     }))
 }
 
-function servicesOf(statements: readonly Statement[]): VirtualService[] {
-  return [...new Set(statements.flatMap(({ services = [] }) => [...services]))]
+function servicesOf(problems: readonly Problem[]): VirtualService[] {
+  return [...new Set(problems.flatMap(({ services = [] }) => [...services]))]
 }
 
-function listServices(statements: readonly Statement[]): string {
-  const services = servicesOf(statements)
+function listServices(problems: readonly Problem[]): string {
+  const services = servicesOf(problems)
   if (services.length === 0) return 'several services'
   return services.length > 2 ? `${services.length} services` : joinWords(services.map(nameService))
 }
 
-function sayOfServices(statements: readonly Statement[], one: string, several: string): string {
-  return `${listServices(statements)} ${plural(servicesOf(statements).length, one, several)}`
+function sayOfServices(problems: readonly Problem[], one: string, several: string): string {
+  return `${listServices(problems)} ${plural(servicesOf(problems).length, one, several)}`
 }
 
 function sayOf(names: readonly string[], one: string, several: string): string {
   return names.length === 0 ? `real servers ${several}` : withVerb(names, one, several, 3)
 }
 
-function listServers(statements: readonly Statement[]): string[] {
-  return [...new Set(statements.flatMap(({ servers = [] }) => [...servers]))]
+function listServers(problems: readonly Problem[]): string[] {
+  return [...new Set(problems.flatMap(({ servers = [] }) => [...servers]))]
 }
 
-function listHosts(statements: readonly Statement[]): string {
-  return joinWords(hostsOf(statements), 3)
+function listHosts(problems: readonly Problem[]): string {
+  return joinWords(hostsOf(problems), 3)
 }
 
-function listVips(statements: readonly Statement[]): string {
-  const vips = [...new Set(statements.flatMap(({ vips = [] }) => [...vips]))]
+function listVips(problems: readonly Problem[]): string {
+  const vips = [...new Set(problems.flatMap(({ vips = [] }) => [...vips]))]
   if (vips.length === 0) return 'several VIPs'
   return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
 }

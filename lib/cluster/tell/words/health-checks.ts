@@ -1,7 +1,7 @@
 import { fix } from '../../../core/action.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { suggestCheck } from '../../../parsers/keepalived/virtual-server/suggest-check.ts'
-import type { CheckGap, Disagreement } from '../../diagnose/fault.ts'
+import type { CheckGap, Disagreement } from '../../diagnose/details.ts'
 import { nameService } from '../../model/names.ts'
 import { keyForClients } from '../../site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'

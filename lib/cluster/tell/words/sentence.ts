@@ -3,15 +3,16 @@ import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Fault } from '../../diagnose/fault.ts'
-import { isGuess, isUnexplained } from '../../diagnose/group-faults.ts'
+import type { Details } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeStatement, type Length, nameService, namesHost } from '../../model/names.ts'
-import { hostsOf, type Statement } from '../../model/problem.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isGuess, isUnexplained } from '../../model/group/group-faults.ts'
+import { describeProblem, type Length, nameService, namesHost } from '../../model/names.ts'
+import { hostsOf, type Problem } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 
 /** The short form of a frequent cause. It fits any number of hosts. */
-function describeBriefly(fault: Fault): string | undefined {
+function describeBriefly(fault: Fault & Details): string | undefined {
   const { cause, alike, consequences, stay } = fault
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
@@ -32,7 +33,7 @@ function describeBriefly(fault: Fault): string | undefined {
 }
 
 /** Some checks name the cause at the end of a long sentence. This wording begins with it. */
-function describeTersely({ cause, alike }: Fault): string | undefined {
+function describeTersely({ cause, alike }: Fault & Details): string | undefined {
   const { rule, shows, trackers = [], vips = [], servers = [], values } = cause
   const hosts: string = joinWords(hostsOf(alike), 3)
   const [scripts, names] = [[...trackers], [...servers]]
@@ -64,13 +65,13 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   return undefined
 }
 
-function describeStopper({ values: { stopper, ending } }: Statement): string {
+function describeStopper({ values: { stopper, ending } }: Problem): string {
   if (stopper === undefined) return ''
   const script: string = `its tracked script ${stopper}`.trim()
   return ending === 'stopped' ? `, perhaps by ${script}` : `, and ${script} may have stopped it`
 }
 
-function describeEnd(alike: readonly Statement[]): string {
+function describeEnd(alike: readonly Problem[]): string {
   const isEach = (ending: string) => alike.every(({ values }) => values.ending === ending)
   const seconds = alike.length === 1 ? alike[0]?.values.seconds : undefined
   if (isEach('stopped'))
@@ -79,9 +80,9 @@ function describeEnd(alike: readonly Statement[]): string {
 }
 
 /** The cause of a fault, for a reader who has just been told what clients get. The second wording may be shorter. */
-export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> {
+export function describeCause(fault: Fault & Details, cluster: Cluster): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
-  if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeStatement(cause, cluster)]
+  if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
   const write = (text: string): string => (isGuess(fault) ? `A possible cause: ${text}` : text)
   const brief: string | undefined = describeBriefly(fault)
@@ -93,7 +94,7 @@ export function describeCause(fault: Fault, cluster: Cluster): NonEmpty<string> 
 }
 
 /** Only the connections show this fault. */
-function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
+function describeSymptom({ cause, alike }: Fault & Details, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -124,9 +125,9 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length): string {
+function describeAlike({ cause, alike }: Fault & Details, cluster: Cluster, length: Length): string {
   const hosts = hostsOf(alike)
-  const text = describeStatement(cause, cluster, length)
+  const text = describeProblem(cause, cluster, length)
   if (cause.place === 'service' || cause.place === 'VIP') {
     const others =
       cause.check === 'check_vip_conflict' ? 0 : alike.filter(({ place }) => place === cause.place).length - 1
@@ -134,19 +135,19 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length
   }
   if (hosts.length === 1) return text
   const all = { ...cause, host: joinWords(hosts, 3) }
-  const factsOf = ({ about, values }: Statement) => JSON.stringify([about, { ...values, seconds: 0 }])
+  const factsOf = ({ about, values }: Problem) => JSON.stringify([about, { ...values, seconds: 0 }])
   const isSame = alike.every(each => factsOf(each) === factsOf(cause))
-  const isShared = ({ values }: Statement) =>
+  const isShared = ({ values }: Problem) =>
     values.cause === cause.values.cause && values.unit === cause.values.unit
   const isOfAll: boolean =
     (hasTrait(cause.rule, 'of back end') || cause.rule === 'not-enabled') && alike.every(isShared)
   if (cause.rule === 'agent-silent' || isOfAll || (isSame && !namesHost(cause, cluster)))
-    return describeStatement(all, cluster, length)
+    return describeProblem(all, cluster, length)
   return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
 }
 
 /** What the connections have shown if they are the only witness, and whether the cause is unknown. */
-export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
+export function describeEvidence(fault: Fault & Details, cluster: Cluster): string[] {
   const { cause, alike, consequences, hasOthersOnItsWay } = fault
   const { values, servers, services: [service] = [] } = cause
   const numbers: string[] = [...alike, ...consequences].flatMap(each => each.values.numbers ?? [])
@@ -164,7 +165,10 @@ export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
 }
 
 /** A full file system alone proves nothing. But it is the first suspect if a program on its host fails. */
-export function describeFullDisks({ cause, alike, consequences }: Fault, cluster: Cluster): string[] {
+export function describeFullDisks(
+  { cause, alike, consequences }: Fault & Details,
+  cluster: Cluster,
+): string[] {
   const isOfProgram: boolean =
     cause.place === 'service' ||
     cause.shows === 'member' ||
@@ -172,7 +176,7 @@ export function describeFullDisks({ cause, alike, consequences }: Fault, cluster
     cause.rule === 'server-outlier' ||
     hasTrait(cause.rule, 'of program')
   if (!isOfProgram || cause.state === 'UNKNOWN') return []
-  const all: Statement[] = [...alike, ...consequences]
+  const all: Problem[] = [...alike, ...consequences]
   const named: string[] = all.flatMap(({ servers = [] }) => [...servers])
   const behind: string[] = all.flatMap(({ services = [] }) =>
     [...services].flatMap(each => [...cluster.index.serversOf(each), ...cluster.findVip(each.vip).holders]),
@@ -185,7 +189,7 @@ export function describeFullDisks({ cause, alike, consequences }: Fault, cluster
     .slice(0, 2)
 }
 
-function isSymptom({ cause, hurting }: Fault): boolean {
+function isSymptom({ cause, hurting }: Fault & Details): boolean {
   return (
     cause.place === 'service' &&
     hurting.includes(cause) &&
@@ -195,7 +199,7 @@ function isSymptom({ cause, hurting }: Fault): boolean {
 }
 
 /** If a fault leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Fault, cluster: Cluster): string[] {
+export function describeVacancy({ alike, consequences }: Fault & Details, cluster: Cluster): string[] {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))

@@ -1,7 +1,7 @@
 import { type Action, fix, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import type { Stay } from '../../diagnose/fault.ts'
+import type { Stay } from '../../diagnose/details.ts'
 import type { StayReason } from '../../diagnose/stay/reason.ts'
 import { explainRefusal, explainStay } from '../../predict/stay.ts'
 import { makeStep, type NextStep } from './steps.ts'

@@ -6,11 +6,12 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Fault } from '../../diagnose/fault.ts'
-import { isUnexplained } from '../../diagnose/group-faults.ts'
+import type { Details } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Fault } from '../../model/fault.ts'
+import { isUnexplained } from '../../model/group/group-faults.ts'
 import { listSockets } from '../../model/names.ts'
-import type { Statement } from '../../model/problem.ts'
+import type { Problem } from '../../model/problem.ts'
 import { lowerFirst } from '../../predict/words.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import { adviseCutOff } from './cut-off.ts'
@@ -27,7 +28,7 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
 }
 
-export function listSteps(fault: Fault, cluster: Cluster): NextStep[] {
+export function listSteps(fault: Fault & Details, cluster: Cluster): NextStep[] {
   const { cause, alike, consequences, uncertain, cutOff } = fault
   if (cutOff !== undefined)
     return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
@@ -62,13 +63,13 @@ export function listSteps(fault: Fault, cluster: Cluster): NextStep[] {
 }
 
 /** In place of the steps for a cause that is only a weak suspect. */
-export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
-  const seen: Statement[] = consequences.filter(({ place }) => place === 'service')
+export function listStepsForSymptoms({ consequences }: Fault & Details, cluster: Cluster): NextStep[] {
+  const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
   return seen.length === 0 ? [] : listPlacesToLook(seen, cluster)
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
-function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
+function adviseLoading({ cause, alike }: Fault & Details, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
   // A later command among its own actions loads the file. For a difference of two directors, any command does.
@@ -90,7 +91,7 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
 const mostGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
-function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): NextStep[] {
+function listOwnSteps({ cause, alike, consequences }: Fault & Details, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
@@ -131,14 +132,14 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
 }
 
 /** The check has found the problem on the host itself, not from outside. */
-function isOnItsHost({ rule, place, host, peer, about, check }: Statement, { index }: Cluster): boolean {
+function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index }: Cluster): boolean {
   const isOfCluster: boolean = check === 'check_lvs_cluster' && !hasTrait(rule, 'of own host')
   const isOutside = place === 'service' || place === 'monitoring host' || isOfCluster
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
 /** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
-function adviseOnSource(cause: Statement, { index, directors }: Cluster): NextStep | undefined {
+function adviseOnSource(cause: Problem, { index, directors }: Cluster): NextStep | undefined {
   const { host: vip, servers, services: [service] = [] } = cause
   if (servers === undefined || service === undefined) return undefined
   const hosts = [...servers].map(
@@ -154,7 +155,7 @@ function adviseOnSource(cause: Statement, { index, directors }: Cluster): NextSt
 }
 
 /** Health checks pass without a way back. No agent can see SNAT, and those behind NAT are often out of reach. */
-function adviseOnNat({ rule, values, services, servers: named }: Statement, cluster: Cluster): NextStep[] {
+function adviseOnNat({ rule, values, services, servers: named }: Problem, cluster: Cluster): NextStep[] {
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
   const [holder] = cluster.findVip(service?.vip).holders
@@ -171,7 +172,7 @@ function adviseOnNat({ rule, values, services, servers: named }: Statement, clus
 }
 
 /** A server closes each connection without the header that it expects. keepalived cannot send that either. */
-function adviseOnProxy({ clients, rule, values, services }: Statement): NextStep[] {
+function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[] {
   const [service] = services ?? []
   if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
   const asksForPage = service.servers.some(({ port, checks = [] }) =>
@@ -184,7 +185,7 @@ function adviseOnProxy({ clients, rule, values, services }: Statement): NextStep
 }
 
 /** Ping has no hint if a host is behind a router. */
-function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster): Action[] {
+function adviseSilent({ place, rule, host }: Problem, { realServers }: Cluster): Action[] {
   if (place !== 'real server' || !hasTrait(rule, 'silent host')) return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
@@ -193,7 +194,7 @@ function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster
 type PlaceToLook = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first = 'look next'): NextStep[] {
+function listPlacesToLook(failing: readonly Problem[], cluster: Cluster, first = 'look next'): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
   const unexamined = new Set(

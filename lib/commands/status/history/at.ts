@@ -6,7 +6,7 @@ import { formatSpan, type Moment, type Span } from '../../../cluster/site/option
 import type { ClusterOptions } from '../../../cluster/site/options/options.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import { findGap, hasFault, type Period } from '../../../cluster/wire/history.ts'
-import type { Look } from '../../../cluster/wire/look.ts'
+import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Hint, look as lookAt } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
@@ -54,7 +54,7 @@ export async function loadLooksAt(
   const isRetired = ({ name, histories }: RecordedCluster) =>
     covered.has(name) ||
     (covered.size > 0 && histories.every(each => findEnd(each) < span.from - retiredAfter))
-  const looks: Look[] = []
+  const looks: Snapshot[] = []
   for (const { cluster, chosen } of found)
     if (chosen !== undefined) looks.push(await explainLook(cluster, chosen, span))
     else if (!isRetired(cluster)) looks.push(describeUncovered(cluster, span))
@@ -96,7 +96,7 @@ async function explainLook(
   cluster: RecordedCluster,
   { history, period }: PlacedPeriod,
   span: Span,
-): Promise<Look> {
+): Promise<Snapshot> {
   const look = await readLook(history, period, span.from)
   const show = (time: number) => formatTime(time, span.from)
   if (typeof look === 'string')
@@ -131,7 +131,7 @@ function isSetBack({ periods }: History, at: number): boolean {
   return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
 }
 
-function describeUncovered(cluster: RecordedCluster, span: Span): Look {
+function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
   const all = listPlaced(cluster)
   const [before] = all.filter(each => each.period.end < span.from).sort((a, b) => b.period.end - a.period.end)
   const [after] = all
@@ -158,6 +158,6 @@ function describeUncovered(cluster: RecordedCluster, span: Span): Look {
   ])
 }
 
-function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Look {
+function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Snapshot {
   return makeFailedLook(name, describeFailure(text, hint), from)
 }

@@ -13,7 +13,7 @@ import {
   type Period,
   type Recorder,
 } from '../../../cluster/wire/history.ts'
-import type { Look } from '../../../cluster/wire/look.ts'
+import type { Snapshot } from '../../../cluster/wire/look.ts'
 import { readSavedLook } from '../../../cluster/wire/saved-look.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
@@ -144,7 +144,11 @@ async function readName([history]: readonly History[]): Promise<string | undefin
 }
 
 /** The readable look of a period that is nearest to this time, or else what is wrong with its file. */
-export async function readLook({ store }: History, { looks }: Period, time: number): Promise<Look | string> {
+export async function readLook(
+  { store }: History,
+  { looks }: Period,
+  time: number,
+): Promise<Snapshot | string> {
   const problems: string[] = []
   const nearest = looks.toSorted((one, other) => Math.abs(one.time - time) - Math.abs(other.time - time))
   for (const { name, time: own } of nearest.slice(0, 2)) {

@@ -1,5 +1,5 @@
 import type { StayReason } from '../../../cluster/diagnose/stay/reason.ts'
-import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problem.ts'
+import { aboutOf, hostsOf, type Problem } from '../../../cluster/model/problem.ts'
 import { publishDifference } from '../../../cluster/model/settings/words.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
@@ -20,10 +20,10 @@ export function renderStatusJson(worst: Status, others?: readonly Status[]): str
 
 function describeStatus(status: Status): object {
   const { look, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
-  const describe = (statement: Statement) => {
-    const { rule, variant, state, host, peer, check, text, clients, values, actions } = statement
+  const describe = (problem: Problem) => {
+    const { rule, variant, state, host, peer, check, text, clients, values, actions } = problem
     const words = { text: spell(text), hint: spellHint(actions) }
-    const about = aboutOf(statement)
+    const about = aboutOf(problem)
     return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }
   const describeCause = (each: ToldFault) => ({

@@ -1,15 +1,15 @@
 import { makeCluster } from '../../../cluster/model/cluster.ts'
-import { describeStatement } from '../../../cluster/model/names.ts'
+import { describeProblem } from '../../../cluster/model/names.ts'
 import { type Story, type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
-import type { Look } from '../../../cluster/wire/look.ts'
+import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
 import { severity } from '../../../core/state.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
 export interface Status extends Story {
-  readonly look: Look
+  readonly look: Snapshot
   /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
   readonly timeline: Timeline | undefined
@@ -23,7 +23,7 @@ export interface StatusResult {
 }
 
 /** @param since seconds of the timeline */
-export function makeStatus(look: Look, since?: number): Status {
+export function makeStatus(look: Snapshot, since?: number): Status {
   const cluster = makeCluster(look)
   const story = tellStory(cluster)
   const isChecked = cluster.failure === undefined
@@ -40,7 +40,7 @@ export function makeStatus(look: Look, since?: number): Status {
 
 /** The sentences of the checks behind a cause, each once. */
 export function listEvidence({ alike, consequences }: ToldFault, { cluster }: Story): string[] {
-  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, cluster)))]
+  return [...new Set([...alike, ...consequences].map(each => describeProblem(each, cluster)))]
 }
 
 export function makeAnswer({ look, others, remarks = [], since }: SavedLook): StatusResult {

@@ -1,5 +1,5 @@
 /** Where each fault is in the picture. */
-import { isOfWebsite, type Statement } from '../../../cluster/model/problem.ts'
+import { isOfWebsite, type Problem } from '../../../cluster/model/problem.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 
@@ -21,10 +21,10 @@ export type Marks = ReadonlyMap<string, FaultMark>
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
 export function placeMarks({ causes }: Story): Marks {
   const marks = new Map<string, FaultMark>()
-  const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
-    for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
-      for (const key of listPlaces(statement, isCause))
-        marks.getOrInsert(key, { state: statement.state, fault, isCause })
+  const add = (problems: readonly Problem[], fault: number, isCause: boolean) => {
+    for (const problem of problems.toSorted((one, other) => severity(one.state) - severity(other.state)))
+      for (const key of listPlaces(problem, isCause))
+        marks.getOrInsert(key, { state: problem.state, fault, isCause })
   }
   // A director must not look better than the outage that it causes.
   for (const [at, { cause, alike, state }] of causes.entries())
@@ -47,9 +47,9 @@ export function placeMarks({ causes }: Story): Marks {
   return marks
 }
 
-function listPlaces(statement: Statement, isCause: boolean): string[] {
-  const { rule, about, values, place, host, peer, check } = statement
-  const { vips = [], services = [], servers = new Set() } = statement
+function listPlaces(problem: Problem, isCause: boolean): string[] {
+  const { rule, about, values, place, host, peer, check } = problem
+  const { vips = [], services = [], servers = new Set() } = problem
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
   if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
   if (place === 'real server') return [`server ${host}`]
@@ -57,7 +57,7 @@ function listPlaces(statement: Statement, isCause: boolean): string[] {
   const ofServers = [...servers].flatMap(name =>
     keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
   )
-  if (place === 'service' && isOfWebsite(statement))
+  if (place === 'service' && isOfWebsite(problem))
     return keys.flatMap(key => [
       `service ${key}`,
       ...(about.websites ?? []).map(name => `website ${name.split('/')[0]} ${key}`),

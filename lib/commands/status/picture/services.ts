@@ -14,7 +14,7 @@ import {
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Service } from '../../../cluster/model/parts.ts'
-import type { Statement } from '../../../cluster/model/problem.ts'
+import type { Problem } from '../../../cluster/model/problem.ts'
 import type { Rates, RatesOfParts } from '../../../cluster/tell/rates.ts'
 import { plural } from '../../../core/text.ts'
 import type { FaultMark, Marked, Marks } from './marks.ts'
@@ -135,7 +135,7 @@ export function drawService(
 }
 
 /** A server may have the same name in a pool in which it works. */
-function findOutlier({ name, traffic = [] }: Server, problems: readonly Statement[]): ServerRow['outlier'] {
+function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[]): ServerRow['outlier'] {
   const has = (kind: string): boolean =>
     problems.some(each => each.variant === kind && each.servers?.has(name))
   if (has('failed') && traffic.some(each => sumPresent(each).failed > 0)) return 'fails'

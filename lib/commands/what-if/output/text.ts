@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../cluster/model/cluster.ts'
-import type { Problem } from '../../../cluster/model/problem.ts'
+import type { Concern } from '../../../cluster/model/problem.ts'
 import {
   isAllowed,
   listUnseen,
@@ -87,7 +87,7 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
     .toSorted((one, other) => severity(one.concern.state) - severity(other.concern.state))
-  const keyOf = ({ rule, state, because, text }: Problem) =>
+  const keyOf = ({ rule, state, because, text }: Concern) =>
     `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
   const alike = groupAlike(all, ({ concern }) => keyOf(concern))
   const { shown, rest } = cutList(alike, most.concerns, 'finding', style)

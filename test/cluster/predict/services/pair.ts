@@ -1,6 +1,6 @@
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
-import type { Problem } from '../../../../lib/cluster/model/problem.ts'
+import type { Concern } from '../../../../lib/cluster/model/problem.ts'
 import { listServices } from '../../../../lib/cluster/site/plan/layout.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import type { DescribedModel } from '../../../../lib/parsers/keepalived/configuration.ts'
@@ -140,6 +140,6 @@ export function findHost({ realServers }: Cluster, name: string) {
 }
 
 /** Each concern in one line. */
-export function spell(concerns: readonly Problem[]): string[] {
+export function spell(concerns: readonly Concern[]): string[] {
   return concerns.map(({ state, rule, text, because }) => `${state} ${rule}: ${text}, because ${because}`)
 }

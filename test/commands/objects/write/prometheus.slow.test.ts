@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { ignoreExpiring } from '../../../../lib/cluster/model/certificates.ts'
 import { families } from '../../../../lib/cluster/tell/metrics/families.ts'
-import type { Look } from '../../../../lib/cluster/wire/look.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
 import { renderGrafanaFiles } from '../../../../lib/commands/objects/write/grafana.ts'
 import { renderPrometheusFiles } from '../../../../lib/commands/objects/write/prometheus.ts'
 import { splitWords } from '../../../../lib/core/shell-word.ts'
@@ -25,7 +25,7 @@ const renderRules = (site: string): string =>
   renderPrometheusFiles(siteOf(site), { site: '/etc/lvs-checks/shop.yaml' })[0]?.text ?? ''
 
 /** Each scene is a cluster of its own, with the alerts that it must have. */
-const scenes: Readonly<Record<string, readonly [Look, ...alerts: string[]]>> = {
+const scenes: Readonly<Record<string, readonly [Snapshot, ...alerts: string[]]>> = {
   healthy: [measured],
   'failed-over': [recorded('failover')],
   planned: [planned],

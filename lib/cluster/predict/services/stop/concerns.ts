@@ -5,7 +5,7 @@ import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { serve } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
-import type { Problem } from '../../../model/problem.ts'
+import type { Concern } from '../../../model/problem.ts'
 import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
@@ -35,7 +35,7 @@ function describeUses(uses: readonly Use[], { host }: Progress) {
 }
 
 /** A drain takes the writers away from a leader, but gives them no other one. */
-export function* judgeLeading({ host, leading }: Progress): Generator<Problem> {
+export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
   const services = leading.flatMap(each => (each.isCertain ? each.services : []))
   if (services.length === 0) return
   yield {
@@ -50,7 +50,7 @@ export function* judgeLeading({ host, leading }: Progress): Generator<Problem> {
 }
 
 /** It still gets new clients, or would get them after a failover. */
-export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Problem> {
+export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Concern> {
   const { host, uses } = progress
   const { active = [], standby = [] } = Object.groupBy(
     uses.filter(({ isServing }) => isServing),
@@ -94,7 +94,7 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
 }
 
 /** Clients that it has, or that come back although it has weight 0. */
-export function* judgeClients(progress: Progress): Generator<Problem> {
+export function* judgeClients(progress: Progress): Generator<Concern> {
   const { host, uses, open, flows, sticky, remembered, reusable } = progress
   const busy = uses.filter(
     ({ isActive, share, open }) =>
@@ -155,7 +155,7 @@ export function* judgeClients(progress: Progress): Generator<Problem> {
 }
 
 /** Harm that an earlier step has already done. */
-export function* judgeOrder(progress: Progress): Generator<Problem> {
+export function* judgeOrder(progress: Progress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
@@ -204,7 +204,7 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
 }
 
 /** Other real servers of its services are out too. That only matters as long as it has clients. */
-export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Problem> {
+export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Concern> {
   const { host, serving } = progress
   const others = serving.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
@@ -235,7 +235,7 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Pr
 }
 
 /** Before the drain: a setting that would make it endless. */
-export function* advisePersistence(progress: Progress): Generator<Problem> {
+export function* advisePersistence(progress: Progress): Generator<Concern> {
   const own = progress.serving.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
   )

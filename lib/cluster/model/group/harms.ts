@@ -1,7 +1,7 @@
-import type { Parts, Service } from '../model/parts.ts'
-import { isOfWebsite, type Statement } from '../model/problem.ts'
-import { hasTrait } from '../rules/rule-index.ts'
-import type { Fault, Harm, Target } from './fault.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Fault, Harm, Target } from '../fault.ts'
+import type { Parts, Service } from '../parts.ts'
+import { isOfWebsite, type Problem } from '../problem.ts'
 
 /** Returns the search for the worst harm to each target. Its result is empty if clients do not feel a fault. */
 export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harms'>) => Harm[] {
@@ -9,7 +9,7 @@ export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harm
     new Set(vips.map(({ address }) => address)).difference(new Set(some.map(({ vip }) => vip)))
   const all: readonly Target[] = [...services, ...listVipsWithout(services)]
   const unasked = listVipsWithout(listAsked({ services }))
-  const listTargets = ({ services, vips }: Pick<Statement, 'services' | 'vips'>): readonly Target[] => {
+  const listTargets = ({ services, vips }: Pick<Problem, 'services' | 'vips'>): readonly Target[] => {
     if (services?.size) return [...services]
     return vips?.size ? all.filter(each => vips.has(typeof each === 'string' ? each : (each.vip ?? ''))) : all
   }
@@ -25,7 +25,7 @@ export function indexHarms({ services, vips }: Parts): (fault: Omit<Fault, 'harm
         )?.about ?? {}
       return (websites ?? pools) && { websites, pools }
     }
-    const add = (statement: Statement, state: Harm['state'], targets: readonly Target[]) => {
+    const add = (statement: Problem, state: Harm['state'], targets: readonly Target[]) => {
       for (const target of targets) {
         const known = harms.get(target)
         const isSeen = statement.place === 'service'
@@ -75,7 +75,7 @@ export function isLeftOver({ isUnused, answers }: Service): boolean {
 }
 
 /** True if this statement leaves open whether the clients of a service are served. */
-export function isDoubt({ state, place, rule, servers, values }: Statement): boolean {
+export function isDoubt({ state, place, rule, servers, values }: Problem): boolean {
   const isAboutVip = place === 'service' && servers === undefined && values.skipped === undefined
   return (
     state === 'UNKNOWN' && (isAboutVip || rule === 'cluster-unreadable' || rule === 'monitoring-host-cut-off')

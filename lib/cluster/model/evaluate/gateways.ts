@@ -10,7 +10,7 @@ import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Parts, Service } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 /** For each service with NAT: the VIPs that can be the gateway of its real servers. */
 export function listGateways({ directors, services }: Parts): Map<Service, readonly string[]> {
@@ -59,7 +59,7 @@ export function judgeGateways(parts: Parts): Report[] {
 }
 
 /** A real server takes a failed health check for a client. But its answer to a director needs no gateway. */
-export function isAnswerToDirector({ rule, values }: Statement, { directors }: Parts): boolean {
+export function isAnswerToDirector({ rule, values }: Problem, { directors }: Parts): boolean {
   return (
     rule === 'gateway' &&
     values.gateway === undefined &&

@@ -8,23 +8,23 @@ import { findLinks } from '../../rules/rule-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import { nameService } from '../names.ts'
 import type { Parts } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 /** A director that is its own only real server has a notify_down that stops keepalived. So the service must start first. */
-export function blameOwnService(statements: readonly Statement[], { findDirector }: Parts): Statement[] {
-  return statements.map(statement => {
-    const { rule, host, actions, explains = [] } = statement
-    if (rule !== 'service-down') return statement
+export function blameOwnService(problems: readonly Problem[], { findDirector }: Parts): Problem[] {
+  return problems.map(problem => {
+    const { rule, host, actions, explains = [] } = problem
+    if (rule !== 'service-down') return problem
     const { model, addresses = [] } = findDirector(host) ?? {}
     const stepsDown = model?.virtualServers.some(
       ({ realServers: [only, other] }) =>
         !other && only?.notifiesDown && (addresses.includes(only.address) || isOfLoopback(only.address)),
     )
-    const stopped = statements.find(each => each.rule === 'keepalived-not-running' && each.host === host)
+    const stopped = problems.find(each => each.rule === 'keepalived-not-running' && each.host === host)
     const [start] = stopped?.actions ?? []
-    if (!stepsDown || start === undefined) return statement
+    if (!stepsDown || start === undefined) return problem
     return {
-      ...statement,
+      ...problem,
       explains: [...explains, 'keepalived-not-running'],
       actions: actions.toSpliced(1, 0, fix('Then start keepalived', start.command)),
     }
@@ -32,18 +32,18 @@ export function blameOwnService(statements: readonly Statement[], { findDirector
 }
 
 /** A tracked script that can stop keepalived is only advice, until keepalived has ended. */
-export function addStoppers(statements: readonly Statement[], reports: readonly Report[]): Statement[] {
-  return statements.map(statement => {
-    const { rule, host, values, actions } = statement
-    if (rule !== 'keepalived-not-running') return statement
+export function addStoppers(problems: readonly Problem[], reports: readonly Report[]): Problem[] {
+  return problems.map(problem => {
+    const { rule, host, values, actions } = problem
+    if (rule !== 'keepalived-not-running') return problem
     const [stopper] = reports.flatMap(report => (report.host === host ? (report.stoppers ?? []) : []))
-    if (stopper === undefined) return statement
+    if (stopper === undefined) return problem
     const script: string = `${stopper.values?.script ?? ''}`
     const change = fix(
       'Let the tracked script end with exit 1 instead of stopping keepalived, and remove its weight',
     )
     return {
-      ...statement,
+      ...problem,
       values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
       actions: actions.toSpliced(1, 0, change),
     }
@@ -51,35 +51,35 @@ export function addStoppers(statements: readonly Statement[], reports: readonly 
 }
 
 /** A proxy that has lost the writable server may use a replica. A promotion would then make two leaders. */
-export function blameLostLeader(statements: readonly Statement[]): Statement[] {
-  return statements.map(statement => {
-    const { rule, services = new Set(), actions } = statement
-    if (rule !== 'read-only') return statement
-    const lost = statements.find(
+export function blameLostLeader(problems: readonly Problem[]): Problem[] {
+  return problems.map(problem => {
+    const { rule, services = new Set(), actions } = problem
+    if (rule !== 'read-only') return problem
+    const lost = problems.find(
       each => each.rule === 'back-end-down' && each.services?.isDisjointFrom(services) === false,
     )
-    if (lost === undefined) return statement
+    if (lost === undefined) return problem
     const names: string = joinWords([...(lost.servers ?? [])], 3)
     const check = look(
       `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
     )
-    return { ...statement, actions: [check, ...actions.slice(0, 1).map(orElse)] }
+    return { ...problem, actions: [check, ...actions.slice(0, 1).map(orElse)] }
   })
 }
 
 /** A server that refuses the address of a director refuses all clients of its proxy, not only the check. */
-export function blameRefusedProxy(statement: Statement, { directors }: Parts): Statement {
-  const { rule, place, check, values, services: [service] = [] } = statement
-  if (rule !== 'login-refused' || place !== 'service' || service === undefined) return statement
+export function blameRefusedProxy(problem: Problem, { directors }: Parts): Problem {
+  const { rule, place, check, values, services: [service] = [] } = problem
+  if (rule !== 'login-refused' || place !== 'service' || service === undefined) return problem
   const proxy = directors.find(({ addresses }) =>
     addresses.some(each => namesAddress(`${values.error}`, each)),
   )
-  if (proxy === undefined) return statement
+  if (proxy === undefined) return problem
   const names: string[] = directors.map(({ name }) => name)
   const rejected = { rule: 'clients-rejected', state: 'CRITICAL', clients: 'all fail' } as const
   const symptom: string = `the server refuses ${proxy.name}, and so all its clients: ${values.error}`
   return {
-    ...{ ...statement, ...rejected, ...findLinks(check, rejected) },
+    ...{ ...problem, ...rejected, ...findLinks(check, rejected) },
     text: `${nameService(service)}: ${symptom}`,
     values: { reason: rejected.rule, symptom, namesCause: true },
     actions: [fix(`Let the server accept connections from ${joinWords(names, 3)}`)],

@@ -9,7 +9,7 @@ import { joinWords } from '../../../core/text.ts'
 import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
 import type { Report } from '../../wire/answer.ts'
-import type { Look, VipNeighbour } from '../../wire/look.ts'
+import type { Snapshot, VipNeighbour } from '../../wire/look.ts'
 import type { Director, Parts, Vip } from '../parts.ts'
 import { isUnheard } from './moved-addresses.ts'
 
@@ -18,8 +18,8 @@ const longestEntry = 4 * 3_600
 /** Seconds. In an ordinary failover, both directors change their roles within this time. */
 const handOver = 5
 
-export function judgeAnnouncements(look: Look, parts: Parts): Report[] {
-  const { neighbours, views } = look
+export function judgeAnnouncements(snapshot: Snapshot, parts: Parts): Report[] {
+  const { neighbours, views } = snapshot
   if (neighbours === undefined) return []
   const findHolder = ({ holders, isCertain }: Vip): string | undefined =>
     isCertain && holders.length === 1 ? holders[0] : undefined
@@ -29,7 +29,7 @@ export function judgeAnnouncements(look: Look, parts: Parts): Report[] {
   // No ARP entry leads to a routed VIP.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
   const unseen = parts.vips.filter(
-    each => !seen.has(each.address) && findHolder(each) && isUnheard(each.address, look),
+    each => !seen.has(each.address) && findHolder(each) && isUnheard(each.address, snapshot),
   )
   return parts.directors.flatMap(holder => [
     ...reportStale(
@@ -39,7 +39,7 @@ export function judgeAnnouncements(look: Look, parts: Parts): Report[] {
     ...guessSplit(
       unseen.filter(each => findHolder(each) === holder.name),
       holder,
-      look,
+      snapshot,
     ),
   ])
 }
@@ -59,7 +59,7 @@ function reportStale(entries: readonly VipNeighbour[], holder: Director): Report
 }
 
 /** Another director has left the MASTER role long after the holder has taken it, so both were MASTER. */
-function guessSplit(vips: readonly Vip[], holder: Director, { began }: Look): Report[] {
+function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot): Report[] {
   const splits = vips.flatMap(({ address, instances }) => {
     const since: number | undefined = instances.get(holder.name)?.past?.master?.since
     const age: number = since === undefined ? 0 : (began + holder.clock.ahead - since) / 1000

@@ -10,10 +10,10 @@ import type { State } from '../../../../core/state.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { clusterRules } from '../../../rules/cluster.ts'
 import type { View } from '../../../wire/answer.ts'
-import type { Look } from '../../../wire/look.ts'
+import type { Snapshot } from '../../../wire/look.ts'
 import type { Segments } from '../../../wire/traffic.ts'
 import type { Parts } from '../../parts.ts'
-import type { Statement } from '../../problem.ts'
+import type { Problem } from '../../problem.ts'
 import { findLimits } from '../../traffic.ts'
 
 interface Loss {
@@ -34,14 +34,14 @@ const settling: number = 15
 
 /** @param states from --state */
 export function addLosses(
-  statements: readonly Statement[],
-  taken: Look,
+  problems: readonly Problem[],
+  taken: Snapshot,
   parts: Parts,
   states: ReadonlyMap<string, State>,
-): readonly Statement[] {
+): readonly Problem[] {
   const isOff = (services: readonly string[] = []): boolean =>
     findLimits(taken.trafficSettings, services) === undefined
-  const kept = statements.filter(({ rule, about }) => rule !== 'listen-overflows' || !isOff(about.services))
+  const kept = problems.filter(({ rule, about }) => rule !== 'listen-overflows' || !isOff(about.services))
   const state: State = states.get('segments-resent') ?? clusterRules['segments-resent'].state
   if (state === 'OK' || isOff()) return kept
   const since: number = findCalmSeconds(taken)
@@ -51,7 +51,7 @@ export function addLosses(
     isExplained(view.host) ? [] : (findLoss(view, since) ?? []),
   )
   const losses: Loss[] = all.filter(({ server }) => server === undefined)
-  const ofServers: Statement[] = groupAlike(all, ({ server }) => server)
+  const ofServers: Problem[] = groupAlike(all, ({ server }) => server)
     .flatMap(([loss]) => blameServer(loss, state, parts) ?? [])
     .filter(({ servers }) => !losses.some(({ host }) => servers?.has(host)))
   kept.push(...ofServers)
@@ -63,12 +63,12 @@ export function addLosses(
     return [...kept, ...losses.map(each => reportLoss(each, state, parts))]
   const ofDirectors = losses.flatMap(each => (shared.includes(each) ? [] : reportLoss(each, state, parts)))
   const isKnown: boolean = isExplained(director.name) || losses.some(({ host }) => host === director.name)
-  const common: Statement = reportLoss({ ...first, host: director.name }, state, parts)
+  const common: Problem = reportLoss({ ...first, host: director.name }, state, parts)
   return [...kept, ...ofDirectors, ...(isKnown ? [] : [blameCommonWay(common, shared)])]
 }
 
 /** Since the last failover or outage. */
-function findCalmSeconds({ views, outages = [], ended }: Look): number {
+function findCalmSeconds({ views, outages = [], ended }: Snapshot): number {
   const failovers = views.flatMap(({ instances = [], clock, time = ended }) =>
     instances.flatMap(({ past, isJustTaken }) => {
       if (isJustTaken) return 0
@@ -108,7 +108,7 @@ function describeShare({ harm }: Loss): string {
   return `${Math.round(100 * shareOf(harm))} %`
 }
 
-function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Statement {
+function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Problem {
   const { host, harm, place, pings } = loss
   const director = findDirector(host)
   const subject: string =
@@ -148,7 +148,7 @@ function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Statemen
   }
 }
 
-function blameServer(loss: Loss, state: State, parts: Parts): Statement | undefined {
+function blameServer(loss: Loss, state: State, parts: Parts): Problem | undefined {
   const { host, server: address, pings } = loss
   const { sent = 0, lost = 0 } = pings.find(({ server }) => server === address) ?? {}
   if (address === undefined) return undefined
@@ -157,7 +157,7 @@ function blameServer(loss: Loss, state: State, parts: Parts): Statement | undefi
     .filter(each => splitAddress(each.address).host === address)
   const name: string = own[0]?.name ?? parts.index.nameOf(address)
   const text: string = `${name} loses packets: it has not answered ${lost} of ${sent} pings of ${host}`
-  const usual: Statement = reportLoss(loss, state, parts)
+  const usual: Problem = reportLoss(loss, state, parts)
   return {
     ...usual,
     variant: 'server',
@@ -179,7 +179,7 @@ function blameServer(loss: Loss, state: State, parts: Parts): Statement | undefi
   }
 }
 
-function blameCommonWay(ofDirector: Statement, losses: readonly Loss[]): Statement {
+function blameCommonWay(ofDirector: Problem, losses: readonly Loss[]): Problem {
   const { host } = ofDirector
   const text: string = 'all real servers resend lost packets, so their common way is the suspect'
   const shares: string[] = losses.map(each => `${describeShare(each)} on ${each.host}`)

@@ -8,28 +8,28 @@ import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import { listSockets, nameService } from '../names.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 /** @param states from --state */
 export function addLocalServices(
-  statements: readonly Statement[],
-  facts: Look,
+  problems: readonly Problem[],
+  facts: Snapshot,
   parts: Parts,
   states: ReadonlyMap<string, State>,
-): Statement[] {
+): Problem[] {
   if (facts.direct === undefined && facts.views.every(({ services }) => services === undefined))
-    return [...statements]
-  const kept = dropRefuted(statements, facts, parts).filter(each => !isOfErrorPage(each, statements))
+    return [...problems]
+  const kept = dropRefuted(problems, facts, parts).filter(each => !isOfErrorPage(each, problems))
   const state = states.get('standby-failed') ?? clusterRules['standby-failed'].state
   const all = [...kept, ...(state === 'OK' ? [] : reportStandbys(kept, state, parts))]
   return all.map(each => addComparison(linkPing(linkTrackers(each, all)), all, parts))
 }
 
 /** An error page lacks the expected text too. That is one fault. */
-function isOfErrorPage({ rule, shows, services = new Set() }: Statement, all: readonly Statement[]): boolean {
+function isOfErrorPage({ rule, shows, services = new Set() }: Problem, all: readonly Problem[]): boolean {
   if (shows !== 'content' || rule === 'status' || hasTrait(rule, 'certificate')) return false
   return all.some(each => each.rule === 'status' && each.services?.isDisjointFrom(services) === false)
 }
@@ -38,13 +38,13 @@ function isOfErrorPage({ rule, shows, services = new Set() }: Statement, all: re
  * It assumes the interface on which clients arrive, but a proxy often has several. A missing route or a dead gateway is certain,
  * although the monitoring host may not need them.
  */
-function isGuess({ rule, values: { cause, gateway } }: Statement): boolean {
+function isGuess({ rule, values: { cause, gateway } }: Problem): boolean {
   if (rule !== 'no-route-back') return hasTrait(rule, 'way back')
   return gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
 }
 
 /** Without root, a director does not see that its packet filter forwards a port. An answer shows that it does. */
-function dropRefuted(statements: readonly Statement[], facts: Look, { index }: Parts): Statement[] {
+function dropRefuted(problems: readonly Problem[], facts: Snapshot, { index }: Parts): Problem[] {
   const accepting = new Set(
     facts.reports.flatMap(report => {
       const isAsked = report.check === 'check_vip_service' && report.state !== 'UNKNOWN'
@@ -52,19 +52,17 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: P
         isAsked && !report.observed?.requests?.some(each => each.isUnconfirmed)
           ? index.serviceOf(report)
           : undefined
-      const fails = statements.some(
-        each => each.shows === 'service' && service && each.services?.has(service),
-      )
+      const fails = problems.some(each => each.shows === 'service' && service && each.services?.has(service))
       return service === undefined || fails ? [] : service
     }),
   )
-  const concernsOnly = ({ services }: Statement, test: (service: Service) => boolean): boolean =>
+  const concernsOnly = ({ services }: Problem, test: (service: Service) => boolean): boolean =>
     services !== undefined && services.size > 0 && services.values().every(test)
-  const lacksWitness = ({ vips = new Set() }: Statement): boolean =>
+  const lacksWitness = ({ vips = new Set() }: Problem): boolean =>
     facts.reports.every(
       each => each.check !== 'check_vip_service' || !vips.has(index.serviceOf(each)?.vip ?? ''),
-    ) && statements.every(each => each.shows !== 'VIP' || each.vips?.isDisjointFrom(vips) === true)
-  const refuted = statements.filter(
+    ) && problems.every(each => each.shows !== 'VIP' || each.vips?.isDisjointFrom(vips) === true)
+  const refuted = problems.filter(
     each =>
       each.values.role === 'holder' &&
       (isGuess(each) || hasTrait(each.rule, 'no socket')) &&
@@ -75,12 +73,12 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: P
       services.flatMap(({ key, socket }) => (socket === 'hidden' ? key : [])),
     ),
   )
-  const isServed = ({ host, values }: Statement, service: Service): boolean =>
+  const isServed = ({ host, values }: Problem, service: Service): boolean =>
     refuted.some(({ rule, services }) => rule === values.reason && services?.has(service)) ||
     (hasTrait(values.reason, 'no socket') && hidden.has(service.key)) ||
     (values.reason === 'service-down' &&
       facts.direct?.some(each => each.host === host && each.key === service.key && !each.problem) === true)
-  return statements.filter(
+  return problems.filter(
     each =>
       !refuted.includes(each) &&
       !(each.rule === 'standby-unready' && concernsOnly(each, service => isServed(each, service))),
@@ -88,20 +86,19 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: P
 }
 
 function reportStandbys(
-  statements: readonly Statement[],
+  problems: readonly Problem[],
   state: State,
   { services, findVip, findDirector }: Parts,
-): Statement[] {
+): Problem[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
-  return answers.flatMap(({ host, key, problem, service }): Statement | Statement[] => {
+  return answers.flatMap(({ host, key, problem, service }): Problem | Problem[] => {
     const { vip, port } = service
     if (vip === undefined || problem === undefined) return []
-    if (!isOwnFault(host, service, statements, findVip(vip))) return []
+    if (!isOwnFault(host, service, problems, findVip(vip))) return []
     // Its agent knows why.
-    const explains = ({ values, breaks = [] }: Statement) =>
+    const explains = ({ values, breaks = [] }: Problem) =>
       values.role === 'proxy' ? breaks.length > 0 : values.role
-    if (statements.some(each => each.host === host && explains(each) && each.services?.has(service)))
-      return []
+    if (problems.some(each => each.host === host && explains(each) && each.services?.has(service))) return []
     const { programs = [] } = findDirector(host) ?? {}
     const { name: program, unit, error } = programs.find(each => each.services.includes(key)) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
@@ -141,14 +138,14 @@ function reportStandbys(
 }
 
 /** A dead service and the tracked script that notices it are one fault. A script that names the program describes it best. */
-function linkTrackers(statement: Statement, all: readonly Statement[]): Statement {
-  const { host, rule, values, explains = [] } = statement
-  const namesProgram = (each: Statement): boolean =>
+function linkTrackers(problem: Problem, all: readonly Problem[]): Problem {
+  const { host, rule, values, explains = [] } = problem
+  const namesProgram = (each: Problem): boolean =>
     each.shows === 'tracker' && each.values.program !== undefined
-  if (namesProgram(statement))
-    return { ...statement, explains: [...explains, 'service-down', 'standby-unready:service-down'] }
-  if (values.role === undefined || values.role === 'proxy' || statement.state === 'UNKNOWN') return statement
-  const own = rule === 'standby-unready' ? { ...statement, variant: `${values.reason}` } : statement
+  if (namesProgram(problem))
+    return { ...problem, explains: [...explains, 'service-down', 'standby-unready:service-down'] }
+  if (values.role === undefined || values.role === 'proxy' || problem.state === 'UNKNOWN') return problem
+  const own = rule === 'standby-unready' ? { ...problem, variant: `${values.reason}` } : problem
   const isDead =
     hasTrait(values.reason ?? rule, 'no socket') ||
     (values.reason ?? rule) === 'not-accepted' ||
@@ -161,31 +158,30 @@ function linkTrackers(statement: Statement, all: readonly Statement[]): Statemen
 }
 
 /** A wrong route, or a rule for all protocols, stops the ping of the VIP too. */
-function linkPing(statement: Statement): Statement {
-  const { rule, values, explains = [] } = statement
+function linkPing(problem: Problem): Problem {
+  const { rule, values, explains = [] } = problem
   const isGeneral =
     rule === 'firewall-refuses' ? !/tcp|udp|port/.test(`${values.filterRule}`) : hasTrait(rule, 'way back')
-  if (values.role !== 'holder' || !isGeneral) return statement
-  return { ...statement, explains: [...explains, 'no-reply', 'unreachable'] }
+  if (values.role !== 'holder' || !isGeneral) return problem
+  return { ...problem, explains: [...explains, 'no-reply', 'unreachable'] }
 }
 
 /** Names the director behind a failing service, and how the others answer. */
-function addComparison(statement: Statement, all: readonly Statement[], parts: Parts): Statement {
-  const [service] = statement.services ?? []
-  if (statement.place !== 'service' || statement.state === 'UNKNOWN' || service === undefined)
-    return statement
-  const compared = compareDirectors(statement, service, all, parts)
-  if (compared === undefined) return statement
-  const comparison: string = compared + describeProgram(statement, service, parts)
+function addComparison(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  const [service] = problem.services ?? []
+  if (problem.place !== 'service' || problem.state === 'UNKNOWN' || service === undefined) return problem
+  const compared = compareDirectors(problem, service, all, parts)
+  if (compared === undefined) return problem
+  const comparison: string = compared + describeProgram(problem, service, parts)
   return {
-    ...statement,
-    text: say`${statement.text}; ${comparison}`,
-    values: { ...statement.values, comparison },
+    ...problem,
+    text: say`${problem.text}; ${comparison}`,
+    values: { ...problem.values, comparison },
   }
 }
 
 /** What the holder knows about a failing service: the last error of its program, or else where that sends the clients. */
-function describeProgram({ rule, values }: Statement, { key, vip, branches }: Service, parts: Parts): string {
+function describeProgram({ rule, values }: Problem, { key, vip, branches }: Service, parts: Parts): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
   const program = holder?.programs.find(({ services }) => services.includes(key))
@@ -197,15 +193,10 @@ function describeProgram({ rule, values }: Statement, { key, vip, branches }: Se
 }
 
 /** All directors may share a broken back end. So a standby has a fault of its own only if the holder does not have it too. */
-function isOwnFault(
-  host: string,
-  service: Service,
-  statements: readonly Statement[],
-  { holders }: Vip,
-): boolean {
+function isOwnFault(host: string, service: Service, problems: readonly Problem[], { holders }: Vip): boolean {
   if (holders.includes(host) || service.answersOn(host).or(true)) return false
   const [own, usual] = [[host], holders].map(hosts => service.direct.find(each => hosts.includes(each.host)))
-  const ofVip = statements.filter(({ place, services }) => place === 'service' && services?.has(service))
+  const ofVip = problems.filter(({ place, services }) => place === 'service' && services?.has(service))
   const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
   // Without an answer of the holder, only a working VIP shows that the back ends work.
   return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
@@ -213,9 +204,9 @@ function isOwnFault(
 
 /** `d1 holds the VIP, but d2 answers well`; undefined for a virtual server, and unless exactly one director holds it. */
 function compareDirectors(
-  { rule, values }: Statement,
+  { rule, values }: Problem,
   service: Service,
-  statements: readonly Statement[],
+  problems: readonly Problem[],
   { findVip, findDirector }: Parts,
 ): string | undefined {
   const [holder, ...more] = findVip(service.vip).holders
@@ -240,7 +231,7 @@ function compareDirectors(
   const isBehind: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
   const guess: string = isBehind ? ', so the cause probably lies behind them' : ''
   if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${guess}`
-  const unready = statements.filter(each => each.values.role === 'standby' && each.services?.has(service))
+  const unready = problems.filter(each => each.values.role === 'standby' && each.services?.has(service))
   const failing = [...new Set([...failed, ...unready].map(({ host }) => host))]
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }

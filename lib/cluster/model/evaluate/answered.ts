@@ -6,28 +6,28 @@ import { withoutForecast } from '../../../checks/lvs-realserver/words.ts'
 import { say } from '../../../core/phrase.ts'
 import { findRule, isMisreading } from '../../rules/rule-index.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 /**
  * Corrects a statement of a director that claims an outage, although this run was served.
  * @param isRestated --state has set its state
  */
-export function believeAnswers(statement: Statement, parts: Parts, isRestated: boolean): Statement {
-  const { place, state, check } = statement
-  if (place !== 'director' || state === 'UNKNOWN') return statement
+export function believeAnswers(problem: Problem, parts: Parts, isRestated: boolean): Problem {
+  const { place, state, check } = problem
+  if (place !== 'director' || state === 'UNKNOWN') return problem
   const correct = check === 'check_keepalived_config' ? correctMistake : correctSetting
-  const corrected: Statement | undefined = correct(statement, parts)
-  if (corrected === undefined || !isAnswered(statement, parts)) return statement
+  const corrected: Problem | undefined = correct(problem, parts)
+  if (corrected === undefined || !isAnswered(problem, parts)) return problem
   return isRestated ? { ...corrected, state } : corrected
 }
 
-function correctMistake(statement: Statement, parts: Parts): Statement | undefined {
-  const { host, check, rule, state, variant, peer, text } = statement
+function correctMistake(problem: Problem, parts: Parts): Problem | undefined {
+  const { host, check, rule, state, variant, peer, text } = problem
   if (variant === nextStart || peer !== undefined) return undefined
   const { origin, description } = parts.findDirector(host) ?? {}
   const claimsOutage: boolean = claims[rule] === 'no answer'
-  const risk: Statement = {
-    ...statement,
+  const risk: Problem = {
+    ...problem,
     text: describeRisk(text),
     variant: nextStart,
     clients: 'nothing yet',
@@ -35,39 +35,39 @@ function correctMistake(statement: Statement, parts: Parts): Statement | undefin
   if ((origin?.loaded ?? description?.loaded) === 'no')
     return claimsOutage || (state === 'CRITICAL' && isMisreading(check, rule)) ? risk : undefined
   if (!claimsOutage) return undefined
-  return isHolder(statement, parts)
+  return isHolder(problem, parts)
     ? { ...risk, state: 'WARNING' }
-    : { ...statement, text: describeRisk(text, 'failover'), clients: 'nothing yet' }
+    : { ...problem, text: describeRisk(text, 'failover'), clients: 'nothing yet' }
 }
 
 /** Other clients may take another way than the monitoring host, so the problem remains. */
-function correctSetting(statement: Statement, parts: Parts): Statement | undefined {
-  const { check, rule, clients, text } = statement
+function correctSetting(problem: Problem, parts: Parts): Problem | undefined {
+  const { check, rule, clients, text } = problem
   const isImplied: boolean = findRule(check, rule)?.cases?.[ifClientsConnect] !== undefined
-  if (clients !== 'all fail' || !isImplied || !isHolder(statement, parts)) return undefined
+  if (clients !== 'all fail' || !isImplied || !isHolder(problem, parts)) return undefined
   return {
-    ...statement,
+    ...problem,
     state: 'WARNING',
     clients: 'some fail',
     text: say`the monitoring host is served, although ${withoutForecast(text)}`,
   }
 }
 
-function listVips({ vips }: Statement, parts: Parts): readonly Vip[] {
+function listVips({ vips }: Problem, parts: Parts): readonly Vip[] {
   return vips?.size ? [...vips].map(parts.findVip) : parts.vips
 }
 
 /** Only then have the requests passed this director. */
-function isHolder(statement: Statement, parts: Parts): boolean {
-  return listVips(statement, parts).every(({ holders }) => holders.join() === statement.host)
+function isHolder(problem: Problem, parts: Parts): boolean {
+  return listVips(problem, parts).every(({ holders }) => holders.join() === problem.host)
 }
 
 /** A request has passed for each service that the statement is about. For a VIP without a service, a ping counts. */
-function isAnswered(statement: Statement, parts: Parts): boolean {
+function isAnswered(problem: Problem, parts: Parts): boolean {
   const areServed = (services: readonly Service[]): boolean =>
     services.length > 0 && services.every(({ answers }) => answers.or(false))
-  if (statement.services?.size) return areServed([...statement.services])
-  const vips: readonly Vip[] = listVips(statement, parts)
+  if (problem.services?.size) return areServed([...problem.services])
+  const vips: readonly Vip[] = listVips(problem, parts)
   const isServed = ({ address, answersPing }: Vip): boolean => {
     const own: Service[] = parts.services.filter(({ vip }) => vip === address)
     return own.length === 0 ? answersPing.or(false) : areServed(own.filter(({ test }) => test === 'asked'))

@@ -7,7 +7,7 @@ import { worst } from '../../../core/state.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
 import { listSightings } from '../../wire/floating.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import { toReport } from './statements.ts'
 
 const check = 'check_lvs_realserver'
@@ -25,7 +25,7 @@ interface Corrected {
 }
 
 /** The facts, with the verdicts on local services for the role that each director really has. */
-export function correctRoles(facts: Look): Look {
+export function correctRoles(facts: Snapshot): Snapshot {
   const all = listCorrected(facts)
   if (all.length === 0) return facts
   const find = (host: string, keys: readonly string[] = []) =>
@@ -50,7 +50,7 @@ export function correctRoles(facts: Look): Look {
   }
 }
 
-function listCorrected({ layout, views }: Look): Corrected[] {
+function listCorrected({ layout, views }: Snapshot): Corrected[] {
   return (layout.floating ?? []).flatMap(floating => {
     const { address: vip, bound } = floating
     if (bound === 'master') return []
@@ -63,7 +63,7 @@ function listCorrected({ layout, views }: Look): Corrected[] {
   })
 }
 
-function findReadiness({ host, key }: Corrected, { views }: Look): Readiness | undefined {
+function findReadiness({ host, key }: Corrected, { views }: Snapshot): Readiness | undefined {
   return views.find(view => view.host === host)?.services?.find(each => each.key === key)
 }
 

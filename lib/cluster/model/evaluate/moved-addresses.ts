@@ -8,13 +8,13 @@ import { findLinks, hasTrait } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
 import { listSightings, type Sighting } from '../../wire/floating.ts'
 import type { FloatingAddress } from '../../wire/layout.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import type { Parts, Vip } from '../parts.ts'
 import { orderViews } from '../vips.ts'
 import { checkAdverts } from './vip-ownership.ts'
 
 /** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
-export function judgeMovedAddresses(facts: Look, { findVip }: Parts): Report[] {
+export function judgeMovedAddresses(facts: Snapshot, { findVip }: Parts): Report[] {
   const { layout, views } = facts
   if (layout.isOneHost) return []
   const { floating = [] } = layout
@@ -112,7 +112,7 @@ function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: rea
 }
 
 /** No check sees the routers. But if nothing arrives at a sound director, they are what is left. */
-function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Look): Report[] {
+function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Snapshot): Report[] {
   const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
   const services = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
@@ -146,7 +146,7 @@ function findOutage({ check, problems }: Report): SentProblem | undefined {
 }
 
 /** Neither a ping nor a connection to this VIP has got any answer. */
-export function isUnheard(vip: string, { reports }: Pick<Look, 'reports'>): boolean {
+export function isUnheard(vip: string, { reports }: Pick<Snapshot, 'reports'>): boolean {
   return reports.every(each => {
     if (each.host !== vip) return true
     if (each.check !== 'check_vip_service')

@@ -5,9 +5,9 @@ import type { Action } from '../../../../core/action.ts'
 import type { About } from '../../../../core/finding.ts'
 import type { State } from '../../../../core/state.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
-import type { Look } from '../../../wire/look.ts'
+import type { Snapshot } from '../../../wire/look.ts'
 import type { Parts, Service } from '../../parts.ts'
-import { doClientsNotice, isOfWebsite, isOutage, type Statement } from '../../problem.ts'
+import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../../problem.ts'
 import { listAskedPools } from '../trees.ts'
 import { adviseOnTraffic } from './actions.ts'
 import { listFindings, type TrafficFinding } from './findings.ts'
@@ -20,55 +20,54 @@ const nearlyAll: number = 0.9
 
 /** @param states from --state */
 export function addTraffic(
-  statements: readonly Statement[],
-  look: Look,
+  problems: readonly Problem[],
+  snapshot: Snapshot,
   parts: Parts,
   states: ReadonlyMap<string, State>,
-): readonly Statement[] {
-  const findings: TrafficFinding[] = listFindings(look, parts)
+): readonly Problem[] {
+  const findings: TrafficFinding[] = listFindings(snapshot, parts)
     .toSorted((one, other) => other.harm.failed - one.harm.failed)
     .slice(0, mostFindings)
   return findings.reduce((known, finding, at) => {
     const actions: Action[] = adviseOnTraffic(finding, findings, parts)
     return addFinding(known, finding, { ...reportHarm(finding, parts), variant: `${at}`, actions }, states)
-  }, statements)
+  }, problems)
 }
 
 /** @param usual its variant tells it from the harm of other findings */
 function addFinding(
-  statements: readonly Statement[],
+  problems: readonly Problem[],
   finding: TrafficFinding,
-  usual: Statement,
+  usual: Problem,
   states: ReadonlyMap<string, State>,
-): readonly Statement[] {
-  const harm: Statement = { ...usual, state: states.get(usual.rule) ?? usual.state }
-  const symptoms: Statement[] = statements.filter(each => isOwnSymptom(each, finding, harm))
-  if (harm.state === 'OK' || symptoms.some(each => showsMore(each, finding))) return statements
-  if (finding.source === 'lifetimes' && statements.some(each => failsOnSibling(each, finding)))
-    return statements
-  if (statements.some(each => namesWebsite(each, finding))) return statements
-  const replaced: Statement[] = symptoms.filter(
+): readonly Problem[] {
+  const harm: Problem = { ...usual, state: states.get(usual.rule) ?? usual.state }
+  const symptoms: Problem[] = problems.filter(each => isOwnSymptom(each, finding, harm))
+  if (harm.state === 'OK' || symptoms.some(each => showsMore(each, finding))) return problems
+  if (finding.source === 'lifetimes' && problems.some(each => failsOnSibling(each, finding))) return problems
+  if (problems.some(each => namesWebsite(each, finding))) return problems
+  const replaced: Problem[] = symptoms.filter(
     ({ clients }) => finding.kind === 'failed' || clients === 'slow',
   )
-  const known = new Set(statements.filter(each => mayExplain(each, finding, harm)))
-  const link = (cause: Statement): Statement => ({
+  const known = new Set(problems.filter(each => mayExplain(each, finding, harm)))
+  const link = (cause: Problem): Problem => ({
     ...cause,
     explains: [...(cause.explains ?? []), `${harm.rule}:${harm.variant}`],
   })
-  const outlier: Statement = reportOutliers(finding, harm)
+  const outlier: Problem = reportOutliers(finding, harm)
   const state: State = states.get(outlier.rule) ?? outlier.state
   const isNew: boolean = known.size === 0 && finding.outliers.length > 0 && state !== 'OK'
   return [
-    ...statements.filter(each => !replaced.includes(each)).map(each => (known.has(each) ? link(each) : each)),
+    ...problems.filter(each => !replaced.includes(each)).map(each => (known.has(each) ? link(each) : each)),
     ...(isNew ? [link({ ...outlier, state })] : []),
     { ...harm, replaces: replaced },
   ]
 }
 
 /** A request of the monitoring host has failed, and may have taken the same way. */
-function isOwnSymptom(statement: Statement, { pool, websites }: TrafficFinding, harm: Statement): boolean {
-  const { place, rule, values, about, services = new Set<Service>() } = statement
-  if (place !== 'service' || !doClientsNotice(statement) || hasTrait(rule, 'of traffic')) return false
+function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm: Problem): boolean {
+  const { place, rule, values, about, services = new Set<Service>() } = problem
+  if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
   if (hasTrait(values.reason ?? rule, 'certificate')) return false
   if (about.websites !== undefined) return about.websites.every(name => websites.includes(name))
   return [...services].some(
@@ -79,24 +78,24 @@ function isOwnSymptom(statement: Statement, { pool, websites }: TrafficFinding, 
 }
 
 /** The log only shows the whole program, but our own request has met the same status at a website. */
-function namesWebsite(statement: Statement, { pool, websites, harm }: TrafficFinding): boolean {
+function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding): boolean {
   const { code } = harm.failure ?? {}
   return (
     !pool &&
     websites.length === 0 &&
     code !== undefined &&
-    isOfWebsite(statement) &&
-    statement.values.status === code
+    isOfWebsite(problem) &&
+    problem.values.status === code
   )
 }
 
 /** Its clients leave at once, so the connections of a healthy server look long beside them. */
-function failsOnSibling(statement: Statement, { siblings }: TrafficFinding): boolean {
-  return doClientsNotice(statement) && siblings.some(({ server }) => statement.servers?.has(server.name))
+function failsOnSibling(problem: Problem, { siblings }: TrafficFinding): boolean {
+  return doClientsNotice(problem) && siblings.some(({ server }) => problem.servers?.has(server.name))
 }
 
 /** It names a server, or a fault that the traffic does not show. */
-function showsMore(symptom: Statement, { harm, kind }: TrafficFinding): boolean {
+function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
   const { servers, clients, rule, values } = symptom
   if (servers !== undefined || values.namesCause) return true
   const reason = values.reason ?? rule
@@ -108,7 +107,7 @@ function showsMore(symptom: Statement, { harm, kind }: TrafficFinding): boolean 
 }
 
 /** Another problem hurts the same clients, and is closer to the cause. */
-function mayExplain(cause: Statement, finding: TrafficFinding, harm: Statement): boolean {
+function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boolean {
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
   // No health check watches a real server that keepalived.conf lacks.
@@ -134,7 +133,7 @@ function mayExplain(cause: Statement, finding: TrafficFinding, harm: Statement):
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)
 }
 
-function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Statement, 'actions'> {
+function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actions'> {
   const { kind, harm, limits, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
@@ -179,7 +178,7 @@ function quoteError({ tree, kind, harm }: TrafficFinding, { findDirector }: Part
   return error.seconds > oldest ? '' : `. ${balancer.name} on ${director} has logged: ${error.text}`
 }
 
-function reportOutliers(finding: TrafficFinding, harm: Statement): Statement {
+function reportOutliers(finding: TrafficFinding, harm: Problem): Problem {
   const { tree, kind, outliers } = finding
   const names: string[] = outliers.map(({ server }) => server.name)
   const { vips, services } = harm.about

@@ -13,7 +13,7 @@ import {
   type Pool,
   type Website,
 } from '../../../../balancers/tree.ts'
-import type { Look } from '../../../wire/look.ts'
+import type { Snapshot } from '../../../wire/look.ts'
 import type { OwnTree, Parts } from '../../parts.ts'
 import { findLimits, listActiveTrees } from '../../traffic.ts'
 
@@ -30,11 +30,11 @@ export interface TrafficFinding extends Verdict {
 
 type Subject = Pick<TrafficFinding, 'tree' | 'pool' | 'websites' | 'services'>
 
-export function listFindings(look: Look, parts: Parts): TrafficFinding[] {
-  return listActiveTrees(parts).flatMap(tree => judgeTree(tree, look))
+export function listFindings(snapshot: Snapshot, parts: Parts): TrafficFinding[] {
+  return listActiveTrees(parts).flatMap(tree => judgeTree(tree, snapshot))
 }
 
-function judgeTree(tree: OwnTree, look: Look): TrafficFinding[] {
+function judgeTree(tree: OwnTree, snapshot: Snapshot): TrafficFinding[] {
   const hasTraffic = ({ traffic, servers }: Pool): boolean =>
     traffic !== undefined || servers.some(each => each.traffic !== undefined)
   const byPool = Map.groupBy(
@@ -52,17 +52,21 @@ function judgeTree(tree: OwnTree, look: Look): TrafficFinding[] {
       websites: nameWebsites(websites, new Set([pool.name])),
     }
     // An empty pool has an alarm of its own.
-    return hasServer(pool) === 'no' ? [] : (judge(subject, [pool.name, ...listNames(websites)], look) ?? [])
+    return hasServer(pool) === 'no'
+      ? []
+      : (judge(subject, [pool.name, ...listNames(websites)], snapshot) ?? [])
   })
   const isSettled = (pool: Pool): boolean =>
     hasServer(pool) === 'no' ||
     ofPools.some(each => each.pool === pool) ||
-    isExcused([pool.name, ...listNames(listWebsites(pool))], pool.services, look)
+    isExcused([pool.name, ...listNames(listWebsites(pool))], pool.services, snapshot)
   const settled = new Set(tree.pools.filter(isSettled).map(({ name }) => name))
   const ofWebsites = tree.websites.flatMap(website => {
     const { names, services, traffic } = website
     if (traffic === undefined || listPoolNames([website]).some(name => settled.has(name))) return []
-    return judge({ tree, pool: undefined, services, websites: names.slice(0, 1) }, names, look, traffic) ?? []
+    return (
+      judge({ tree, pool: undefined, services, websites: names.slice(0, 1) }, names, snapshot, traffic) ?? []
+    )
   })
   const found: TrafficFinding[] = [...joinShared(ofPools), ...ofWebsites]
   if (found.length > 0 || tree.traffic === undefined) return found
@@ -70,10 +74,10 @@ function judgeTree(tree: OwnTree, look: Look): TrafficFinding[] {
   const mayHaveFailures = (part: Pool | Website): boolean =>
     part.traffic?.some(({ stretches }) => stretches.some(({ failed }) => failed > 0)) ?? true
   if (tree.pools.some(pool => settled.has(pool.name) && mayHaveFailures(pool))) return []
-  if (tree.websites.some(each => isExcused(each.names, each.services, look) && mayHaveFailures(each)))
+  if (tree.websites.some(each => isExcused(each.names, each.services, snapshot) && mayHaveFailures(each)))
     return []
   const services: string[] = [...new Set(tree.websites.flatMap(each => each.services))]
-  const rest = judge({ tree, pool: undefined, services, websites: [] }, [], look, tree.traffic)
+  const rest = judge({ tree, pool: undefined, services, websites: [] }, [], snapshot, tree.traffic)
   return rest === undefined ? [] : [rest]
 }
 
@@ -100,21 +104,21 @@ function listNames(websites: readonly Website[]): string[] {
 }
 
 /** It has a downtime, or the site file has turned it off. */
-function isExcused(names: readonly string[], services: readonly string[], look: Look): boolean {
-  const isPlanned: boolean = names.some(name => look.planned?.includes(name))
-  return isPlanned || findLimits(look.trafficSettings, names, services) === undefined
+function isExcused(names: readonly string[], services: readonly string[], snapshot: Snapshot): boolean {
+  const isPlanned: boolean = names.some(name => snapshot.planned?.includes(name))
+  return isPlanned || findLimits(snapshot.trafficSettings, names, services) === undefined
 }
 
 function judge(
   subject: Subject,
   names: readonly string[],
-  look: Look,
+  snapshot: Snapshot,
   traffic: OwnTree['traffic'] = [],
 ): TrafficFinding | undefined {
   const { pool, services } = subject
-  const limits: TrafficLimits | undefined = findLimits(look.trafficSettings, names, services)
-  if (limits === undefined || isExcused(names, services, look)) return undefined
-  const outages = (look.outages ?? []).filter(
+  const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
+  if (limits === undefined || isExcused(names, services, snapshot)) return undefined
+  const outages = (snapshot.outages ?? []).filter(
     each => services.includes(each.service) && (pool === undefined || (each.pool ?? pool.name) === pool.name),
   )
   // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.

@@ -6,14 +6,14 @@ import {
 import { familyOf } from '../../../core/address.ts'
 import { toOwnReport } from '../../agent/summarize.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import type { Parts } from '../parts.ts'
 
 /**
  * The reports of a look, after a comparison of what the directors send with what each real server unpacks. It replaces the
  * findings of checks that had to guess the type of their tunnel.
  */
-export function compareTunnels({ reports, views }: Look, { index }: Parts): readonly Report[] {
+export function compareTunnels({ reports, views }: Snapshot, { index }: Parts): readonly Report[] {
   const byHost = Map.groupBy(listSent(views), ({ rip = '' }) => index.nameOf(rip))
   const ends = new Map(views.map(({ host, tunnelEnds }) => [host, tunnelEnds]))
   const found = [...byHost].flatMap(([host, sent]) => {

@@ -8,12 +8,12 @@ import { say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Director, Parts } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
-export function addWitnesses(statements: readonly Statement[], parts: Parts): Statement[] {
-  const isOfPool = ({ rule }: Statement): boolean => rule === 'back-end-down' || rule === 'no-back-end'
-  const own: Statement[] = statements.filter(isOfPool)
-  if (own.length === 0) return [...statements]
+export function addWitnesses(problems: readonly Problem[], parts: Parts): Problem[] {
+  const isOfPool = ({ rule }: Problem): boolean => rule === 'back-end-down' || rule === 'no-back-end'
+  const own: Problem[] = problems.filter(isOfPool)
+  if (own.length === 0) return [...problems]
   const onDeadDirector = new Set(
     parts.trees
       .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
@@ -21,24 +21,24 @@ export function addWitnesses(statements: readonly Statement[], parts: Parts): St
   )
   const isInEmptyPool = (name: string, host: string): boolean =>
     own.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
-  const keyOf = ({ rule, servers = new Set(), values }: Statement): string =>
+  const keyOf = ({ rule, servers = new Set(), values }: Problem): string =>
     `${rule} ${[...servers]} ${values.cause}`
   const ofHolder = new Map(own.flatMap(each => (each.values.isHeld ? [[keyOf(each), each.text]] : [])))
-  return statements.flatMap(statement => {
-    if (!isOfPool(statement)) return statement
-    const { rule, variant, host, servers } = statement
+  return problems.flatMap(problem => {
+    if (!isOfPool(problem)) return problem
+    const { rule, variant, host, servers } = problem
     // The death of a director is one fault, with the servers that run there. So is that of a server in several pools.
     const isTold = (name: string): boolean =>
       !variant && (onDeadDirector.has(name) || isInEmptyPool(name, host))
     if (rule === 'back-end-down' && servers?.values().every(isTold)) return []
     // Only the holder knows who serves the clients.
-    return compareDirectors({ ...statement, text: ofHolder.get(keyOf(statement)) ?? statement.text }, parts)
+    return compareDirectors({ ...problem, text: ofHolder.get(keyOf(problem)) ?? problem.text }, parts)
   })
 }
 
 /** If another director has these back ends, they work, and the fault lies on the way to them. */
-function compareDirectors(statement: Statement, { directors, trees, findDirector }: Parts): Statement {
-  const { host, servers = new Set(), about, values, rule } = statement
+function compareDirectors(problem: Problem, { directors, trees, findDirector }: Parts): Problem {
+  const { host, servers = new Set(), about, values, rule } = problem
   const select = (director: Director | undefined): Server[] =>
     trees
       .filter(each => each.director === director?.name)
@@ -52,7 +52,7 @@ function compareDirectors(statement: Statement, { directors, trees, findDirector
     const seen: Server[] = each.name === host ? [] : select(each)
     return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
   })
-  if (witnesses.length === 0) return statement
+  if (witnesses.length === 0) return problem
   const names: string[] = witnesses.map(({ name }) => name)
   const loss: string = values.isHeld
     ? ''
@@ -64,8 +64,8 @@ function compareDirectors(statement: Statement, { directors, trees, findDirector
   // Each director has its own loopback.
   if (here === undefined || there === undefined || target === 'localhost' || isOfLoopback(target))
     return {
-      ...statement,
-      text: say`${statement.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,
+      ...problem,
+      text: say`${problem.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,
     }
   const isSame: boolean = there.address === here.address
   const evidence: string = isSame
@@ -76,8 +76,8 @@ function compareDirectors(statement: Statement, { directors, trees, findDirector
     ? look(`Find out why only ${names[0]} reaches it. Test the way`, test)
     : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
   return {
-    ...statement,
-    text: say`${statement.text}. ${evidence}${loss}`,
+    ...problem,
+    text: say`${problem.text}. ${evidence}${loss}`,
     values: { ...values, witnesses: names.join(' ') },
     actions: [action],
   }

@@ -10,7 +10,7 @@ import { say, thisHost } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import {
   findLimits,
   findLoss,
@@ -22,7 +22,7 @@ import {
 import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
 import { dayMs } from '../certificates.ts'
 import type { Parts } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 type Group = NonEmpty<Visit>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
@@ -32,14 +32,14 @@ const mostProblems: number = 50
 
 /** @param states from --state */
 export function addWebsites(
-  statements: readonly Statement[],
-  look: Look,
+  problems: readonly Problem[],
+  snapshot: Snapshot,
   parts: Parts,
   states: ReadonlyMap<string, State>,
-): readonly Statement[] {
-  if (look.websites === undefined) return statements
-  const visits: Visit[] = look.websites.visits.filter(({ isPaused }) => !isPaused)
-  const isPlanned = indexDowntimes(look, parts)
+): readonly Problem[] {
+  if (snapshot.websites === undefined) return problems
+  const visits: Visit[] = snapshot.websites.visits.filter(({ isPaused }) => !isPaused)
+  const isPlanned = indexDowntimes(snapshot, parts)
   const findAtVip = indexCertificates(visits)
   const group = (some: readonly Visit[], identify: (visit: Visit) => unknown): Group[] =>
     groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, mostProblems)
@@ -49,15 +49,17 @@ export function addWebsites(
   const expires = (visit: Visit): boolean =>
     visit.answer !== undefined &&
     isExpiring(visit.answer, visit.answer.time) &&
-    !(look.websites?.ignoresExpiring && !hasExpired(visit)) &&
-    !isReported(visit, statements, look, parts)
+    !(snapshot.websites?.ignoresExpiring && !hasExpired(visit)) &&
+    !isReported(visit, problems, snapshot, parts)
   const isUnready = (visit: Visit): boolean =>
     lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
-  const report = (groups: readonly Group[], write: (own: Group) => Statement): Statement[] =>
+  const report = (groups: readonly Group[], write: (own: Group) => Problem): Problem[] =>
     groups.map(own => (isPlanned(own[0]) ? excuse(write(own)) : write(own)))
   const failing: Visit[] = atVip.filter(each => ratePage(each) === 'bad')
-  const rejected: Visit[] = atVip.filter(each => findLoss(each) && !isReported(each, statements, look, parts))
-  const found: Statement[] = [
+  const rejected: Visit[] = atVip.filter(
+    each => findLoss(each) && !isReported(each, problems, snapshot, parts),
+  )
+  const found: Problem[] = [
     ...report(group(failing, describeFailure), own => reportFailure(own, parts)),
     ...report(group(rejected, findLoss), own => reportLoss(own, parts)),
     ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, parts)),
@@ -67,7 +69,7 @@ export function addWebsites(
     ),
   ]
   const chosen = found.map(each => ({ ...each, state: states.get(each.rule) ?? each.state }))
-  return [...statements, ...chosen.filter(({ state }) => state !== 'OK')]
+  return [...problems, ...chosen.filter(({ state }) => state !== 'OK')]
 }
 
 function endOf({ answer }: Visit): number {
@@ -81,8 +83,8 @@ function hasExpired(visit: Visit): boolean {
 /** The request of the service has met the same certificate, and has a problem of its own. */
 function isReported(
   visit: Visit,
-  statements: readonly Statement[],
-  { direct = [] }: Look,
+  problems: readonly Problem[],
+  { direct = [] }: Snapshot,
   { index }: Parts,
 ): boolean {
   const [service] = index.findServices(visit.service)
@@ -93,14 +95,14 @@ function isReported(
     )
   return (
     service?.certificateEnd === endOf(visit) &&
-    statements.some(
+    problems.some(
       each => hasTrait(each.values.reason ?? each.rule, 'certificate') && each.services?.has(service),
     )
   )
 }
 
 /** A downtime may name the website, another name of it, its pool, or all servers of that. */
-function indexDowntimes({ planned = [] }: Look, { trees }: Parts): (visit: Visit) => boolean {
+function indexDowntimes({ planned = [] }: Snapshot, { trees }: Parts): (visit: Visit) => boolean {
   if (planned.length === 0) return () => false
   const given = new Set<string | undefined>(planned)
   const aliases = trees.flatMap(({ websites }) =>
@@ -120,13 +122,13 @@ function indexDowntimes({ planned = [] }: Look, { trees }: Parts): (visit: Visit
   return ({ name, pool }) => names.has(name) || poolNames.has(pool)
 }
 
-function excuse(statement: Statement): Statement {
+function excuse(problem: Problem): Problem {
   const values = {
-    ...statement.values,
+    ...problem.values,
     downtime: 'website',
-    isHeld: statement.clients === 'all fail',
+    isHeld: problem.clients === 'all fail',
   } as const
-  return { ...statement, clients: 'nothing yet', values }
+  return { ...problem, clients: 'nothing yet', values }
 }
 
 /** `shop.example.com`, or `shop.example.com/api` if the rest of it may work. */
@@ -152,7 +154,7 @@ export function describeFailure({ answer }: Visit): string {
   return answer?.failure ?? `status ${answer?.status}`
 }
 
-function reportFailure(own: Group, parts: Parts): Statement {
+function reportFailure(own: Group, parts: Parts): Problem {
   const [first] = own
   const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
   const pages: string[] = [...new Set(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))]
@@ -191,7 +193,7 @@ function reportFailure(own: Group, parts: Parts): Statement {
   }
 }
 
-function reportLoss(own: Group, parts: Parts): Statement {
+function reportLoss(own: Group, parts: Parts): Problem {
   const [first] = own
   const { subject, problem } = first.answer?.certificate ?? {}
   const isForeign: boolean = findLoss(first) === 'name'
@@ -231,7 +233,7 @@ function listNames(own: Group): string[] {
   return [...new Set(own.map(({ name }) => name))]
 }
 
-function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): Statement {
+function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): Problem {
   const [{ answer, vip, service, name }] = own
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
@@ -260,7 +262,7 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): St
   }
 }
 
-function reportStandby(own: Group, parts: Parts): Statement {
+function reportStandby(own: Group, parts: Parts): Problem {
   const [{ standby: host = '', vip, answer }] = own
   const isMissing: boolean = answer?.certificate?.isForeign === true
   const isHarmful: boolean = isMissing || hasExpired(own[0])

@@ -14,7 +14,7 @@ import { foreignKinds } from '../../../parsers/log/role-history.ts'
 import type { Instance, Upset } from '../../wire/answer.ts'
 import { arePartners } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 interface HostUpset extends Upset {
   readonly host: string
@@ -35,17 +35,17 @@ const troublesOf = new Map([
  * Each director reports that its roles come and go, but the cause is in only one of their logs. This makes one statement of
  * them, on the director with the most frequent cause.
  */
-export function joinFlapping(statements: readonly Statement[], parts: Parts): readonly Statement[] {
-  const flapping = statements.filter(({ rule, values }) => rule === 'flapping' && values.window !== undefined)
+export function joinFlapping(problems: readonly Problem[], parts: Parts): readonly Problem[] {
+  const flapping = problems.filter(({ rule, values }) => rule === 'flapping' && values.window !== undefined)
   const [busiest] = flapping.toSorted(
     (one, other) => Number(other.values.changes) - Number(one.values.changes),
   )
-  if (busiest === undefined || parts.isOneHost) return statements
+  if (busiest === undefined || parts.isOneHost) return problems
   const name = String(busiest.values.instance)
   const partners = findPartners(busiest.host, name, parts)
   const causes = countCauses(listRoots(partners), ({ host, text }) => `${host} ${text}`)
   const [main] = causes
-  if (main === undefined) return statements
+  if (main === undefined) return problems
   // Other instances may have other causes.
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
   const areAllKnown = parts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
@@ -64,7 +64,7 @@ export function joinFlapping(statements: readonly Statement[], parts: Parts): re
   ])
   const device = parts.instances.find(each => each.name === name)?.interfaces?.[0]
   const advice = adviseOnCause(main, device)
-  const statement: Statement = {
+  const problem: Problem = {
     ...busiest,
     host: main.host,
     state: worst(joined.map(({ state }) => state)),
@@ -81,7 +81,7 @@ export function joinFlapping(statements: readonly Statement[], parts: Parts): re
     actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
     explains: (busiest.explains ?? []).concat(troublesOf.get(main.kind) ?? []),
   }
-  return statements.flatMap(each => (each === busiest ? statement : joined.includes(each) ? [] : each))
+  return problems.flatMap(each => (each === busiest ? problem : joined.includes(each) ? [] : each))
 }
 
 const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))

@@ -1,10 +1,10 @@
-import { type Dependency, dependencies } from '../../checks/dependencies.ts'
-import type { Part } from '../../core/part.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Service, Vip } from '../model/parts.ts'
-import { hasUnseenHolder } from '../model/vips.ts'
-import type { Subjects } from '../site/plan/address-index.ts'
-import type { ConfiguredInstance } from '../wire/layout.ts'
+import { type Dependency, dependencies } from '../../../checks/dependencies.ts'
+import type { Part } from '../../../core/part.ts'
+import type { Subjects } from '../../site/plan/address-index.ts'
+import type { ConfiguredInstance } from '../../wire/layout.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Service, Vip } from '../parts.ts'
+import { hasUnseenHolder } from '../vips.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */
 export interface Node {

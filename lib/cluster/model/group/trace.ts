@@ -1,11 +1,11 @@
-import type { Cluster } from '../model/cluster.ts'
-import { places, type Statement } from '../model/problem.ts'
-import { findRule, isMistakeInFile } from '../rules/rule-index.ts'
+import { findRule, isMistakeInFile } from '../../rules/rule-index.ts'
+import type { Cluster } from '../cluster.ts'
+import { type Problem, places } from '../problem.ts'
 import { type CauseLink, linkCauses, type Need } from './link-causes.ts'
 
 interface Origin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
-  readonly causes: ReadonlySet<Statement>
+  readonly causes: ReadonlySet<Problem>
   /** Otherwise they are only possible causes. */
   readonly isCertain: boolean
   /** Problems on its way that do not explain it. */
@@ -13,13 +13,13 @@ interface Origin {
 }
 
 /** Follows each statement back to its causes. */
-export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
-  const statements = cluster.problems
+export function traceOrigins(cluster: Cluster): Map<Problem, Origin> {
+  const problems = cluster.problems
   const needs = linkCauses(cluster)
-  const gapsOf = (statement: Statement) => needs.get(statement) ?? []
+  const gapsOf = (problem: Problem) => needs.get(problem) ?? []
   // A possible cause only counts if no cause is certain. A small flaw only explains an outage if nothing grave does.
   const certainties = new Map(
-    statements.map(each => [
+    problems.map(each => [
       each,
       [
         ...(each.state === 'CRITICAL' && each.clients !== 'slow' ? [isGrave] : []),
@@ -28,28 +28,28 @@ export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
       ].find(counts => fill(gapsOf(each), counts) !== undefined),
     ]),
   )
-  const origins = new Map<Statement, Origin>()
-  const begin = (statement: Statement) => {
-    const hasOthersOnItsWay = gapsOf(statement).some(({ links }) => links.length > 0)
-    origins.set(statement, { causes: new Set([statement]), isCertain: true, hasOthersOnItsWay })
+  const origins = new Map<Problem, Origin>()
+  const begin = (problem: Problem) => {
+    const hasOthersOnItsWay = gapsOf(problem).some(({ links }) => links.length > 0)
+    origins.set(problem, { causes: new Set([problem]), isCertain: true, hasOthersOnItsWay })
   }
-  const settle = (statement: Statement): Origin | undefined => {
+  const settle = (problem: Problem): Origin | undefined => {
     const links = fill(
-      gapsOf(statement),
-      link => origins.has(link.cause) && certainties.get(statement)?.(link) === true,
+      gapsOf(problem),
+      link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
     )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
     const causes = new Set([...new Set(before)].flatMap(each => [...each.causes]))
     return links && { causes, isCertain: links.every(isCertain) && before.every(each => each.isCertain) }
   }
-  for (const each of statements) if (certainties.get(each) === undefined) begin(each)
-  while (origins.size < statements.length) {
-    const open = statements.filter(each => !origins.has(each))
+  for (const each of problems) if (certainties.get(each) === undefined) begin(each)
+  while (origins.size < problems.length) {
+    const open = problems.filter(each => !origins.has(each))
     const settled = open.map(each => [each, settle(each)] as const)
-    for (const [statement, origin] of settled) if (origin !== undefined) origins.set(statement, origin)
+    for (const [problem, origin] of settled) if (origin !== undefined) origins.set(problem, origin)
     if (settled.some(([, origin]) => origin !== undefined)) continue
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
-    const causesOf = (each: Statement) =>
+    const causesOf = (each: Problem) =>
       gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
     const ranked = open.toSorted((one, other) => places.indexOf(other.place) - places.indexOf(one.place))
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))

@@ -1,16 +1,16 @@
-import { isNamed } from '../../checks/dependencies.ts'
-import type { Part } from '../../core/part.ts'
-import { severity } from '../../core/state.ts'
-import type { Cluster } from '../model/cluster.ts'
-import type { Service } from '../model/parts.ts'
-import { doClientsNotice, isOutage, type Statement } from '../model/problem.ts'
-import { findRule, hasTrait, isMisreading, isMistakeInFile } from '../rules/rule-index.ts'
-import type { Subjects } from '../site/plan/address-index.ts'
+import { isNamed } from '../../../checks/dependencies.ts'
+import type { Part } from '../../../core/part.ts'
+import { severity } from '../../../core/state.ts'
+import { findRule, hasTrait, isMisreading, isMistakeInFile } from '../../rules/rule-index.ts'
+import type { Subjects } from '../../site/plan/address-index.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Service } from '../parts.ts'
+import { doClientsNotice, isOutage, type Problem } from '../problem.ts'
 import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 
 /** A problem on something that a symptom depends on. */
 export interface CauseLink {
-  readonly cause: Statement
+  readonly cause: Problem
   /** `none`: its rule says that it cannot be the cause. */
   readonly certainty: 'certain' | 'possible' | 'none'
   /** It only explains the share of these real servers. */
@@ -35,26 +35,26 @@ const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'ga
 const mostFollowed = 5_000
 
 /** Finds the possible causes of each statement. */
-export function linkCauses(cluster: Cluster): Map<Statement, Need[]> {
-  const [statements, graph] = [cluster.problems, new Graph(cluster)]
-  const located = new Map<string, Statement[]>()
+export function linkCauses(cluster: Cluster): Map<Problem, Need[]> {
+  const [problems, graph] = [cluster.problems, new Graph(cluster)]
+  const located = new Map<string, Problem[]>()
   const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
-  for (const each of statements)
+  for (const each of problems)
     for (const part of listBroken(each))
       for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
         located.getOrInsert(keyOf(part, host), []).push(each)
   const findAt = ({ part, hosts = [] }: Node) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
-  const naming = statements.filter(({ explains }) => explains !== undefined)
+  const naming = problems.filter(({ explains }) => explains !== undefined)
   const unhealthy = new Set(
-    statements.flatMap(({ shows, servers = [] }) =>
+    problems.flatMap(({ shows, servers = [] }) =>
       shows === 'member' || shows === 'pool' ? [...servers] : [],
     ),
   )
-  const findMisreadings = indexMisreadings(statements)
+  const findMisreadings = indexMisreadings(problems)
   const followed = new Map<string, number>()
 
-  const findNeeds = (symptom: Statement): Need[] => {
+  const findNeeds = (symptom: Problem): Need[] => {
     const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
@@ -77,7 +77,7 @@ export function linkCauses(cluster: Cluster): Map<Statement, Need[]> {
       return { links: fitting, servers: listNeeded(symptom, subjects, cluster) }
     })
   }
-  return new Map(statements.map(each => [each, findNeeds(each)]))
+  return new Map(problems.map(each => [each, findNeeds(each)]))
 }
 
 /** The server has answered, so only a way back that skips the director explains a wrong source address. */
@@ -86,13 +86,13 @@ function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
 }
 
 /** The parts on which a problem lies. */
-function listBroken(statement: Statement): Set<Part> {
-  const { breaks, state, check, rule, peer, place } = statement
+function listBroken(problem: Problem): Set<Part> {
+  const { breaks, state, check, rule, peer, place } = problem
   const parts = new Set(breaks)
   if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
   if (state === 'UNKNOWN' || place === 'service') return parts
   if (place === 'VIP') return breaks === undefined ? parts.add('VIP') : parts
-  const { vips, services, servers, instances, trackers } = statement
+  const { vips, services, servers, instances, trackers } = problem
   // No service depends on a backup, or on a line outside the blocks of instances and servers.
   const isAside =
     check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
@@ -100,7 +100,7 @@ function listBroken(statement: Statement): Set<Part> {
 }
 
 /** A statement about real servers is explained server by server, and any other one by service or by VIP. */
-function listShares(symptom: Statement): Subjects<Service>[] {
+function listShares(symptom: Problem): Subjects<Service>[] {
   const { servers, services, vips } = symptom
   if (servers !== undefined) return [symptom]
   if (services?.size)
@@ -117,7 +117,7 @@ function listShares(symptom: Statement): Subjects<Service>[] {
  * @param unhealthy real servers that fail their health checks
  */
 function listNodes(
-  { shows: part, host, place }: Statement,
+  { shows: part, host, place }: Problem,
   subjects: Subjects<Service>,
   unhealthy: ReadonlySet<string>,
   graph: Graph,
@@ -131,12 +131,7 @@ function listNodes(
 }
 
 /** True if a problem of this part is about the same things as the symptom. */
-function liesOn(
-  { part, subjects }: Node,
-  cause: Statement,
-  symptom: Statement,
-  { findVip }: Cluster,
-): boolean {
+function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Cluster): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
   if (part === 'file') return symptom.variant !== 'service-failed' || canEndService(cause, symptom)
@@ -159,11 +154,11 @@ function liesOn(
 }
 
 /** keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL. */
-function canEndService(mistake: Statement, { values }: Statement): boolean {
+function canEndService(mistake: Problem, { values }: Problem): boolean {
   return mistake.state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
 }
 
-function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement): CauseLink {
+function linkAt({ part, isCertain }: Node, cause: Problem, symptom: Problem): CauseLink {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
   if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
   // A notify script is not tracked.
@@ -179,12 +174,12 @@ function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement)
 }
 
 /** For the effects that a rule names itself. */
-function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Service>): CauseLink | undefined {
+function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
   // The model has compared their pools and servers already.
   if (hasTrait(effect.rule, 'of traffic')) return { cause, certainty: 'certain' }
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
-  const isOfHost = ({ place, peer }: Statement) =>
+  const isOfHost = ({ place, peer }: Problem) =>
     (place === 'director' || place === 'real server') && peer === undefined
   const staysOnHost =
     effect.place === 'real server' ||
@@ -197,13 +192,13 @@ function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Serv
   return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
 }
 
-function linkMisreading(cause: Statement, difference: Statement): CauseLink | undefined {
+function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefined {
   if (isNamed(difference, cause)) return undefined
   return { cause, certainty: cause.state === 'CRITICAL' ? 'certain' : 'possible' }
 }
 
 function listNeeded(
-  symptom: Statement,
+  symptom: Problem,
   { services = new Set() }: Subjects<Service>,
   { index }: Cluster,
 ): ReadonlySet<string> {
@@ -221,13 +216,13 @@ function listNeeded(
  * A lesser mistake does not count, because it would hide the difference.
  */
 function indexMisreadings(
-  statements: readonly Statement[],
-): (difference: Statement, share: Subjects<Service>) => Statement[] {
+  problems: readonly Problem[],
+): (difference: Problem, share: Subjects<Service>) => Problem[] {
   const ofHost = Map.groupBy(
-    statements.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
+    problems.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
     ({ host }) => host,
   )
-  const listOwn = (host: string, other: string, share: Subjects<Service>): Statement[] => {
+  const listOwn = (host: string, other: string, share: Subjects<Service>): Problem[] => {
     const [here = [], there = []] = [host, other].map(name =>
       ofHost.get(name)?.filter(each => concerns(each, share)),
     )
@@ -243,7 +238,7 @@ function indexMisreadings(
 }
 
 /** A mistake stays in its block, unless its rule says otherwise. */
-function concerns(mistake: Statement, share: Subjects<Service>): boolean {
+function concerns(mistake: Problem, share: Subjects<Service>): boolean {
   if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
   const isOfInstance = ({ instances, services }: Subjects<Service>) =>
     instances !== undefined && services === undefined

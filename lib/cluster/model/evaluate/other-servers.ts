@@ -5,14 +5,14 @@ import { elsewhere, fix, look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import type { Parts, Service } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 /** Reports the needed entries that have left the table of the director with their VIP. */
 export function judgeLostEntries(
   director: string,
-  { reports }: Look,
+  { reports }: Snapshot,
   { services, findVip }: Parts,
 ): Finding[] {
   // check_ipvs_drift reports an empty table itself.
@@ -39,11 +39,11 @@ export function judgeLostEntries(
 }
 
 /** Somebody may have left an entry in the IPVS table long ago. Its failure hurts no client, nor does that of its hosts. */
-export function limitToUsed(statement: Statement, parts: Parts): Statement {
-  if (!parts.services.some(({ isUnused }) => isUnused)) return statement
-  const affected: Service[] = listAffected(statement, parts)
-  if (affected.length === 0 || !affected.every(({ isUnused }) => isUnused)) return statement
-  const { state, actions } = statement
+export function limitToUsed(problem: Problem, parts: Parts): Problem {
+  if (!parts.services.some(({ isUnused }) => isUnused)) return problem
+  const affected: Service[] = listAffected(problem, parts)
+  if (affected.length === 0 || !affected.every(({ isUnused }) => isUnused)) return problem
+  const { state, actions } = problem
   const names: string = joinWords(
     affected.map(({ key }) => shortenKey(key)),
     3,
@@ -53,7 +53,7 @@ export function limitToUsed(statement: Statement, parts: Parts): Statement {
     `The checks have seen no client of ${names}. If nobody needs ${it}, remove ${it} from the IPVS table`,
   )
   return {
-    ...statement,
+    ...problem,
     state: state === 'CRITICAL' ? 'WARNING' : state,
     clients: 'nothing yet',
     actions: [elsewhere(retire), ...actions],
@@ -61,7 +61,7 @@ export function limitToUsed(statement: Statement, parts: Parts): Statement {
 }
 
 /** Empty if the problem may also affect something else than services, such as a director or a VIP of VRRP. */
-function listAffected({ services, servers, vips, place, breaks }: Statement, parts: Parts): Service[] {
+function listAffected({ services, servers, vips, place, breaks }: Problem, parts: Parts): Service[] {
   const { directors, index } = parts
   if (services?.size) return [...services]
   // A real server that answers ARP takes the VIP away from all its services.

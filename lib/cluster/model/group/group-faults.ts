@@ -1,24 +1,24 @@
-import { worstImpact } from '../../core/finding.ts'
-import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
-import type { Impact } from '../../core/rule.ts'
-import { type State, severity, worst } from '../../core/state.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { doesHurt, isOfWebsite, isOutage, places, type Statement } from '../model/problem.ts'
-import { indexHarms } from './clients.ts'
-import type { Fault } from './fault.ts'
+import { worstImpact } from '../../../core/finding.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
+import type { Impact } from '../../../core/rule.ts'
+import { type State, severity, worst } from '../../../core/state.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Fault } from '../fault.ts'
+import { doesHurt, isOfWebsite, isOutage, type Problem, places } from '../problem.ts'
+import { indexHarms } from './harms.ts'
 import { traceOrigins } from './trace.ts'
 
 /** Its harms depend on the consequences that remain in the end. */
 type Draft = Omit<Fault, 'harms'>
 
 /** The independent faults. Those that hurt users come first. What could not be checked, and planned work, come last. */
-export function groupFaults(cluster: Cluster, isExpected: (statement: Statement) => boolean): Fault[] {
+export function groupFaults(cluster: Cluster, isExpected: (statement: Problem) => boolean): Fault[] {
   const origins = traceOrigins(cluster)
   const { causes = [], explained = [] } = Object.groupBy(cluster.problems, each =>
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  const collect = (alike: readonly Statement[]): Draft[] => {
+  const collect = (alike: readonly Problem[]): Draft[] => {
     const [cause] = alike
     if (cause === undefined) return []
     const own = new Set(alike)
@@ -79,21 +79,21 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Statement)
 }
 
 /** Only such a downtime also excuses the requests that fail. */
-function isWebsiteInDowntime({ values }: Statement): boolean {
+function isWebsiteInDowntime({ values }: Problem): boolean {
   return values.downtime === 'website' && values.isHeld === true
 }
 
 /** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
-function groupByFault(unsorted: readonly Statement[]): NonEmpty<Statement>[] {
+function groupByFault(unsorted: readonly Problem[]): NonEmpty<Problem>[] {
   const causes = unsorted.toSorted(byState)
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
-  const standsFor = (each: Statement) =>
+  const standsFor = (each: Problem) =>
     (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??
     each
   return groupAlike(causes, each => keyOf(standsFor(each)))
 }
 
-function byState(one: Statement, other: Statement): number {
+function byState(one: Problem, other: Problem): number {
   // A service says more about clients than a ping.
   return (
     severity(one.state) - severity(other.state) || places.indexOf(other.place) - places.indexOf(one.place)
@@ -101,29 +101,29 @@ function byState(one: Statement, other: Statement): number {
 }
 
 /** A known fault does not become unknown because it blinds a check. */
-function stateOf(cause: Statement, consequences: readonly Statement[]): State {
+function stateOf(cause: Problem, consequences: readonly Problem[]): State {
   return worst([cause.state, ...consequences.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state))])
 }
 
-function keyOf(statement: Statement): string {
-  const { rule, variant, place, shows, servers = [], trackers, values, check } = statement
+function keyOf(problem: Problem): string {
+  const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
   if (['agent-silent', 'not-checked', 'description-missing', 'door-failed'].includes(rule))
     return `${rule} ${values.reason}`
-  if (isOfWebsite(statement)) return `${rule} ${variant} ${statement.host} ${values.downtime}`
+  if (isOfWebsite(problem)) return `${rule} ${variant} ${problem.host} ${values.downtime}`
   if (place === 'real server') return `${place} ${rule}`
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`
   const about = [...servers].toSorted().join()
   if (shows === 'service' && rule !== 'wrong-source')
-    return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
+    return `${place} ${about === '' || isOutage(problem) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config'
     ? rule
-    : `${place} ${rule} ${variant} ${about} ${statement.about.pools ?? ''}`
+    : `${place} ${rule} ${variant} ${about} ${problem.about.pools ?? ''}`
 }
 
 /** What the checks of services have seen counts more than what other checks expect. */
-function findImpact(hurting: readonly Statement[]): Impact | undefined {
+function findImpact(hurting: readonly Problem[]): Impact | undefined {
   const seen = hurting.filter(({ place }) => place === 'service')
   return worstImpact(seen.length > 0 ? seen : hurting)
 }
@@ -152,7 +152,7 @@ export function isGuess({ hurting, uncertain }: Fault): boolean {
 }
 
 /** True if the checks only know what clients get, but not why. */
-export function isUnexplained({ rule, shows, variant, state, values }: Statement): boolean {
+export function isUnexplained({ rule, shows, variant, state, values }: Problem): boolean {
   if (rule === 'wrong-source' || values.namesCause) return false
   return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
 }

@@ -1,49 +1,13 @@
-import type { About } from '../../core/finding.ts'
-import type { Impact } from '../../core/rule.ts'
-import type { State } from '../../core/state.ts'
 import type { Service } from '../model/parts.ts'
-import type { Statement } from '../model/problem.ts'
 import type { Standing } from '../wire/answer.ts'
 import type { StayReason } from './stay/reason.ts'
 
-/** One fault, with everything that the checks report about it. */
-export interface Fault {
-  readonly cause: Statement
-  /** The cause itself, and the same statement of other hosts or checks. */
-  readonly alike: readonly Statement[]
-  readonly consequences: readonly Statement[]
-  /** The consequences that it may explain, but need not. */
-  readonly uncertain: ReadonlySet<Statement>
-  /** Other problems lie on the way of its service, but do not explain it. */
-  readonly hasOthersOnItsWay: boolean
-  readonly state: State
-  /** The worst that its statements mean for clients. */
-  readonly clients: Impact
-  /** The statements that clients feel. */
-  readonly hurting: readonly Statement[]
-  readonly hurtsUsers: boolean
-  /** It follows from planned work, and clients do not feel it. */
-  readonly isPlanned: boolean
-  readonly harms: readonly Harm[]
+/** Details explain a fault further. They change no verdict. */
+export interface Details {
   /** Why the VIP has not left the director on which its service fails. */
   readonly stay?: Stay
   readonly disagreement?: Disagreement
   readonly cutOff?: CutOff
-}
-
-/** What clients use: a service, or a VIP without any. */
-export type Target = Service | string
-
-/** What one fault does to the clients of one target. */
-export interface Harm {
-  readonly target: Target
-  readonly state: 'CRITICAL' | 'WARNING'
-  /** Only these websites or pools of the service fail. */
-  readonly part?: Pick<About, 'websites' | 'pools'> | undefined
-  /** The statement that shows it. */
-  readonly statement: Statement
-  /** A connection through the VIP has shown it. Otherwise another check expects it. */
-  readonly isSeen: boolean
 }
 
 /** Hosts that are running, although they are silent towards one host. So the fault lies between the two. */

@@ -4,7 +4,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
 import type { Parts, Vip } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 const check = 'check_vip_conflict'
 
@@ -16,7 +16,7 @@ export const checkAdverts: Action = elsewhere(
  * What only the whole cluster shows. Each director hears who answers for a VIP, but it cannot tell the other director from
  * a stranger. Their agents know which of them has the VIP.
  */
-export function addOwnership(statements: readonly Statement[], parts: Parts): Statement[] {
+export function addOwnership(problems: readonly Problem[], parts: Parts): Problem[] {
   const { findVip, isOneHost } = parts
   const directors = parts.directors.map(({ name, manager }) => ({ host: name, manager }))
   const hasManager = directors.some(({ manager }) => manager !== undefined)
@@ -27,11 +27,11 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
   const doubled = parts.vips.filter(
     ({ floating, holders, instances }) => floating === undefined && instances.size > 0 && holders.length > 1,
   )
-  const isDoubled = ({ vips: own = new Set() }: Statement) =>
+  const isDoubled = ({ vips: own = new Set() }: Problem) =>
     [...own].some(vip => findVip(vip).instances.size > 0 && findVip(vip).holders.length > 1)
-  const isDuplicate = ({ rule }: Statement) => rule === 'split-brain' || rule === 'duplicate-on-holder'
-  const kept = statements.flatMap((each): Statement | Statement[] => {
-    if (each.rule === 'address-conflict' && isAboutHolder(each, statements, findVip)) return []
+  const isDuplicate = ({ rule }: Problem) => rule === 'split-brain' || rule === 'duplicate-on-holder'
+  const kept = problems.flatMap((each): Problem | Problem[] => {
+    if (each.rule === 'address-conflict' && isAboutHolder(each, problems, findVip)) return []
     // check_vip_conflict does not know how the other directors run keepalived.
     if (each.rule === 'vip-unanswered' && hasManager) return { ...each, actions: showStatus }
     if (!isDuplicate(each)) return each
@@ -42,7 +42,7 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
     const rule =
       each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
     // The holder describes it best: to the others, it is one of two unknown hosts.
-    const isToldBetter = statements.some(
+    const isToldBetter = problems.some(
       other => other.host === holder && isDuplicate(other) && other.vips?.has(vip),
     )
     if (each.host !== holder && isToldBetter) return []
@@ -50,21 +50,21 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
     const actions = each.values.dadFailed ? each.actions : each.actions.slice(0, 1)
     return { ...each, rule, ...findLinks(check, { rule }), actions }
   })
-  return [...kept, ...reportDoubled(doubled), ...reportOrphans(statements, findVip, showStatus)]
+  return [...kept, ...reportDoubled(doubled), ...reportOrphans(problems, findVip, showStatus)]
 }
 
 /** A BACKUP may not know the MASTER on a second network. If the MASTER hears no other host, it is the unknown one itself. */
 function isAboutHolder(
-  { host, vips = new Set() }: Statement,
-  statements: readonly Statement[],
+  { host, vips = new Set() }: Problem,
+  problems: readonly Problem[],
   findVip: Parts['findVip'],
 ): boolean {
   const isContent = (name: string) =>
-    name !== host && !statements.some(other => other.host === name && other.check === check)
+    name !== host && !problems.some(other => other.host === name && other.check === check)
   return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))
 }
 
-function reportDoubled(vips: readonly Vip[]): Statement[] {
+function reportDoubled(vips: readonly Vip[]): Problem[] {
   return groupAlike(vips, ({ holders }) => joinWords(holders)).map(same => {
     const [{ holders: hosts }] = same
     const own: string[] = same.map(({ address }) => address)
@@ -74,13 +74,9 @@ function reportDoubled(vips: readonly Vip[]): Statement[] {
 }
 
 /** For directors that cannot send ARP requests. */
-function reportOrphans(
-  statements: readonly Statement[],
-  findVip: Parts['findVip'],
-  actions: Hint,
-): Statement[] {
-  if (statements.some(({ rule }) => rule === 'vip-unanswered')) return []
-  const failing = statements.flatMap(({ place, state, vips = [] }) =>
+function reportOrphans(problems: readonly Problem[], findVip: Parts['findVip'], actions: Hint): Problem[] {
+  if (problems.some(({ rule }) => rule === 'vip-unanswered')) return []
+  const failing = problems.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
   const orphans = [...new Set(failing)].filter(
@@ -98,7 +94,7 @@ function report(
   actions: Hint,
   host: string,
   vips: readonly string[],
-): Statement {
+): Problem {
   const clients = rule === 'split-brain' ? 'some fail' : 'all fail'
   const data = { about: { vips }, vips: new Set(vips), clients, values: {}, actions } as const
   return { rule, state: 'CRITICAL', text, host, check, place: 'VIP', ...data, ...findLinks(check, { rule }) }

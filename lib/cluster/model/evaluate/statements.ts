@@ -2,10 +2,10 @@ import type { About } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
 import { findLinks, findRule } from '../../rules/rule-index.ts'
 import type { ProblemData, Report, SentProblem } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import { splitOlderHint } from '../../wire/older-hint.ts'
 import type { Parts } from '../parts.ts'
-import type { Place, Statement } from '../problem.ts'
+import type { Place, Problem } from '../problem.ts'
 import { believeAnswers } from './answered.ts'
 import { limitToUsed } from './other-servers.ts'
 
@@ -17,10 +17,10 @@ const mostOfHost = 200
  * @param states from --state
  */
 export function listStatements(
-  { layout, reports, origins = [] }: Look,
+  { layout, reports, origins = [] }: Snapshot,
   cluster: Parts,
   states: ReadonlyMap<string, State>,
-): Statement[] {
+): Problem[] {
   const { index } = cluster
   const kinds = new Map<string, Place>([
     ...layout.realServers.map(({ name }) => [name, 'real server'] as const),
@@ -51,7 +51,7 @@ export function listStatements(
     vips.length > 0 &&
     !vips.some(vip => index.isVip(vip))
   const all = ordered.flatMap(report =>
-    report.problems.flatMap((problem): Statement[] => {
+    report.problems.flatMap((problem): Problem[] => {
       const { host, check, peer } = report
       const { rule, variant, text, phrase = text } = problem
       const state = states.get(rule) ?? problem.state
@@ -69,7 +69,7 @@ export function listStatements(
       const isPrivate: boolean =
         rule === 'stale-neighbour' && data.values.entry === 'permanent' && kinds.has(host)
       const links = isPrivate ? { breaks: [] } : findLinks(check, problem)
-      const statement: Statement = { ...reported, ...data, ...subjects, ...own, ...links }
+      const statement: Problem = { ...reported, ...data, ...subjects, ...own, ...links }
       return [limitToUsed(believeAnswers(statement, cluster, states.has(rule)), cluster)]
     }),
   )

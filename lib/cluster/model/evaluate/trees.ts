@@ -15,33 +15,38 @@ import { toOwnReport } from '../../agent/summarize.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { PageRequest } from '../../wire/layout.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 import type { OwnTree, Parts } from '../parts.ts'
 import { groupByService, listProxyTrees } from '../trees.ts'
 import { hasUnseenHolder } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
 
 /** An agent has judged its pools alone. That only counts if its answer had no room for the tree. */
-export function judgeTrees(look: Look, parts: Parts): Report[] {
+export function judgeTrees(snapshot: Snapshot, parts: Parts): Report[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
-  const others = look.reports.map(report =>
+  const others = snapshot.reports.map(report =>
     withTree.has(report.host)
       ? { ...report, problems: report.problems.filter(({ rule }) => !hasTrait(rule, 'of back end')) }
       : report,
   )
   const own = parts.trees.flatMap(tree => {
     const { director, balancer } = tree
-    const lost: Finding[] = balancer.proxy ? [] : judgeLostEntries(director, look, parts)
+    const lost: Finding[] = balancer.proxy ? [] : judgeLostEntries(director, snapshot, parts)
     return [
-      ...reportAs('check_lvs_realserver', director, judgeTree(tree, look, parts), look),
-      ...reportAs('check_ipvs_drift', director, lost, look),
+      ...reportAs('check_lvs_realserver', director, judgeTree(tree, snapshot, parts), snapshot),
+      ...reportAs('check_ipvs_drift', director, lost, snapshot),
     ]
   })
   return [...others, ...own]
 }
 
 /** The findings get the states that the user has set for this check. */
-function reportAs(check: string, host: string, findings: readonly Finding[], { reports }: Look): Report[] {
+function reportAs(
+  check: string,
+  host: string,
+  findings: readonly Finding[],
+  { reports }: Snapshot,
+): Report[] {
   if (findings.length === 0) return []
   const given = reports.flatMap(each =>
     each.host === host && each.check === check ? (each.states ?? []) : [],
@@ -50,10 +55,10 @@ function reportAs(check: string, host: string, findings: readonly Finding[], { r
   return [{ ...toOwnReport(host, override(group('', findings), states)), check }]
 }
 
-function judgeTree(tree: OwnTree, look: Look, parts: Parts): Finding[] {
+function judgeTree(tree: OwnTree, snapshot: Snapshot, parts: Parts): Finding[] {
   const { director, balancer } = tree
   if (balancer.proxy !== undefined) {
-    const { empty, others } = judgePools(tree, balancer, findCircumstances(tree, look, parts))
+    const { empty, others } = judgePools(tree, balancer, findCircumstances(tree, snapshot, parts))
     return [...empty, ...others]
   }
   // check_ipvs_drift reports the real servers that are down, with the result of their health checks.
@@ -65,7 +70,7 @@ function judgeTree(tree: OwnTree, look: Look, parts: Parts): Finding[] {
 
 function findCircumstances(
   tree: OwnTree,
-  { usedPools = [], unusedPools, planned }: Look,
+  { usedPools = [], unusedPools, planned }: Snapshot,
   parts: Parts,
 ): Circumstances {
   const { trees, findDirector, findVip, index } = parts

@@ -10,20 +10,20 @@ import { report } from '../../rules/cluster.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Lapse } from '../../wire/lapse.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Snapshot } from '../../wire/look.ts'
 
 type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
 
-export function reportLapses(look: Look): Look {
-  const reports = (look.lapses ?? []).flatMap((lapse): Report | [] => {
-    const finding: Finding | undefined = judgeLapse(lapse, look)
+export function reportLapses(snapshot: Snapshot): Snapshot {
+  const reports = (snapshot.lapses ?? []).flatMap((lapse): Report | [] => {
+    const finding: Finding | undefined = judgeLapse(lapse, snapshot)
     const isOfHost = lapse.kind === 'silent agent' || lapse.kind === 'no description'
-    return finding === undefined ? [] : toOwnReport(isOfHost ? lapse.host : '', finding, look.ended)
+    return finding === undefined ? [] : toOwnReport(isOfHost ? lapse.host : '', finding, snapshot.ended)
   })
-  return { ...look, reports: [...look.reports, ...reports] }
+  return { ...snapshot, reports: [...snapshot.reports, ...reports] }
 }
 
-function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
+function judgeLapse(lapse: Lapse, snapshot: Snapshot): Finding | undefined {
   switch (lapse.kind) {
     case 'silent agent': {
       const { transport, reason, actions } = lapse
@@ -31,7 +31,7 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
       return report('agent-silent', text, { values: { reason }, observed: { agentAnswers: false }, actions })
     }
     case 'no description':
-      return reportUndescribed(lapse, look)
+      return reportUndescribed(lapse, snapshot)
     case 'silent peer': {
       const { host, peer, reason } = lapse
       const text: string = `${host} has the unicast peer ${peer}, which does not describe itself: ${reason}`
@@ -50,7 +50,7 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
       return report('site-outdated', text, { actions: [renew] })
     }
     case 'lost entries': {
-      const isOfTable = look.sources?.some(({ description }) => description?.withoutKeepalived)
+      const isOfTable = snapshot.sources?.some(({ description }) => description?.withoutKeepalived)
       const text: string = `no director has ${joinWords(lapse.entries, 3)} in its ${isOfTable ? 'IPVS table' : 'keepalived.conf'}, although the site file does`
       const actions = lapse.actions ?? [
         fix('Restore the configuration of the directors'),
@@ -65,7 +65,7 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
     case 'unmonitored ports':
       return reportPorts(lapse)
     case 'outdated objects':
-      return reportObjects(lapse, look)
+      return reportObjects(lapse, snapshot)
     case 'no store':
       return report('cannot-store', `the monitoring host cannot store what it knows: ${lapse.reason}`, {
         actions: lapse.actions,
@@ -76,7 +76,7 @@ function judgeLapse(lapse: Lapse, look: Look): Finding | undefined {
 /** A copy is enough for the other checks, so that an older agent causes no alarm. */
 function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
-  { sources = [], reports, lapses = [], isOnlyConfiguration }: Look,
+  { sources = [], reports, lapses = [], isOnlyConfiguration }: Snapshot,
 ): Finding | undefined {
   const { silence, copy } = sources.find(({ name }) => name === host) ?? {}
   if (silence === undefined || (copy !== undefined && !isOnlyConfiguration)) return undefined
@@ -130,7 +130,7 @@ function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'u
   })
 }
 
-function reportObjects({ added, removed, command }: Of<'outdated objects'>, { layout }: Look): Finding {
+function reportObjects({ added, removed, command }: Of<'outdated objects'>, { layout }: Snapshot): Finding {
   const text: string =
     added.length > 0
       ? `the generated files do not monitor ${joinWords(added, 3)}`

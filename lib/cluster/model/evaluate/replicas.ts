@@ -10,36 +10,36 @@ import { joinWords } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import type { Replica } from '../../wire/replication.ts'
 import type { Parts, Service } from '../parts.ts'
-import type { Statement } from '../problem.ts'
+import type { Problem } from '../problem.ts'
 
 const rule = 'replica-outdated'
 
 /** @param states from --state */
 export function addReplicas(
-  statements: readonly Statement[],
+  problems: readonly Problem[],
   parts: Parts,
   states: ReadonlyMap<string, State>,
-): readonly Statement[] {
+): readonly Problem[] {
   const known: Replica[] = parts.services.flatMap(({ replicas }) =>
     replicas.filter(each => each.state !== 'unknown'),
   )
-  if (known.length === 0) return statements
+  if (known.length === 0) return problems
   const state: State = states.get(rule) ?? clusterRules[rule].state
   const names = new Set(known.map(({ name }) => name))
   // A request through a VIP only meets such a replica by chance, and cannot name it.
   const isKnown = ({ replicas, pools }: Service): boolean =>
     replicas.some(each => known.includes(each)) ||
     pools.some(({ servers }) => servers.some(({ name }) => names.has(name)))
-  const isReplaced = (each: Statement): boolean =>
+  const isReplaced = (each: Problem): boolean =>
     each.rule === 'replication-stopped' && each.services?.values().some(isKnown) === true
   const broken = groupAlike(state === 'OK' ? [] : known.filter(isBroken), ({ name }) => name)
   return [
-    ...statements.filter(each => !isReplaced(each)),
+    ...problems.filter(each => !isReplaced(each)),
     ...broken.map(same => reportReplica(same, state, parts)),
   ]
 }
 
-function reportReplica(same: NonEmpty<Replica>, state: State, { index }: Parts): Statement {
+function reportReplica(same: NonEmpty<Replica>, state: State, { index }: Parts): Problem {
   const [replica] = same
   const { name, protocol, isOnDirector, seconds } = replica
   const services: Service[] = same.flatMap(({ service }) => index.findServices(service))
