@@ -6,6 +6,13 @@ import type { Level } from './state.ts'
 /** What a problem means for the clients of the services that it is about. */
 export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknown'
 
+/** A Basis says how a rule knows about harm to clients. The cluster weighs each problem by it. */
+export type Basis =
+  | 'observed' // a request, a log or the balancer itself shows the harm
+  | 'inferred' // a setting or a state implies the harm
+  | 'risk' // nobody is hurt until something else happens, such as a failover
+  | 'lint' // a file or a setting has a flaw
+
 /** Where a problem lies among the things that depend on each other. Without this, it lies on whatever it is about. */
 export interface Links {
   /** It is a symptom: it shows that this part fails, but not why. Problems of the part and its dependencies explain it. */
@@ -46,6 +53,7 @@ export type Trait =
 export interface Rule extends Links {
   /** Its usual state; `range` if thresholds decide. */
   readonly state: Level | 'range'
+  readonly basis: Basis
   /** Its other states, each for a named case such as `'on a standby'`. */
   readonly cases?: Readonly<Record<string, Level>>
   /** The option that sets its state, such as `-M`. */

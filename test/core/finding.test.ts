@@ -16,9 +16,9 @@ import { atLeast, parseRange } from '../../lib/core/range.ts'
 import type { State } from '../../lib/core/state.ts'
 
 const report = makeReporter({
-  slow: { state: 'range', when: '' },
-  prefix: { state: 'advice', when: '' },
-  refused: { state: 'CRITICAL', cases: { 'on a standby': 'WARNING' }, when: '' },
+  slow: { state: 'range', basis: 'observed', when: '' },
+  prefix: { state: 'advice', basis: 'observed', when: '' },
+  refused: { state: 'CRITICAL', basis: 'observed', cases: { 'on a standby': 'WARNING' }, when: '' },
 })
 const dead = report('refused', '192.0.2.12 refuses')
 const slow = report('slow', '192.0.2.11 is slow')

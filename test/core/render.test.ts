@@ -11,8 +11,8 @@ import { harmful, parseOutput } from '../support/output.ts'
 const plain = { service: 'VIP PING', verbosity: 0, colour: false }
 const metric = (label: string): Metric => ({ label, value: 1, unit: 'ms', min: 0 })
 const report = makeReporter({
-  refused: { state: 'CRITICAL', when: '' },
-  prefix: { state: 'advice', when: '' },
+  refused: { state: 'CRITICAL', basis: 'observed', when: '' },
+  prefix: { state: 'advice', basis: 'observed', when: '' },
 })
 const refused = report('refused', '192.0.2.12:80 refuses', {
   actions: [look('Check what listens', 'ss -ltn')],

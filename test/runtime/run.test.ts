@@ -12,8 +12,8 @@ import { parseOutput } from '../support/output.ts'
 import { deafProbes, probesThat, probesThatAnswer } from '../support/probes.ts'
 
 const rules = {
-  'too-big': { state: 'range', when: 'a file is bigger than -w or -c allow' },
-  unreadable: { state: 'UNKNOWN', when: 'a file cannot be read' },
+  'too-big': { state: 'range', basis: 'observed', when: 'a file is bigger than -w or -c allow' },
+  unreadable: { state: 'UNKNOWN', basis: 'observed', when: 'a file cannot be read' },
 } as const
 const report = makeReporter(rules)
 

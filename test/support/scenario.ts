@@ -71,6 +71,15 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       expect([...new Set(findings.flatMap(remarksOf).flatMap(listFlaws))]).toEqual([])
     })
 
+    test('a rule with the basis risk or lint claims no harm to clients', async () => {
+      const findings = await Promise.all(Object.values(scenarios).map(judgeOnce))
+      const claims = findings
+        .flatMap(remarksOf)
+        .filter(({ clients = '' }) => ['all fail', 'some fail', 'slow'].includes(clients))
+        .filter(({ rule = '' }) => ['risk', 'lint'].includes(`${check.rules[rule]?.basis}`))
+      expect([...new Set(claims.map(({ rule }) => rule))]).toEqual([])
+    })
+
     test('hints quote the names of interfaces, files and scripts for the shell', async () => {
       const unquoted = new Set<string>()
       for (const { argv, facts } of Object.values(scenarios).filter(each => each.facts !== undefined)) {

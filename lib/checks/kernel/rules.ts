@@ -4,6 +4,7 @@ import type { Rules } from '../../core/rule.ts'
 export const kernelRules = {
   'slow-link': {
     state: 'WARNING',
+    basis: 'inferred',
     clients: 'slow',
     blames: ['link'],
     when: 'an interface of the service has half duplex, or somebody has limited it with tc',
@@ -11,11 +12,13 @@ export const kernelRules = {
   },
   'conntrack-full': {
     state: 'range',
+    basis: 'inferred',
     when: 'the connection tracking table of the kernel is nearly full',
     reads: ['sysctls'],
   },
   'conntrack-drops': {
     state: 'WARNING',
+    basis: 'observed',
     explains: ['log-errors:conntrack-full'],
     traits: ['of traffic'],
     when: 'the connection tracking table has dropped connections between two runs, within the last 15 minutes',
@@ -23,6 +26,7 @@ export const kernelRules = {
   },
   'bond-link-lost': {
     state: 'WARNING',
+    basis: 'risk',
     cases: { 'if the link has never been up': 'advice' },
     breaks: [],
     when: 'a link of a bond is down, or has gone down between two runs, within the last 15 minutes',

@@ -19,6 +19,7 @@ interface StopValues {
 export const packetFilterRules = {
   'firewall-refuses': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<StopValues>(),
     clients: 'all fail',
     blames: ['filter'],
@@ -27,6 +28,7 @@ export const packetFilterRules = {
   },
   firewall: {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<StopValues>(),
     clients: 'all fail',
     blames: ['filter'],
@@ -35,6 +37,7 @@ export const packetFilterRules = {
   },
   'firewall-limit': {
     state: 'WARNING',
+    basis: 'inferred',
     clients: 'some fail',
     blames: ['filter'],
     when: 'the packet filter drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
@@ -42,6 +45,7 @@ export const packetFilterRules = {
   },
   'firewall-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'with --firewall: the check cannot read the rules of the packet filter',
     reads: ['packet filter'],
   },

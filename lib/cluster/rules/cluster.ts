@@ -17,6 +17,7 @@ interface TrafficValues {
 export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',
+    basis: 'risk',
     traits: ['absence', 'hides configuration'],
     when: 'a director or a real server does not answer by NRPE or ssh, or its answer is invalid',
     shows: 'agent',
@@ -24,20 +25,24 @@ export const clusterRules = {
   },
   'not-checked': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'a check has no result: the time was over, or its options are invalid',
   },
   'description-missing': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'a director does not describe its configuration, so the check may not know all VIPs and services',
     breaks: [],
   },
   'copy-outdated': {
     state: 'WARNING',
+    basis: 'lint',
     when: 'a copy of keepalived.conf differs from the configuration of its director',
     breaks: [],
   },
   'site-outdated': {
     state: 'WARNING',
+    basis: 'lint',
     when: 'the site file names a service, a VIP or a real server that no director has, or an option without effect',
     breaks: [],
     variants: {
@@ -49,17 +54,20 @@ export const clusterRules = {
   },
   'not-monitored': {
     state: 'WARNING',
+    basis: 'risk',
     when: 'the directors have other VIPs, services or real servers than the generated files monitor',
     breaks: [],
   },
   'port-not-monitored': {
     state: 'WARNING',
+    basis: 'risk',
     when: 'a program on a director serves a port of a VIP that the site file lacks, perhaps on only one director',
     breaks: [],
     traits: ['of monitoring'],
   },
   'not-enabled': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<{ unit?: string }>(),
     when: 'keepalived or a program that serves a VIP runs on a director, but its unit is not enabled',
     breaks: [],
@@ -67,12 +75,14 @@ export const clusterRules = {
   },
   'cannot-store': {
     state: 'WARNING',
+    basis: 'risk',
     when: 'a generated service cannot write to its store on the monitoring host',
     breaks: [],
     traits: ['of monitoring'],
   },
   'website-failed': {
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'for 4xx at a URL of the site file, and for an untrusted certificate': 'WARNING' },
     clients: 'all fail',
     when: 'a website answers with 5xx, or has stopped answering, although its pool has a server; or it has lost its valid certificate',
@@ -80,6 +90,7 @@ export const clusterRules = {
   },
   'requests-failing': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<TrafficValues>(),
     cases: { 'below 20 %': 'WARNING' },
     clients: 'some fail',
@@ -89,6 +100,7 @@ export const clusterRules = {
   },
   'requests-slow': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     traits: ['of traffic'],
     when: 'real clients wait for seconds, and ten times as long as usual or as on the other servers',
@@ -96,6 +108,7 @@ export const clusterRules = {
   },
   'server-outlier': {
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'if it is slow, or fails less than 20 % of its pool': 'WARNING' },
     clients: 'some fail',
     traits: ['of traffic'],
@@ -105,17 +118,20 @@ export const clusterRules = {
   ...resourceRules,
   'standby-failed': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<{ isHarmful?: boolean }>(),
     when: 'a standby serves a VIP itself, and fails the request that the director with the VIP passes',
     breaks: [],
   },
   'replica-outdated': {
     state: 'WARNING',
+    basis: 'risk',
     when: 'the database on a standby, or a replica behind a service, has stopped replicating or is 5 min behind',
     breaks: [],
   },
   'floating-misplaced': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if clients may still reach it': 'WARNING' },
     traits: ['address not moved'],
     when: 'no director has a floating address, several have it, or one that is not MASTER',
@@ -129,6 +145,7 @@ export const clusterRules = {
   },
   'vip-not-routed': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     traits: ['address not moved', 'guess'],
     when: 'a routed VIP or a floating address fails, although its director has no problem',
@@ -136,6 +153,7 @@ export const clusterRules = {
   },
   'vip-not-announced': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     when: 'a VIP fails, and the ARP entry of the monitoring host (IPv6: its neighbour entry) points to a director that does not have it',
     breaks: ['VIP'],
@@ -143,6 +161,7 @@ export const clusterRules = {
   },
   'gateway-apart': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if no request was sent': 'WARNING' },
     clients: 'all fail',
     when: 'NAT: a service does not answer, and the director with its VIP lacks the gateway of the real servers',
@@ -150,33 +169,39 @@ export const clusterRules = {
   },
   'short-split-brain': {
     state: 'WARNING',
+    basis: 'inferred',
     traits: ['guess'],
     when: 'a VIP behind a router is silent for no known reason, and a second director was MASTER within the last 4 hours',
   },
   'no-leader': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'all fail',
     when: 'a declared leader script fails on each director',
     breaks: ['holder', 'VIP'],
   },
   'two-leaders': {
     state: 'CRITICAL',
+    basis: 'risk',
     clients: 'nothing yet',
     when: 'several directors pass a declared leader script',
     breaks: [],
   },
   'vip-not-on-leader': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     when: 'a director holds a VIP, although it fails the declared leader script',
     breaks: ['VIP'],
   },
   'monitoring-host-cut-off': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'nothing in the cluster answers, and the router of the monitoring host does not either',
   },
   'cluster-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',
   },
 } as const satisfies Rules

@@ -2,7 +2,7 @@ import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
 import { clusterRules } from './cluster.ts'
 
-const weakness = (when: string) => ({ state: 'WARNING', breaks: [], when }) as const
+const weakness = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const
 /** @param design the case in which the cluster is built that way */
 const weaknessUnless = (design: string, when: string) =>
   ({ ...weakness(when), cases: { [design]: 'advice' } }) as const
@@ -62,21 +62,25 @@ export const failoverRules = {
   ),
   'service-untracked': {
     state: 'advice',
+    basis: 'lint',
     breaks: [],
     when: 'a program on the directors serves a VIP, but keepalived does not track it',
   },
   'weight-is-preference': {
     state: 'OK',
+    basis: 'lint',
     breaks: [],
     when: 'a VIP would stay after the failure of a tracker that you have declared as a preference',
   },
   'cannot-predict': {
     state: 'UNKNOWN',
+    basis: 'risk',
     breaks: [],
     when: 'the result of a failure is unknown, for example because a director does not answer',
   },
   'table-unknown': {
     state: 'UNKNOWN',
+    basis: 'risk',
     breaks: [],
     when: 'the agent of a director has not sent its IPVS table',
   },

@@ -3,6 +3,7 @@ import type { Rules } from '../../core/rule.ts'
 /** A limit that an agent has found on its own host. It is a WARNING before it is reached, and on a standby. */
 const shortage = {
   state: 'CRITICAL',
+  basis: 'observed',
   cases: { 'until clients meet it': 'WARNING' },
   clients: 'some fail',
   traits: ['of own host'],
@@ -35,18 +36,21 @@ export const resourceRules = {
   },
   'out-of-memory': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'some fail',
     traits: ['of own host'],
     when: 'the kernel has killed a process of the program behind a port for lack of memory, within the last 5 minutes',
   },
   'listen-overflows': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     traits: ['of own host', 'of traffic'],
     when: 'the full queue of a port has dropped at least 20 attempts to connect, and 2 % of all, since the last look',
   },
   'segments-resent': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     traits: ['of own host', 'of traffic'],
     when: 'a host resends 3 % of its TCP segments, and pings to its neighbours get lost too; or it resends 6 %, to many peers',

@@ -3,7 +3,7 @@ import type { Level } from '../../core/state.ts'
 import type { Refusal } from '../log/tracking.ts'
 
 /** A problem in keepalived.conf that a check can report. */
-export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients' | 'traits'> {
+export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'clients' | 'traits'> {
   readonly state: Level
   /** When it is reported, as a clause. */
   readonly when: string

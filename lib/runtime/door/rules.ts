@@ -21,6 +21,7 @@ export const lackingRights: readonly string[] = [
 export const doorRules = {
   'door-failed': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check needs its door, but the door is stopped, frozen or busy, or it distrusts a file',
     traits: ['hides configuration'],
     reads: [],

@@ -8,9 +8,10 @@ const manual: Manual = {
   name: 'check_vip_example',
   summary: 'Watches an example',
   rules: {
-    'no-reply': { state: 'CRITICAL', when: 'nobody answers' },
+    'no-reply': { state: 'CRITICAL', basis: 'observed', when: 'nobody answers' },
     slow: {
       state: 'range',
+      basis: 'observed',
       when: 'the answer takes longer than -w or -c allow, measured from the first packet',
     },
   },

@@ -7,6 +7,7 @@ const ofLoadedFile = { shows: 'loaded file', breaks: [] } as const
 export const differenceRules = {
   'virtual-server-stray': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the entry',
     blames: ['ipvs'],
@@ -14,6 +15,7 @@ export const differenceRules = {
   },
   'real-server-stray': {
     state: 'WARNING',
+    basis: 'risk',
     shows: 'loaded file',
     breaks: ['choice'],
     setByHand: 'the entry',
@@ -22,6 +24,7 @@ export const differenceRules = {
   },
   'forward-differs': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'unknown',
     shows: 'loaded file',
     breaks: ['forwarding'],
@@ -31,6 +34,7 @@ export const differenceRules = {
   },
   'scheduler-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the scheduler',
     blames: ['ipvs'],
@@ -38,6 +42,7 @@ export const differenceRules = {
   },
   'persistence-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the persistence',
     blames: ['ipvs'],
@@ -45,6 +50,7 @@ export const differenceRules = {
   },
   'netmask-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the netmask',
     blames: ['ipvs'],
@@ -52,6 +58,7 @@ export const differenceRules = {
   },
   'flags-differ': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the flags',
     blames: ['ipvs'],
@@ -59,6 +66,7 @@ export const differenceRules = {
   },
   'port-differs': {
     state: 'WARNING',
+    basis: 'inferred',
     clients: 'unknown',
     shows: 'loaded file',
     breaks: ['forwarding'],
@@ -68,6 +76,7 @@ export const differenceRules = {
   },
   'weight-differs': {
     state: 'WARNING',
+    basis: 'risk',
     cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
     ...ofLoadedFile,
     setByHand: 'the weight',
@@ -76,6 +85,7 @@ export const differenceRules = {
   },
   'threshold-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the limit of connections',
     blames: ['ipvs'],
@@ -84,6 +94,7 @@ export const differenceRules = {
   },
   'sorry-server-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     setByHand: 'the sorry server',
     blames: ['ipvs'],
@@ -91,12 +102,14 @@ export const differenceRules = {
   },
   'timeouts-differ': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     when: 'a timeout of IPVS differs from lvs_timeouts',
     reads: ['ipvs limits'],
   },
   'sync-daemon-differs': {
     state: 'WARNING',
+    basis: 'risk',
     ...ofLoadedFile,
     when: 'the IPVS sync daemon runs with other options than lvs_sync_daemon sets',
     reads: ['ipvs limits'],

@@ -16,6 +16,7 @@ export type HealthValues = {
 export const healthRules = {
   'failed-server-used': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<HealthValues & { isOnce?: boolean; neededTimeout?: number; seconds?: number }>(),
     cases: {
       'after one wrong answer': 'WARNING',
@@ -30,6 +31,7 @@ export const healthRules = {
   },
   'real-server-missing': {
     state: 'range',
+    basis: 'risk',
     values: declareValues<HealthValues & { configured?: number; up?: number }>(),
     shows: 'member',
     explains: ['realserver-failed'],
@@ -37,6 +39,7 @@ export const healthRules = {
   },
   'real-server-inhibited': {
     state: 'range',
+    basis: 'risk',
     values: declareValues<HealthValues & { configured?: number; up?: number }>(),
     shows: 'member',
     explains: ['realserver-failed'],

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const inputRules = {
   'config-error': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     when: 'an error in keepalived.conf may hide a virtual server or a real server',
@@ -11,6 +12,7 @@ export const inputRules = {
   },
   'nothing-configured': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     when: 'keepalived.conf has no virtual server',
@@ -18,6 +20,7 @@ export const inputRules = {
   },
   'config-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     when: 'the check cannot read keepalived.conf',
@@ -25,6 +28,7 @@ export const inputRules = {
   },
   'table-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the IPVS table, or only a part of it',
     reads: ['ip_vs table', 'ipvsadm -Sn'],
   },

@@ -4,21 +4,25 @@ import type { Rules } from '../../../core/rule.ts'
 export const loadRules = {
   'servers-up': {
     state: 'range',
+    basis: 'risk',
     breaks: [],
     when: 'the number of real servers that are up is outside --up-warning or --up-critical, for a virtual server',
   },
   'connection-count': {
     state: 'range',
+    basis: 'risk',
     breaks: [],
     when: 'the number of connections of a virtual server or a real server is outside its threshold',
   },
   'connections-unknown': {
     state: 'UNKNOWN',
+    basis: 'risk',
     traits: ['of monitoring'],
     when: 'the connections have a threshold, but the check cannot count them, or cannot tell whether this host is a standby',
   },
   'perfdata-too-long': {
     state: 'advice',
+    basis: 'lint',
     traits: ['of monitoring'],
     when: 'the performance data would not fit into the output that NRPE carries',
   },

@@ -15,6 +15,7 @@ const serversDown = [
 export const outageRules = {
   'virtual-server-missing': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     shows: 'entry',
     breaks: ['forwarding'],
@@ -23,6 +24,7 @@ export const outageRules = {
   },
   'no-real-server': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     clients: 'all fail',
     shows: 'pool',
@@ -33,6 +35,7 @@ export const outageRules = {
   },
   'sorry-server-active': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     clients: 'all fail',
     shows: 'pool',
@@ -42,6 +45,7 @@ export const outageRules = {
   },
   'quorum-lost': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     shows: 'pool',
     breaks: ['choice'],
@@ -50,6 +54,7 @@ export const outageRules = {
   },
   'clients-refused': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'some fail',
     shows: 'pool',
     breaks: ['forwarding'],

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const shareRules = {
   'share-uneven': {
     state: 'WARNING',
+    basis: 'risk',
     cases: { 'if keepalived.conf causes it': 'advice' },
     breaks: [],
     when: 'one real server has nearly all connections, although the scheduler should share them',
@@ -11,6 +12,7 @@ export const shareRules = {
   },
   'drained-for-long': {
     state: 'advice',
+    basis: 'lint',
     breaks: [],
     when: 'a real server has weight 0 in a file that has not changed for three days',
   },

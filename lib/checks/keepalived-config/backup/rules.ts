@@ -5,25 +5,34 @@ import type { Rules } from '../../../core/rule.ts'
 export const backupRules = {
   'backup-missing': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'a file has no backup',
     reads: ['keepalived.conf', 'peer and backups'],
   },
-  'backup-unreadable': { state: 'UNKNOWN', when: 'a backup cannot be read', reads: ['peer and backups'] },
+  'backup-unreadable': {
+    state: 'UNKNOWN',
+    basis: 'risk',
+    when: 'a backup cannot be read',
+    reads: ['peer and backups'],
+  },
   'backup-differs': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'a backup differs from the file in use',
     reads: ['keepalived.conf', 'peer and backups'],
   },
   'backup-line-ends': {
     state: 'WARNING',
+    basis: 'lint',
     breaks: [],
     when: 'a backup differs only in line ends or a byte order mark: an editor on another system has changed it',
     reads: ['keepalived.conf', 'peer and backups'],
   },
   'backup-age': {
     state: 'range',
+    basis: 'risk',
     breaks: [],
     when: 'a backup is older than --backup-age allows',
     reads: ['peer and backups'],

@@ -4,24 +4,29 @@ import type { Rules } from '../../../core/rule.ts'
 export const readingRules = {
   'config-missing': {
     state: 'UNKNOWN',
+    basis: 'risk',
     traits: ['hides configuration'],
     when: 'keepalived.conf does not exist on this host',
   },
   'config-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     traits: ['hides configuration'],
     when: 'this user may not read keepalived.conf, or it is not a regular file, or it is too long',
   },
   'include-not-copied': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'a copy of another host includes a file that was not copied',
   },
   'include-not-seen': {
     state: 'OK',
+    basis: 'lint',
     when: 'no file matches the pattern of an include in a copy of another host, which may have such files',
   },
   'config-id': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'no @ line has the id of --config-id or --peer-id, or several ids could be that of the other director',
   },
 } as const satisfies Rules

@@ -17,6 +17,7 @@ const cannotRun = {
 export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     refusal: 'missing',
     when: 'a script that keepalived should run does not exist or is not a file',
@@ -24,6 +25,7 @@ export const hostRules = {
   },
   'script-not-executable': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script that keepalived should run is not executable',
@@ -31,12 +33,14 @@ export const hostRules = {
   },
   'script-linked-folder': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     when: 'a folder in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
@@ -45,6 +49,7 @@ export const hostRules = {
   },
   'script-interpreter': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
@@ -52,6 +57,7 @@ export const hostRules = {
   },
   'script-wrong-name': {
     state: 'CRITICAL',
+    basis: 'risk',
     values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     when: 'a checking script is a link to a program that acts by its name, as pidof on Debian: keepalived before 2.3.0 runs it under the wrong name',
@@ -59,6 +65,7 @@ export const hostRules = {
   },
   'script-needs-shell': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     when: 'a checking script always fails, because its line needs a shell or bash: a pipe, &&, a redirection or /dev/tcp',
@@ -66,6 +73,7 @@ export const hostRules = {
   },
   'script-may-not-signal': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     when: 'a checking script only sends the signal 0, as killall -0 does, but runs as keepalived_script or nobody',
@@ -74,12 +82,14 @@ export const hostRules = {
   },
   'script-command-lost': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'the line of a checking script has a second command after a pipe, && or ||: keepalived never runs it',
     silence: 'keepalived uses no shell: it passes the rest of the line to the first program as arguments.',
   },
   'script-finds-itself': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<{ script?: string }>(),
     breaks: [],
     when: 'a tracked script searches for a process with pgrep or ps, but always finds itself',
@@ -87,12 +97,14 @@ export const hostRules = {
   },
   'script-stops-keepalived': {
     state: 'advice',
+    basis: 'lint',
     values: declareValues<{ script?: string }>(),
     when: 'a tracked script stops keepalived: the director does not come back by itself',
     silence: 'keepalived does not look into scripts.',
   },
   'script-insecure': {
     state: 'WARNING',
+    basis: 'risk',
     ...cannotRun,
     refusal: 'unsafe',
     when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
@@ -100,6 +112,7 @@ export const hostRules = {
   },
   'script-security': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<{ script?: string }>(),
     breaks: [],
     when: 'keepalived runs a script as root, but a user other than root can change it or a folder above it, and enable_script_security is not set',
@@ -107,17 +120,20 @@ export const hostRules = {
   },
   'start-script-security': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'the same, for startup_script or shutdown_script',
     reads: ['keepalived.conf', 'accounts'],
   },
   'script-unseen': {
     state: 'OK',
+    basis: 'lint',
     when: 'this user may not see a script, so the check could not test it',
     silence: 'keepalived runs as root and can see it: only this check cannot.',
   },
   'script-user-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     ...cannotRun,
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
@@ -126,22 +142,26 @@ export const hostRules = {
   },
   'script-user-unseen': {
     state: 'OK',
+    basis: 'lint',
     when: 'the check could not find out whether the user or group for scripts exists',
     silence: 'keepalived asks the system itself: only this check could not.',
     reads: ['keepalived.conf', 'accounts'],
   },
   'hmac-key-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['adverts'],
     when: 'the file of a key of auth_hmac does not exist, or cannot contain a key: keepalived ignores the key',
   },
   'hmac-key-readable': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'users other than root may read the file of a key of auth_hmac',
   },
   'interface-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     leavesBlock: true,
@@ -150,6 +170,7 @@ export const hostRules = {
   },
   'interface-made-later': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     leavesBlock: true,
     when: 'an address or track_interface names the interface that use_vmac creates: keepalived looks for it before it creates it, and ends at its next start',
@@ -158,6 +179,7 @@ export const hostRules = {
   },
   'sync-interface-missing': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'the interface of lvs_sync_daemon does not exist on this host: a failover breaks all connections',
     silence: 'keepalived -t does not look for it: the kernel refuses it when keepalived runs.',
@@ -165,6 +187,7 @@ export const hostRules = {
   },
   'unicast-source-elsewhere': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['instance', 'adverts'],
     explains: ['unicast-peer-here'],
     when: 'unicast_src_ip of a VRRP instance is not an address of this host: the instance receives no adverts',
@@ -173,6 +196,7 @@ export const hostRules = {
   },
   'bind-address-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['health check'],
     when: 'health checks connect from an address that this host does not have (bindto): they fail',
     silence: 'keepalived reports it only when it runs.',
@@ -180,6 +204,7 @@ export const hostRules = {
   },
   'unicast-peer-here': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['adverts'],
     when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
     silence: 'keepalived sends its adverts to itself and hears no other director.',
@@ -187,6 +212,7 @@ export const hostRules = {
   },
   'interface-unseen': {
     state: 'OK',
+    basis: 'lint',
     when: 'the check could not read the interfaces or addresses of this host, and did not test them',
     silence: 'keepalived asks the kernel itself: only this check cannot.',
     reads: ['keepalived.conf', 'interfaces', 'ip address'],

@@ -3,12 +3,14 @@ import type { Rules } from '../../../core/rule.ts'
 export const testRules = {
   'keepalived-says': {
     state: 'WARNING',
+    basis: 'lint',
     breaks: [],
     when: 'keepalived -t reports something that no other rule reports',
     reads: ['keepalived -t'],
   },
   'keepalived-test-failed': {
     state: 'UNKNOWN',
+    basis: 'lint',
     when: 'keepalived -t could not run or did not end',
     reads: ['keepalived -t'],
   },

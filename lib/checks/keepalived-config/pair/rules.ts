@@ -16,6 +16,7 @@ interface DifferenceValues {
 const differing = <S extends Level>(state: S, when: string, links: Links = { breaks: [] }) =>
   ({
     state,
+    basis: 'risk',
     ...links,
     values: declareValues<DifferenceValues>(),
     when,
@@ -123,11 +124,13 @@ export const differenceRules = {
 export const peerRules = {
   'peer-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the file of --peer does not exist or cannot be read',
     reads: ['peer and backups'],
   },
   'peer-same': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: '--peer is the same file, read with the same id',
     reads: ['keepalived.conf', 'peer and backups'],
   },

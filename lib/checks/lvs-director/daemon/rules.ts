@@ -7,6 +7,7 @@ import { softerCases } from '../softer-cases.ts'
 export const daemonRules = {
   'keepalived-not-running': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<{
       ending?: 'stopped' | 'unclean' | 'unknown'
       seconds?: number
@@ -19,11 +20,13 @@ export const daemonRules = {
   },
   'keepalived-unknown': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot see the processes of this host, so it cannot tell whether keepalived is running',
     reads: ['processes'],
   },
   'keepalived-stopped': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['keepalived', 'sole holder'],
     explains: ['failed-server-used'],
     traits: ['cannot take over'],
@@ -32,6 +35,7 @@ export const daemonRules = {
   },
   'started-twice': {
     state: 'WARNING',
+    basis: 'inferred',
     cases: { 'during a restart': 'OK', 'if the file of the other is unreadable': 'UNKNOWN' },
     breaks: ['keepalived', 'sole holder'],
     explains: [
@@ -46,6 +50,7 @@ export const daemonRules = {
   },
   'child-missing': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: softerCases,
     shows: 'keepalived',
     breaks: ['keepalived', 'sole holder'],
@@ -55,6 +60,7 @@ export const daemonRules = {
   },
   'child-respawning': {
     state: 'WARNING',
+    basis: 'risk',
     shows: 'keepalived',
     explains: ['log-errors:two-masters'],
     when: 'keepalived restarted one of its processes within the time of --since',
@@ -62,6 +68,7 @@ export const daemonRules = {
   },
   'config-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],
@@ -70,6 +77,7 @@ export const daemonRules = {
   },
   'nothing-configured': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],
@@ -78,6 +86,7 @@ export const daemonRules = {
   },
   'config-elsewhere': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['loaded file'],
     traits: ['hides configuration'],
     when: 'the file of the running keepalived differs from that of --config or of its service, or looks like an old copy',
@@ -85,6 +94,7 @@ export const daemonRules = {
   },
   'config-not-loaded': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['loaded file'],
     when: 'keepalived.conf or an included file was changed, but keepalived has not loaded it within --loaded-within',
     reads: ['keepalived.conf', 'processes', 'journal', 'log file', 'systemctl show'],

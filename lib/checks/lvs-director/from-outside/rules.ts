@@ -5,6 +5,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const fromOutsideRules = {
   'host-down': {
     state: 'CRITICAL',
+    basis: 'risk',
     shows: 'reach',
     breaks: ['host'],
     traits: ['silent host', 'absence'],
@@ -13,6 +14,7 @@ export const fromOutsideRules = {
   },
   'host-silent': {
     state: 'CRITICAL',
+    basis: 'risk',
     shows: 'reach',
     breaks: ['host'],
     traits: ['silent host', 'absence'],
@@ -21,18 +23,21 @@ export const fromOutsideRules = {
   },
   'no-ping-reply': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'with -H: the host answers on the TCP port but not ping',
     reads: ['ping', 'connections'],
   },
   'port-closed': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'with -H: the host answers ping but not on the TCP port',
     reads: ['ping', 'connections'],
   },
   'cannot-ask': {
     state: 'UNKNOWN',
+    basis: 'risk',
     variants: { 'own-network': { breaks: ['reach'] } },
     when: 'with -H: the name has no address, or this host has no route or cannot run ping',
     reads: ['ping', 'connections'],

@@ -7,6 +7,7 @@ import { softerCases } from '../softer-cases.ts'
 export const ipvsRules = {
   'ip-vs-missing': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     breaks: ['keepalived', 'table', 'forwarding'],
     when: 'virtual servers are configured, but the kernel module ip_vs is not loaded',
@@ -14,6 +15,7 @@ export const ipvsRules = {
   },
   'table-empty': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: softerCases,
     clients: 'all fail',
     shows: 'table',
@@ -23,11 +25,13 @@ export const ipvsRules = {
   },
   'table-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the IPVS table',
     reads: ['ip_vs table'],
   },
   'ip-forward-off': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: {
       'if it is unreadable': 'UNKNOWN',
       'if the table has another forwarding method': 'WARNING',
@@ -42,6 +46,7 @@ export const ipvsRules = {
   },
   'sync-daemon-missing': {
     state: 'WARNING',
+    basis: 'risk',
     cases: { 'if it is unreadable': 'UNKNOWN', ...softerCases },
     breaks: [],
     explains: ['sync-daemon-differs'],
@@ -50,6 +55,7 @@ export const ipvsRules = {
   },
   'quiescent-template': {
     state: 'WARNING',
+    basis: 'risk',
     blames: ['sysctl'],
     when: 'a virtual server uses persistence and inhibit_on_failure, but net.ipv4.vs.expire_quiescent_template is 0: clients stay on a failed real server',
     reads: ['keepalived.conf', 'sysctls'],

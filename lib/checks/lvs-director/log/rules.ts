@@ -66,6 +66,7 @@ const troubleLinks: Readonly<Record<string, Links>> = {
 export const logRules = {
   'real-server-restless': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'some fail',
     shows: 'member',
     explains: ['real-server-missing', 'real-server-inhibited'],
@@ -74,6 +75,7 @@ export const logRules = {
   },
   'nodest-blackhole': {
     state: 'WARNING',
+    basis: 'inferred',
     clients: 'some fail',
     shows: 'health check',
     breaks: [],
@@ -83,6 +85,7 @@ export const logRules = {
   },
   'log-errors': {
     state: 'range',
+    basis: 'risk',
     values: declareValues<{
       logged?: string
       lasts?: string
@@ -97,6 +100,7 @@ export const logRules = {
   },
   flapping: {
     state: 'range',
+    basis: 'risk',
     values: declareValues<{ instance?: string; changes?: number; window?: string; cause?: string }>(),
     shows: 'roles',
     breaks: [],
@@ -112,6 +116,7 @@ export const logRules = {
   },
   'priority-lowered': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<{
       kind?: string
       tracker?: string
@@ -125,16 +130,19 @@ export const logRules = {
   },
   'log-repeats': {
     state: 'advice',
+    basis: 'lint',
     when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within the time of --since',
     reads: ['journal', 'log file'],
   },
   'log-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read or understand the log or a part of it (--no-log ignores the log)',
     reads: ['journal', 'log file', 'kernel log'],
   },
   'log-silent': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'nobody writes the log any more: its disk is full or read-only, the syslog daemon is not running, or journald drops the messages of keepalived',
     reads: ['journal', 'log file', 'processes', 'systemctl show', 'journald settings'],
   },

@@ -22,6 +22,7 @@ export const filterRules = {
   'firewall-limit': { ...packetFilterRules['firewall-limit'], breaks: ['arrival'] },
   'firewall-drops-fin': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     blames: ['filter'],
     when: 'the packet filter drops the FIN of each client as invalid, so connections through IPVS stay open',
@@ -29,12 +30,14 @@ export const filterRules = {
   },
   'adverts-only-as-answers': {
     state: 'advice',
+    basis: 'lint',
     breaks: [],
     when: 'the packet filter lets in unicast adverts only after this director has sent one itself',
     reads: ['packet filter', 'keepalived.conf'],
   },
   'mark-missing': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'on a standby': 'WARNING', 'if clients connect': 'advice' },
     clients: 'all fail',
     breaks: ['forwarding'],
@@ -44,6 +47,7 @@ export const filterRules = {
   },
   'real-server-filtered': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['health check'],
     blames: ['filter'],
     when: 'the packet filter drops the health checks of a real server',

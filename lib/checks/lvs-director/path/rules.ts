@@ -8,6 +8,7 @@ import { softerCases } from '../softer-cases.ts'
 export const pathRules = {
   'interface-without-ipv6': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: { 'if its instances run': 'WARNING' },
     breaks: ['interface', 'way', 'reach'],
     blames: ['sysctl', 'link'],
@@ -16,6 +17,7 @@ export const pathRules = {
   },
   'vip-misplaced': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if clients connect': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
@@ -24,6 +26,7 @@ export const pathRules = {
   },
   'clients-unanswered': {
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'for a single client': 'WARNING' },
     clients: 'some fail',
     shows: 'answers',
@@ -33,6 +36,7 @@ export const pathRules = {
   },
   'vip-without-arp': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     breaks: ['holder'],
     blames: ['sysctl', 'link'],
@@ -41,6 +45,7 @@ export const pathRules = {
   },
   'vmac-setting': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'on a standby': 'WARNING', 'if clients connect': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder', 'arrival'],
@@ -51,6 +56,7 @@ export const pathRules = {
   },
   'vmac-arp-mixed': {
     state: 'WARNING',
+    basis: 'risk',
     cases: { 'for the interface below': 'advice' },
     breaks: [],
     when: 'a vmac answers ARP requests for the addresses of the interface below it, or that interface answers for the VIPs',
@@ -58,11 +64,13 @@ export const pathRules = {
   },
   'pings-ignored': {
     state: 'advice',
+    basis: 'lint',
     when: 'net.ipv4.icmp_echo_ignore_all is 1, so VIPs do not answer ping',
     reads: ['sysctls'],
   },
   'clients-filtered': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if the senders may be strangers': 'advice' },
     clients: 'some fail',
     breaks: ['arrival'],
@@ -72,6 +80,7 @@ export const pathRules = {
   },
   'real-server-off-link': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: {
       'if the router has not answered': 'WARNING',
       'if the table has another forwarding method': 'WARNING',
@@ -86,6 +95,7 @@ export const pathRules = {
   },
   'real-server-unroutable': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if it gets no clients': 'WARNING', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
@@ -95,6 +105,7 @@ export const pathRules = {
   },
   'real-server-neighbour': {
     state: 'WARNING',
+    basis: 'inferred',
     cases: { 'if it gets clients': 'CRITICAL', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
@@ -105,6 +116,7 @@ export const pathRules = {
   'slow-link': { ...kernelRules['slow-link'], breaks: ['forwarding', 'way'] },
   'packets-lost': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     shows: 'way',
     when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
@@ -112,12 +124,14 @@ export const pathRules = {
   },
   'link-silent': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['interface', 'way', 'reach', 'sole holder'],
     when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
     reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
   },
   'nat-answers-lost': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     shows: 'answers',
     breaks: ['NAT'],
@@ -127,6 +141,7 @@ export const pathRules = {
   },
   'packets-delayed': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     shows: 'way',
     when: 'all pings to a real server in a network of this host need 150 ms or more',
@@ -134,6 +149,7 @@ export const pathRules = {
   },
   'large-packets-lost': {
     state: 'WARNING',
+    basis: 'observed',
     cases: { 'if all real servers seem to filter large pings': 'advice' },
     clients: 'some fail',
     shows: 'way',
@@ -143,6 +159,7 @@ export const pathRules = {
   },
   'large-packets-rejected': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     values: declareValues<{ mtu: number; setBy: string; mss: number; rejected: number; interface: string }>(),
     blames: ['link', 'route'],
@@ -152,6 +169,7 @@ export const pathRules = {
   },
   'ipvs-drops': {
     state: 'WARNING',
+    basis: 'inferred',
     cases: { 'with backup_only': 'CRITICAL', 'with backup_only on a real server': 'WARNING' },
     clients: 'some fail',
     breaks: ['forwarding'],
@@ -161,6 +179,7 @@ export const pathRules = {
   },
   'real-servers-full': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'some fail',
     breaks: ['forwarding'],
     blames: ['ipvs'],
@@ -169,6 +188,7 @@ export const pathRules = {
   },
   'ipvs-timeout': {
     state: 'WARNING',
+    basis: 'inferred',
     clients: 'some fail',
     blames: ['ipvs'],
     when: 'IPVS forgets TCP connections after a few seconds without a packet',
@@ -176,6 +196,7 @@ export const pathRules = {
   },
   'few-local-ports': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: { 'until a health check fails': 'WARNING' },
     breaks: ['health check'],
     blames: ['sysctl'],
@@ -184,6 +205,7 @@ export const pathRules = {
   },
   'director-address-twice': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['health check'],
     explains: ['packets-lost'],
     when: 'real servers fail, and another host answers for the address from which this director checks them',

@@ -16,6 +16,7 @@ interface ScriptValues {
 export const rolesRules = {
   'vip-bound-without-keepalived': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'unknown',
     breaks: ['keepalived', 'sole holder'],
     explains: ['failed-server-used'],
@@ -25,6 +26,7 @@ export const rolesRules = {
   },
   'interface-down': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: softerCases,
     shows: 'interface',
     breaks: ['interface', 'way', 'reach'],
@@ -35,6 +37,7 @@ export const rolesRules = {
   },
   'vip-partly-bound': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: softerCases,
     clients: 'all fail',
     breaks: ['holder'],
@@ -43,6 +46,7 @@ export const rolesRules = {
   },
   'sync-group-torn': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: softerCases,
     shows: 'roles',
     breaks: ['NAT'],
@@ -51,6 +55,7 @@ export const rolesRules = {
   },
   'vip-missing-on-master': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     breaks: ['holder'],
     when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
@@ -58,6 +63,7 @@ export const rolesRules = {
   },
   'vip-missing': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: softerCases,
     clients: 'some fail',
     breaks: ['arrival', 'holder'],
@@ -68,6 +74,7 @@ export const rolesRules = {
   },
   'vip-bound-on-backup': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<{ role?: VrrpState; interface?: string; seconds?: number }>(),
     clients: 'unknown',
     breaks: ['sole holder', 'health check'],
@@ -77,6 +84,7 @@ export const rolesRules = {
   },
   'vip-duplicate': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     breaks: ['holder'],
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
@@ -84,6 +92,7 @@ export const rolesRules = {
   },
   'vrid-taken': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     breaks: ['instance'],
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
@@ -91,11 +100,13 @@ export const rolesRules = {
   },
   'vips-differ': {
     state: 'advice',
+    basis: 'lint',
     when: 'the MASTER of an instance has sent adverts with other VIPs than this director has, but no VIP is known to be lost',
     reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
   },
   'no-takeover': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<ScriptValues>(),
     clients: 'all fail',
     shows: 'tracker',
@@ -104,6 +115,7 @@ export const rolesRules = {
   },
   'script-failed': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<ScriptValues>(),
     shows: 'tracker',
     when: 'a tracked script has failed and not succeeded since',
@@ -111,12 +123,14 @@ export const rolesRules = {
   },
   'instance-fault': {
     state: 'CRITICAL',
+    basis: 'risk',
     shows: 'instance',
     when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
     reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
   },
   'instance-stuck': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['instance'],
     explains: ['flapping'],
     traits: ['cannot take over'],
@@ -126,11 +140,13 @@ export const rolesRules = {
   },
   'addresses-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the addresses of this host',
     reads: ['ip address'],
   },
   'role-unexpected': {
     state: 'WARNING',
+    basis: 'risk',
     shows: 'roles',
     breaks: [],
     traits: ['unexpected role'],
@@ -139,6 +155,7 @@ export const rolesRules = {
   },
   'no-such-instance': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: '--role names an instance that is not configured, or one without VIPs whose role is unknown',
     reads: ['keepalived.conf'],
   },

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const alsoDirectorRules = {
   'director-loop': {
     state: 'WARNING',
+    basis: 'inferred',
     cases: { 'if requests loop': 'CRITICAL' },
     breaks: ['delivery'],
     when: 'this host is also a backup director, and sends or may send requests back to the active one',

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const arpRules = {
   'arp-answers': {
     state: 'CRITICAL',
+    basis: 'risk',
     cases: { 'if the VIP is from another network': 'WARNING', 'if unread rules may prevent it': 'UNKNOWN' },
     breaks: ['address', 'sole holder', 'VIP'],
     explains: ['stale-neighbour'],
@@ -14,6 +15,7 @@ export const arpRules = {
   },
   'arp-silent': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['host'],
     blames: ['sysctl'],
     when: 'arp_ignore is 8: this host does not answer ARP, not even for its own address',

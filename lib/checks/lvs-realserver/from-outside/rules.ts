@@ -5,15 +5,15 @@ import { serverRules } from '../../vip-service/rules.ts'
 const shared = { ...hostRules, ...serverRules } as const
 
 /** A real server that fails its health checks gets no clients. */
-const ofHost = { clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
-const ofPackets = { shows: 'reach', breaks: [] } as const
+const ofHost = { basis: 'risk', clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
+const ofPackets = { basis: 'risk', shows: 'reach', breaks: [] } as const
 const ofSilence = {
   ...ofHost,
   cases: { 'in a cluster check, if its agent answers': 'WARNING' },
   variants: { up: ofPackets },
 } as const
-const ofPort = { clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const
-const ofAnswer = { clients: 'nothing yet', shows: undefined, breaks: ['program'] } as const
+const ofPort = { basis: 'risk', clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const
+const ofAnswer = { basis: 'risk', clients: 'nothing yet', shows: undefined, breaks: ['program'] } as const
 
 /** From the monitoring host: the rules of check_vip_ping and check_vip_service, with the links of a real server. */
 export const remoteRules = {
@@ -36,6 +36,7 @@ export const remoteRules = {
   'certificate-untrusted': { ...shared['certificate-untrusted'], ...ofAnswer, breaks: [] },
   'own-network': {
     state: 'UNKNOWN',
+    basis: 'risk',
     breaks: ['reach'],
     explains: ['cannot-ask'],
     when: 'this host has no route to the real server',

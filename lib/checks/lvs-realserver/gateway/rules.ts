@@ -5,6 +5,7 @@ import { declareValues } from '../../../core/values.ts'
 export const gatewayRules = {
   gateway: {
     state: 'WARNING',
+    basis: 'inferred',
     values: declareValues<{
       gateway?: string
       interface?: string

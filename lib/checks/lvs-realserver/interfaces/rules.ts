@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const interfaceRules = {
   'link-down': {
     state: 'CRITICAL',
+    basis: 'inferred',
     breaks: ['host'],
     blames: ['link'],
     when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
@@ -11,12 +12,14 @@ export const interfaceRules = {
   },
   'address-twice': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: ['host'],
     when: 'another host has the IPv6 address of this real server too',
     reads: ['ip address'],
   },
   'addresses-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the addresses or routes of this host',
     reads: ['ip address', 'ip route'],
   },

@@ -4,11 +4,13 @@ import type { Rules } from '../../../core/rule.ts'
 export const loadRules = {
   load: {
     state: 'range',
+    basis: 'risk',
     when: 'the load average per core is outside the range of -w or -c',
     reads: ['load'],
   },
   'load-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'with -w or -c: the check cannot read the load',
     reads: ['load'],
   },

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const onDirectorRules = {
   'standby-unready': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     traits: ['cannot take over'],
     when: 'with --local-service: this director does not have the VIP, and could not serve its clients after a failover',

@@ -20,6 +20,7 @@ interface WayValues {
 export const pathRules = {
   'rp-filter': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<WayValues>(),
     cases: { 'for a few clients': 'WARNING', 'if clients connect': 'WARNING' },
     clients: 'some fail',
@@ -32,6 +33,7 @@ export const pathRules = {
   },
   'short-ttl': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'some fail',
     breaks: ['delivery'],
     blames: ['sysctl'],
@@ -40,6 +42,7 @@ export const pathRules = {
   },
   'no-route-back': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<WayValues>(),
     cases: { 'for a few clients': 'WARNING', 'behind this host': 'WARNING' },
     clients: 'some fail',
@@ -51,6 +54,7 @@ export const pathRules = {
   },
   vrf: {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'for a few clients': 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -61,6 +65,7 @@ export const pathRules = {
   },
   'ipv6-off': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'some fail',
     breaks: ['program'],
     blames: ['sysctl', 'link'],
@@ -70,6 +75,7 @@ export const pathRules = {
   'slow-link': { ...kernelRules['slow-link'], breaks: ['delivery'] },
   'no-files': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'while some are free': 'WARNING' },
     clients: 'some fail',
     breaks: ['program'],

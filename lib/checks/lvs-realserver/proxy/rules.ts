@@ -25,6 +25,7 @@ export interface PoolValues {
 export const proxyRules = {
   'back-end-down': {
     state: 'WARNING',
+    basis: 'inferred',
     values: declareValues<PoolValues>(),
     shows: 'member',
     breaks: [],
@@ -35,6 +36,7 @@ export const proxyRules = {
   },
   'no-back-end': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<PoolValues>(),
     cases: { 'on a standby, or if no client may use the pool': 'WARNING' },
     clients: 'all fail',
@@ -48,6 +50,7 @@ export const proxyRules = {
   },
   'several-leaders': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<PoolValues>(),
     cases: { 'on a standby, or if the others are backups': 'WARNING' },
     clients: 'some fail',
@@ -58,6 +61,7 @@ export const proxyRules = {
   },
   'proxy-full': {
     state: 'WARNING',
+    basis: 'observed',
     clients: 'slow',
     breaks,
     explains: ['not-accepted'],
@@ -66,24 +70,28 @@ export const proxyRules = {
   },
   'proxy-nearly-full': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'with --local-service: HAProxy, a frontend, or all back ends of a pool use 90 % of their limit of connections',
     reads,
   },
   'proxy-runs-twice': {
     state: 'WARNING',
+    basis: 'risk',
     breaks,
     when: 'with --local-service: two instances of HAProxy or nginx listen on the same address and port, so each gets some of the clients',
     reads: ['proxy'],
   },
   'proxy-would-not-start': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'with --local-service: HAProxy or nginx runs, but does not accept the files on its disk',
     reads: ['proxy', 'proxy test'],
   },
   'proxy-reload-failed': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'with --local-service: the last reload of HAProxy or nginx has failed, so it still uses its earlier files',
     reads: ['proxy', 'systemctl show'],

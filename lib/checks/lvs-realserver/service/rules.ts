@@ -5,6 +5,7 @@ import { declareValues } from '../../../core/values.ts'
 export const serviceRules = {
   'service-down': {
     state: 'CRITICAL',
+    basis: 'inferred',
     values: declareValues<{ ports?: string; unit?: string; error?: string; checksPass?: boolean }>(),
     cases: { 'if unread rules may redirect it': 'UNKNOWN' },
     breaks: ['program'],
@@ -15,6 +16,7 @@ export const serviceRules = {
   },
   'not-accepted': {
     state: 'WARNING',
+    basis: 'observed',
     values: declareValues<{ ports?: string; waiting?: number; dropped?: number }>(),
     clients: 'slow',
     breaks: ['program'],
@@ -24,6 +26,7 @@ export const serviceRules = {
   },
   'service-not-on-vip': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'some fail',
     breaks: ['program'],
     traits: ['no socket', 'of program'],
@@ -33,6 +36,7 @@ export const serviceRules = {
   },
   'sockets-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read which ports are open',
     reads: ['sockets'],
   },

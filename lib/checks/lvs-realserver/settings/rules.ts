@@ -5,6 +5,7 @@ import type { Failure } from '../../../probe/outcome.ts'
 export const settingsRules = {
   'settings-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read a kernel setting or the default route, or --interface names a missing interface',
     reads: ['sysctls', 'ip route'],
   },

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const tunnelRules = {
   'tunnel-down': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
@@ -13,6 +14,7 @@ export const tunnelRules = {
   },
   'gue-port-missing': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
@@ -21,6 +23,7 @@ export const tunnelRules = {
   },
   mtu: {
     state: 'WARNING',
+    basis: 'risk',
     blames: ['link'],
     when: 'TUN: the MTU of the tunnel interface leaves no room for the tunnel header',
     reads: ['ip address'],

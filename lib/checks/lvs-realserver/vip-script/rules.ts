@@ -7,23 +7,27 @@ const reads = ['vip script'] as const
 export const scriptRules = {
   'vip-script-missing': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'the script of --vip-script does not exist',
     reads,
   },
   'vip-script-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the check cannot read the script of --vip-script',
     reads,
   },
   'vip-script-line-ends': {
     state: 'WARNING',
+    basis: 'lint',
     breaks: [],
     when: 'the VIP script has Windows line ends or a byte order mark: an editor on another system has changed it',
     reads,
   },
   'vip-script-cannot-run': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: [],
     when: 'the VIP script is not executable, or its first line does not name an installed program',
     reads,

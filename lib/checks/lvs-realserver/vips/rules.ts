@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const vipRules = {
   'vip-not-bound': {
     state: 'CRITICAL',
+    basis: 'inferred',
     cases: { 'if unread rules may redirect it': 'UNKNOWN' },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -13,6 +14,7 @@ export const vipRules = {
   },
   drained: {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['program'],
     explains: ['service-down'],
     traits: ['absence'],
@@ -21,6 +23,7 @@ export const vipRules = {
   },
   'vip-netmask': {
     state: 'WARNING',
+    basis: 'inferred',
     cases: { 'if answers get lost': 'CRITICAL' },
     breaks: ['host'],
     blames: ['address'],

@@ -4,6 +4,7 @@ import type { Rules } from '../../../core/rule.ts'
 export const advertRules = {
   'vrid-twice': {
     state: 'CRITICAL',
+    basis: 'risk',
     breaks: [],
     explains: ['vrid-taken', 'log-errors:vrid-taken'],
     when: 'two clusters use the same VRID in one network, according to their adverts or to the file of --neighbour',
@@ -11,6 +12,7 @@ export const advertRules = {
   },
   'no-adverts': {
     state: 'WARNING',
+    basis: 'risk',
     shows: 'holder',
     breaks: [],
     when: 'with --listen: no multicast advert for the VIP arrives within three intervals',

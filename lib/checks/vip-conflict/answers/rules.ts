@@ -18,6 +18,7 @@ const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbou
 export const answerRules = {
   'vip-unanswered': {
     state: 'CRITICAL',
+    basis: 'inferred',
     clients: 'all fail',
     shows: 'holder',
     breaks: ['VIP'],
@@ -26,6 +27,7 @@ export const answerRules = {
   },
   'split-brain': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<DuplicateValues>(),
     clients: 'some fail',
     shows: 'sole holder',
@@ -36,6 +38,7 @@ export const answerRules = {
   },
   'realserver-answers': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     shows: 'address',
     breaks: ['VIP'],
@@ -45,6 +48,7 @@ export const answerRules = {
   },
   'address-conflict': {
     state: 'CRITICAL',
+    basis: 'observed',
     clients: 'some fail',
     shows: 'address',
     breaks: ['VIP', 'content'],
@@ -54,6 +58,7 @@ export const answerRules = {
   },
   'duplicate-on-holder': {
     state: 'CRITICAL',
+    basis: 'observed',
     values: declareValues<DuplicateValues>(),
     cases: { 'on a real server': 'UNKNOWN' },
     clients: 'some fail',
@@ -64,6 +69,7 @@ export const answerRules = {
   },
   'stale-neighbour': {
     state: 'WARNING',
+    basis: 'risk',
     breaks: ['VIP'],
     values: declareValues<{ entry: string; oldMac: string; macs: string; interface: string }>(),
     when: 'this host sent packets for the VIP to a wrong MAC: it missed the gratuitous ARP of a failover (IPv6: the unsolicited neighbour advertisement), or a wrong host answered before',
@@ -71,6 +77,7 @@ export const answerRules = {
   },
   'unexpected-owner': {
     state: 'WARNING',
+    basis: 'risk',
     shows: 'roles',
     breaks: [],
     traits: ['unexpected role'],
@@ -79,6 +86,7 @@ export const answerRules = {
   },
   'hand-over': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'sole holder',
     breaks: ['VIP'],
     when: 'two hosts answer one after the other, as in a failover, and a second round of requests is unclear too or does not fit into the time limit',
@@ -86,11 +94,13 @@ export const answerRules = {
   },
   'director-unknown': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'a host answers that may be a director whose MAC is unknown. With --owner: all directors share a virtual MAC, and no adverts show which one is MASTER',
     reads: requests,
   },
   'no-such-director': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: '--owner names a director that the check does not know',
     reads: ['keepalived.conf'],
   },

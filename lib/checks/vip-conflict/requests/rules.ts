@@ -4,33 +4,39 @@ import type { Rules } from '../../../core/rule.ts'
 export const requestRules = {
   'not-permitted': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'this user may not send requests, or may not listen for adverts',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'no-program': {
     state: 'UNKNOWN',
+    basis: 'risk',
     cases: { 'if the setup could not install it': 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'cannot-ask': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'arping, ndisc6, tcpdump or ip failed or was not understood, or --listen is too short to hear three adverts',
     reads: ['arping', 'ndisc6', 'tcpdump', 'ip address'],
   },
   'off-link': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'this host is not in the network of the VIP, and routers do not forward ARP',
     reads: ['ip route get', 'ip address'],
   },
   'no-link-to-vip': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'the interface of this host in the network of the VIP is down',
     reads: ['ip address'],
     formerId: 'interface-down',
   },
   'nothing-to-ask': {
     state: 'UNKNOWN',
+    basis: 'risk',
     shows: 'file',
     breaks: [],
     when: 'keepalived.conf cannot be read or has no VIP, or it has too many VIPs for the time limit',
@@ -38,6 +44,7 @@ export const requestRules = {
   },
   'file-unreadable': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'a file of --peer or --neighbour cannot be read',
     reads: ['peer and backups'],
   },

@@ -1,6 +1,6 @@
 import type { Rules } from '../../../core/rule.ts'
 
-const ofDatabase = { state: 'WARNING', breaks: [], traits: ['of database'] } as const
+const ofDatabase = { state: 'WARNING', basis: 'observed', breaks: [], traits: ['of database'] } as const
 
 /** A database serves the check, but reports trouble of its other clients, or of its replication. */
 export const databaseRules = {
@@ -16,6 +16,7 @@ export const databaseRules = {
   },
   'replication-stopped': {
     ...ofDatabase,
+    basis: 'risk',
     when: 'with --protocol: a replica does not follow its primary, or is 5 min behind',
   },
 } as const satisfies Rules

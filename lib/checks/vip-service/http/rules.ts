@@ -8,6 +8,7 @@ export const httpRules = {
     values: declareValues<{ status?: number; namesCause?: boolean }>(),
     ...wrongAnswer,
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'for 4xx': 'WARNING' },
     traits: ['error answer', 'answered'],
     when: 'the status is 4xx or 5xx, or -e expects another one',
@@ -15,6 +16,7 @@ export const httpRules = {
   content: {
     ...wrongAnswer,
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'if a part of the page was not searched': 'UNKNOWN' },
     traits: ['wrong content', 'answered'],
     when: 'the page or its headers do not match -s, -d, -r, -R or --not-string',
@@ -22,6 +24,7 @@ export const httpRules = {
   redirect: {
     ...wrongAnswer,
     state: 'CRITICAL',
+    basis: 'observed',
     stateOption: '-f',
     traits: ['answered'],
     when: 'a redirect cannot be followed, or -f does not allow it',
@@ -29,22 +32,26 @@ export const httpRules = {
   size: {
     ...wrongAnswer,
     state: 'WARNING',
+    basis: 'observed',
     traits: ['wrong content', 'answered'],
     when: 'the page is smaller or larger than -m allows',
   },
   'document-age': {
     ...wrongAnswer,
     state: 'CRITICAL',
+    basis: 'observed',
     traits: ['wrong content', 'answered'],
     when: 'the page is older than -M allows, or its age is unknown',
   },
   'http-version': {
     state: 'WARNING',
+    basis: 'risk',
     when: 'the server answers, but not with the HTTP/2 that --http-version asks for',
     breaks: [],
   },
   'sloppy-http': {
     state: 'advice',
+    basis: 'lint',
     when: 'the answer breaks a rule of HTTP, but curl or browsers accept it',
     breaks: [],
   },

@@ -7,6 +7,7 @@ import type { ConnectionValues } from '../vip/rules.ts'
 export const realServerRules = {
   'realserver-failed': {
     state: 'WARNING',
+    basis: 'risk',
     values: declareValues<ConnectionValues>(),
     when: 'the VIP answers, but a real server does not answer directly',
     shows: 'program',
@@ -16,6 +17,7 @@ export const realServerRules = {
     values: declareValues<ConnectionValues>(),
     ...noService,
     state: 'CRITICAL',
+    basis: 'observed',
     cases: { 'if the connections only cause a warning': 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {

@@ -6,11 +6,13 @@ export const tlsRules = {
   'certificate-untrusted': {
     ...wrongAnswer,
     state: 'CRITICAL',
+    basis: 'observed',
     traits: ['certificate'],
     when: 'the certificate is not valid for this server: wrong name, unknown issuer or wrong date',
   },
   'certificate-expires': {
     state: 'range',
+    basis: 'observed',
     traits: ['certificate'],
     when: 'the certificate or one of its issuers expires sooner than -C allows (with --tcp: -D)',
     breaks: [],

@@ -25,10 +25,12 @@ export const vipRules = {
     ...noService,
     clients: 'some fail',
     state: 'range',
+    basis: 'observed',
     when: 'some of the --connections fail',
   },
   'asked-itself': {
     state: 'UNKNOWN',
+    basis: 'risk',
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
     reads: ['connections', 'ip address', 'ip_vs table'],
   },

@@ -4,18 +4,21 @@ import type { ConfigRules } from '../config-rule.ts'
 export const meaningRules = {
   'empty-configuration': {
     state: 'CRITICAL',
+    basis: 'lint',
     breaks: ['holder', 'table'],
     when: 'the configuration contains nothing that keepalived knows, so that it runs and does nothing',
     silence: 'keepalived starts, and -t exits with 0.',
   },
   'vip-in-no-instance': {
     state: 'WARNING',
+    basis: 'lint',
     breaks: ['holder'],
     when: 'no vrrp_instance has the address of a virtual server as a VIP, so that it does not move to the backup',
     silence: 'keepalived does not compare the addresses that it balances with those that it binds.',
   },
   'vip-not-reachable': {
     state: 'WARNING',
+    basis: 'inferred',
     breaks: ['arrival'],
     explains: ['firewall-refuses:keepalived'],
     when: 'strict mode or no_accept makes the firewall drop packets to the VIP itself',
@@ -24,6 +27,7 @@ export const meaningRules = {
   },
   'balanced-vip-dropped': {
     state: 'CRITICAL',
+    basis: 'inferred',
     breaks: ['arrival'],
     clients: 'all fail',
     explains: ['firewall-refuses:keepalived'],
