@@ -9,7 +9,6 @@ import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { readWallScene } from '../lab/status/wall.ts'
 import { bySweep } from '../support/sweep.ts'
 import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
-import { listDoubts, listImprovements } from './agreement/doubts.ts'
 import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
 import { Views } from './agreement/views.ts'
 import {
@@ -79,7 +78,7 @@ const scenes = [
     take: async () => look,
   })),
   ...listRecorded().map(name => ({ name, truth: undefined, take: async () => recorded(name) })),
-].map((each, at) => ({ ...each, at }))
+]
 
 /** The generator knows which clients are hurt, and whether an event cures that. */
 function isSafeInTruth({ question }: Prediction, truth: Cluster): boolean {
@@ -143,16 +142,6 @@ async function expectNoSentenceIsRead(views: Views, isDeep: boolean): Promise<vo
     .toEqual(listWeaknesses(views, String))
 }
 
-async function expectNoGainFromDoubt(views: Views, salt: number): Promise<void> {
-  const kinds = [...Map.groupBy(listDoubts(views.look), ({ kind }) => kind).values()]
-  // Clusters with only a proxy are cheap.
-  const [mostKinds, mostOfKind] = views.cluster.realServers.length === 0 ? [kinds.length, 2] : [2, 1]
-  for (const { kind, subject, make } of choose(kinds, mostKinds, salt).flatMap(same =>
-    choose(same, mostOfKind, salt),
-  ))
-    expect.soft(await listImprovements(views, new Views(make())), `unknown ${kind}: ${subject}`).toEqual([])
-}
-
 /** These get the properties that compute all views again. A recorded scene costs much more than a generated one. */
 const deep = new Set([
   ...scenes.filter(({ truth }) => truth),
@@ -167,12 +156,11 @@ const played = bySweep(choose(scenes, 24, 1), scenes)
 
 // One test for all properties, so that the views of only one scene use memory.
 test.each(played.map(each => [each.name, each] as const))('all views agree: %s', async (_, scene) => {
-  const { truth, take, at } = scene
+  const { truth, take } = scene
   const views = new Views(await take())
   await expectNoFalseSafety(views, truth)
   expect.soft(listMismatches(views), 'views that differ').toEqual([])
   await expectNoSentenceIsRead(views, deep.has(scene))
-  if (deep.has(scene)) await expectNoGainFromDoubt(views, at)
   // A recording is a saved look already.
   if (truth === undefined) return
   const saved = new Views(openLook(writeSavedLook({ look: views.look })))

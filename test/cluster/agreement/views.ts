@@ -78,14 +78,16 @@ export class Views {
   /** With `--previous`: the first run, and the second one, which finds the memory of the first. */
   remembering(about: Question): readonly [Finding, Finding] {
     return this.#once(`remembering ${about}`, () => {
-      const ask = (last?: Finding) => {
-        const states = [last?.state ?? 'OK', 'OK', 'OK'] as const
-        const previous = { states, isHard: true, stamp: '', memory: readMemory(last?.memory ?? '') }
-        return judgeQuestion(this.status, { ...options, about, previous })
-      }
-      const first = ask()
-      return [first, ask(first)]
+      const first = this.checkAfter(about)
+      return [first, this.checkAfter(about, first)]
     })
+  }
+
+  /** With `--previous`, after this result. */
+  checkAfter(about: Question, last?: Finding): Finding {
+    const states = [last?.state ?? 'OK', 'OK', 'OK'] as const
+    const previous = { states, isHard: true, stamp: '', memory: readMemory(last?.memory ?? '') }
+    return judgeQuestion(this.status, { ...options, about, previous })
   }
 
   get canPredict(): boolean {

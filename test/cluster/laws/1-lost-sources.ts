@@ -1,0 +1,80 @@
+/** Losing a source, or letting it grow old, never makes a claim stronger. If an alarm rested on it, the result is not a plain OK. */
+
+import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import { spell } from '../../../lib/core/phrase.ts'
+import type { State } from '../../../lib/core/state.ts'
+import type { Law, Trial } from './support/law.ts'
+import { ageAnswers, listLosses } from './support/losses.ts'
+import { Output } from './support/output.ts'
+
+export const lostSources: Law = {
+  title: '1: a lost source makes no claim stronger',
+  needs: ['"kind":"discovered"', '"failure":{"kind":"status"'],
+  minTrials: {
+    '': [40, 3_000],
+    'silent agent': [1, 200],
+    timeout: [10, 1_000],
+    unreadable: [2, 400],
+    'old answers': [1, 200],
+  },
+  async *tryOn(before, { dice }) {
+    const kinds = [...Map.groupBy(listLosses(before.snapshot), ({ kind }) => kind).values()]
+    for (const { kind, subject, apply } of dice.choose(kinds, 2).flatMap(same => dice.choose(same, 1))) {
+      const after = new Output(apply(), before)
+      const demands = { ...compareVerdicts(before, after), ...(await comparePredictions(before, after)) }
+      yield { kind, subject, demands }
+    }
+    yield* tryOldAnswers(before)
+  },
+}
+
+/** These words limit good news. */
+const reservation: RegExp =
+  /, but |not checked|no check|nothing confirms|our own request|accepts? connections|beyond what| old\b/i
+
+function isPlainOk(state: State, sentence: string): boolean {
+  return state === 'OK' && !reservation.test(sentence)
+}
+
+function compareVerdicts(before: Output, after: Output): Trial['demands'] {
+  const holds = (isStrong: (output: Output) => boolean): boolean => isStrong(before) || !isStrong(after)
+  return {
+    'status does not become a plain OK': holds(({ status }) => isPlainOk(status.state, status.sentence)),
+    'Clients does not become a plain OK': holds(({ clients }) =>
+      isPlainOk(clients.state, spell(clients.text)),
+    ),
+    'Redundancy does not become a plain OK': holds(({ redundancy }) =>
+      isPlainOk(redundancy.state, spell(redundancy.text)),
+    ),
+  }
+}
+
+async function comparePredictions(before: Output, after: Output): Promise<Trial['demands']> {
+  const unsafe = new Set(
+    (await before.views.predictions()).flatMap(each => (stateOf(each) === 'OK' ? [] : each.condition)),
+  )
+  const later = unsafe.size === 0 ? [] : await after.views.predictions()
+  return {
+    'no prediction becomes plainly safe': later.every(
+      each => !unsafe.has(each.condition) || stateOf(each) !== 'OK' || each.unseen.length > 0,
+    ),
+  }
+}
+
+/** Only good answers grow old, because each run repeats the bad ones. */
+function* tryOldAnswers(before: Output): Generator<Trial> {
+  const { visits = [], ofServices = [] } = before.snapshot.websites ?? {}
+  if (before.status.state !== 'OK' || !visits.some(({ answer }) => answer)) return
+  const after = new Output(ageAnswers(before.snapshot), before)
+  const visited: string[] = before.snapshot.views
+    .flatMap(({ programs = [] }) => programs)
+    .filter(program => /"requests":[1-9]/.test(JSON.stringify(program)))
+    .flatMap(({ websites = [] }) => websites.flatMap(({ names }) => names))
+  const fresh = new Set([...ofServices, ...visited])
+  const claimed: number = Number(/(\d+) websites? answer/.exec(after.status.sentence)?.[1] ?? 0)
+  const demands = {
+    ...compareVerdicts(before, after),
+    'only websites with fresh evidence count as answering': claimed <= fresh.size,
+  }
+  yield { kind: 'old answers', subject: 'all websites', demands }
+}

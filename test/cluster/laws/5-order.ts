@@ -1,0 +1,73 @@
+/** The order of hosts, services and rules changes no state and no cause. */
+
+import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import type { Dice } from './support/dice.ts'
+import type { Law, Trial } from './support/law.ts'
+import { Output } from './support/output.ts'
+
+export const order: Law = {
+  title: '5: the order changes no state and no cause',
+  needs: [],
+  minTrials: { hosts: [3, 500], services: [3, 500], reports: [3, 500], problems: [3, 500] },
+  *tryOn(before, { dice }) {
+    // A healthy cluster has few decisions that an order could change.
+    for (const [kind, shuffle] of dice.choose(Object.entries(shuffles), before.status.state === 'OK' ? 1 : 3))
+      yield compare(kind, before, new Output({ ...before.snapshot, ...shuffle(before.snapshot, dice) }))
+  },
+}
+
+const shuffles: Readonly<Record<string, (snapshot: Snapshot, dice: Dice) => Partial<Snapshot>>> = {
+  // The site file gives three lists of directors the same order. A shuffle would leave half of all pairs as they are.
+  hosts: ({ layout, sources, origins }, dice) => ({
+    layout: {
+      ...layout,
+      directors: layout.directors.toReversed(),
+      realServers: dice.shuffle(layout.realServers),
+    },
+    sources: sources?.toReversed(),
+    origins: origins?.toReversed(),
+  }),
+  services: ({ layout, websites }, dice) => ({
+    layout: {
+      ...layout,
+      vips: dice.shuffle(layout.vips),
+      services: dice.shuffle(layout.services).map(each => ({ ...each, servers: dice.shuffle(each.servers) })),
+    },
+    websites: websites && { ...websites, visits: dice.shuffle(websites.visits) },
+  }),
+  reports: ({ reports, views, direct, lapses }, dice) => ({
+    reports: dice.shuffle(reports),
+    views: dice.shuffle(views),
+    direct: direct && dice.shuffle(direct),
+    lapses: lapses && dice.shuffle(lapses),
+  }),
+  problems: ({ reports }, dice) => ({
+    reports: reports.map(each => ({ ...each, problems: dice.shuffle(each.problems) })),
+  }),
+}
+
+function compare(kind: string, before: Output, after: Output): Trial {
+  const isSame = (list: (output: Output) => string[]): boolean => list(before).join() === list(after).join()
+  return {
+    kind: `${kind} in another order`,
+    subject: [before, after].map(each => listCauses(each).join(', ')).join(' → '),
+    demands: {
+      'the states stay': isSame(({ status, clients, redundancy }) => [
+        status.state,
+        clients.state,
+        redundancy.state,
+      ]),
+      'the causes stay': isSame(listCauses),
+      'the predictions stay': isSame(({ views }) =>
+        views.failures.map(each => `${each.condition} ${stateOf(each)}`).sort(),
+      ),
+    },
+  }
+}
+
+function listCauses({ status }: Output): string[] {
+  return status.causes
+    .map(({ state, rule, hosts }) => `${state} ${rule}@${hosts.toSorted().join('+')}`)
+    .sort()
+}

@@ -1,0 +1,175 @@
+/** The ways in which a run loses a source. Each leaves the trace that the real loss does. */
+
+import type { Traffic } from '../../../../lib/balancers/traffic/traffic.ts'
+import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
+import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import {
+  addLapse,
+  changeReport,
+  changeView,
+  findReport,
+  isFromOutside,
+  makeProblem,
+  replaceKey,
+} from './snapshots.ts'
+
+export interface Loss {
+  readonly kind: string
+  readonly subject: string
+  readonly apply: () => Snapshot
+}
+
+const silence: string = 'no answer in time'
+
+export function listLosses(snapshot: Snapshot): Loss[] {
+  return [
+    ...snapshot.views.flatMap(view => [...loseOnHost(snapshot, view)]),
+    ...loseResults(snapshot),
+    ...loseDescriptions(snapshot),
+    ...loseLogs(snapshot),
+    ...loseWebsites(snapshot),
+  ]
+}
+
+function addGap(snapshot: Snapshot, host: string, check: string, subject: string): Snapshot {
+  const report: Report | undefined = findReport(snapshot, host, check)
+  if (report === undefined) return snapshot
+  const gap = { subject, reason: 'permission denied', actions: [] }
+  return changeReport(snapshot, report, { unchecked: [...(report.unchecked ?? []), gap] })
+}
+
+function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: View): Generator<Loss> {
+  const silent: Snapshot = {
+    ...snapshot,
+    reports: snapshot.reports.filter(
+      each => each.host !== host || each.peer || isFromOutside(snapshot, each),
+    ),
+    views: snapshot.views.filter(each => each.host !== host),
+    direct: snapshot.direct?.filter(each => each.host !== host || each.from !== 'agent'),
+  }
+  if (!snapshot.layout.isOneHost)
+    yield {
+      kind: 'silent agent',
+      subject: host,
+      apply: () => addLapse(silent, { kind: 'silent agent', host, transport: 'ssh', reason: silence }),
+    }
+
+  // The problems of a host may come from the sources below, and would vanish with them.
+  if (snapshot.reports.some(each => each.host === host && each.state !== 'OK')) return
+  const lose = (source: string, check: string, change: Partial<View>): Loss => ({
+    kind: `unreadable ${source}`,
+    subject: host,
+    apply: () => addGap(changeView(snapshot, host, change), host, check, `the ${source}`),
+  })
+  if (instances.length > 0)
+    yield lose('log of keepalived', 'check_lvs_director', {
+      history: undefined,
+      instances: instances.map(({ past: _, standing, ...each }) => ({
+        ...each,
+        standing: standing && {
+          ...standing,
+          effectivePriority: undefined,
+          trackers: standing.trackers.map((tracker): TrackerState => ({ ...tracker, state: 'unknown' })),
+        },
+      })),
+    })
+  if (services?.length)
+    yield lose('sockets', 'check_lvs_realserver', {
+      services: services.map(each => ({ ...each, socket: 'unknown' })),
+    })
+}
+
+/** These parts of a view come from the facts of one check. */
+const partsOfCheck: Readonly<Record<string, Partial<View>>> = {
+  check_ipvs_drift: { table: undefined, kernel: undefined, counters: undefined, forwarded: undefined },
+  check_lvs_director: { instances: undefined },
+  check_lvs_realserver: { services: undefined, programs: undefined, served: undefined },
+}
+
+function* loseResults(snapshot: Snapshot): Generator<Loss> {
+  for (const report of snapshot.reports) {
+    const { host, check, target, peer } = report
+    if (peer || check === 'check_lvs_cluster' || isFromOutside(snapshot, report)) continue
+    const apply = (): Snapshot =>
+      changeReport(changeView(snapshot, host, partsOfCheck[check] ?? {}), report, {
+        state: 'UNKNOWN',
+        problems: [makeProblem('not-checked', 'UNKNOWN', `${check} did not finish within 10 s`)],
+        observed: {},
+        metrics: [],
+        certificates: undefined,
+        certificateEnd: undefined,
+        unchecked: undefined,
+      })
+    yield { kind: `timeout of ${check}`, subject: `${host} ${target}`, apply }
+  }
+  const { direct = [] } = snapshot
+  for (const [at, { host, key, problem }] of direct.entries())
+    if (problem === undefined)
+      yield {
+        kind: 'no direct answer',
+        subject: `${host} ${key}`,
+        apply: () => ({ ...snapshot, direct: direct.toSpliced(at, 1) }),
+      }
+}
+
+function* loseDescriptions(snapshot: Snapshot): Generator<Loss> {
+  const { sources = [], origins, reports } = snapshot
+  for (const [at, { name: host, configId, description }] of sources.entries()) {
+    if (description === undefined || sources.length === 1) continue
+    const apply = (): Snapshot => ({
+      ...addLapse(snapshot, { kind: 'no description', host, isOld: false, usesSsh: true }),
+      reports: reports.filter(each => !each.peer || ![each.host, each.peer].includes(host)),
+      sources: sources.with(at, {
+        name: host,
+        configId,
+        model: undescribed({}).model,
+        silence: { text: silence },
+      }),
+      origins: origins?.map(each => (each.host === host ? { host, from: 'nothing', silence } : each)),
+    })
+    yield { kind: 'no description', subject: host, apply }
+  }
+}
+
+function* loseLogs(snapshot: Snapshot): Generator<Loss> {
+  const hosts: string[] = snapshot.views
+    .filter(({ programs, served }) => JSON.stringify([programs, served]).includes('"source":"log"'))
+    .map(({ host }) => host)
+  if (hosts.length === 0) return
+  const dropLog = (all: Traffic | Traffic[]): unknown =>
+    Array.isArray(all) ? all.filter(({ source }) => source !== 'log') : all
+  const apply = (): Snapshot =>
+    hosts.reduce(
+      (changed: Snapshot, host) => addGap(changed, host, 'check_lvs_realserver', 'the access log'),
+      {
+        ...snapshot,
+        views: replaceKey(snapshot.views, 'traffic', dropLog),
+      },
+    )
+  yield { kind: 'unreadable access log', subject: hosts.join(' '), apply }
+}
+
+function* loseWebsites(snapshot: Snapshot): Generator<Loss> {
+  const { websites } = snapshot
+  if (!websites?.visits.some(({ answer }) => answer)) return
+  const unreached = [...new Set(websites.visits.map(each => each.service))].map(service => ({
+    service,
+    reason: silence,
+  }))
+  const aged = ageAnswers(snapshot).websites ?? websites
+  yield {
+    kind: 'unreached websites',
+    subject: 'all',
+    apply: () => ({ ...snapshot, websites: { ...aged, unreached } }),
+  }
+}
+
+/** Makes each stored answer of a website three hours older. */
+export function ageAnswers(snapshot: Snapshot): Snapshot {
+  const { websites } = snapshot
+  return {
+    ...snapshot,
+    websites: websites && replaceKey(websites, 'time', (time: number) => time - 3 * 3_600_000),
+  }
+}

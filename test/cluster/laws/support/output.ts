@@ -1,0 +1,59 @@
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import type { Action } from '../../../../lib/core/action.ts'
+import type { About, Finding } from '../../../../lib/core/finding.ts'
+import { spell } from '../../../../lib/core/phrase.ts'
+import type { State } from '../../../../lib/core/state.ts'
+import { Views } from '../../agreement/views.ts'
+
+export interface JsonProblem {
+  readonly rule: string
+  readonly state: State
+  readonly host: string
+  readonly text: string
+  readonly about: About
+  readonly actions: readonly Action[]
+}
+
+export interface JsonCause {
+  readonly rule: string
+  readonly state: State
+  readonly hosts: readonly string[]
+  readonly sentence: string
+  readonly explanation?: readonly string[]
+  readonly steps: readonly Action[]
+  readonly statements: readonly JsonProblem[]
+  readonly consequences: readonly JsonProblem[]
+}
+
+/** Output is what users see of one snapshot. The laws read no type of the model, so they cannot share its mistakes. */
+export class Output {
+  readonly snapshot: Snapshot
+  readonly views: Pick<Views, 'text' | 'failures' | 'predictions' | 'checkAfter'>
+  /** The JSON of `status`. */
+  readonly status: { readonly state: State; readonly sentence: string; readonly causes: readonly JsonCause[] }
+  /** The causes and the consequences in that JSON. */
+  readonly problems: readonly JsonProblem[]
+  readonly clients: Finding
+  readonly redundancy: Finding
+
+  /** @param previous the run before it, whose results the monitoring system passes on */
+  constructor(snapshot: Snapshot, previous?: Output) {
+    const views = new Views(snapshot)
+    this.snapshot = snapshot
+    this.views = views
+    this.status = JSON.parse(views.json)
+    this.problems = this.status.causes.flatMap(each => [...each.statements, ...each.consequences])
+    this.clients = views.checkAfter('clients', previous?.clients)
+    this.redundancy = views.checkAfter('redundancy', previous?.redundancy)
+  }
+}
+
+/** Returns all words of a mail. */
+export function readMail({ text, explanation = [], actions = [], children }: Finding): string {
+  const steps: string[] = actions.map(each => `${each.text} ${each.command ?? ''}`)
+  return [spell(text), ...explanation, ...steps, ...children.map(readMail)].join('\n')
+}
+
+export function isAlarm({ state }: { readonly state: State }): boolean {
+  return state === 'WARNING' || state === 'CRITICAL'
+}
