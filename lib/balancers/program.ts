@@ -4,6 +4,7 @@ import { joinWords, plural } from '../core/text.ts'
 import type { LoggedError } from '../probe/host/unit-log.ts'
 import { describeDefect } from './defect.ts'
 import type { Usage } from './proxy/proxy.ts'
+import type { SourceReport } from './source.ts'
 import { type Pool, type Server, type serverStates, summarizeServer, type Tree } from './tree.ts'
 
 export interface OwnProgram {
@@ -29,6 +30,9 @@ export interface OwnProgram {
   readonly namePatterns?: readonly string[] | undefined
   /** Its files have changed since it has loaded them, so it may not serve all their websites yet. */
   readonly isEdited?: true | undefined
+  readonly sources?: readonly SourceReport[] | undefined
+  /** Its last start or reload: a number that changes with each, and the time since then. */
+  readonly load?: { readonly id: number; readonly seconds: number } | undefined
   /** The most frequent kind of the last minutes. */
   readonly error?: LoggedError | undefined
 }

@@ -2,6 +2,7 @@
 import type { LogClock } from '../../parsers/log/clock.ts'
 import { readStamp } from '../../parsers/log/formats/stamp.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { RunningProxy } from '../proxy/proxy.ts'
 
@@ -11,7 +12,8 @@ export interface Message {
   readonly text: string
 }
 
-export const logFiles: readonly string[] = ['/var/log/haproxy.log', '/var/log/syslog', '/var/log/messages']
+const ownFile: string = '/var/log/haproxy.log'
+export const logFiles: readonly string[] = [ownFile, '/var/log/syslog', '/var/log/messages']
 
 /** A line of journalctl has about 200 bytes, but costs as much as three in a file. */
 const bytesOfEntry: number = 600
@@ -52,6 +54,12 @@ export async function readLastMessages(
   return answer.ok
     ? readMessages(answer.value.stdout.split('\n').slice(0, -1), undefined, deadline.today())
     : []
+}
+
+/** Returns the failure if HAProxy has a log file of its own, which this user may not read. */
+export async function findDenial(probes: Probes): Promise<Failure | undefined> {
+  const end = await probes.readFileEnd(ownFile, 0)
+  return !end.ok && end.kind === 'denied' ? end : undefined
 }
 
 /** Other programs log the texts of strangers too, so the tag must follow the host. @param worker undefined: any process */

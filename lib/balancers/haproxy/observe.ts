@@ -1,11 +1,12 @@
 /** Finds the state of each server of HAProxy. The first source that shows it counts: the statistics, the log, a connection. */
 
+import { fix, type Hint } from '../../core/action.ts'
 import { isOfLoopback } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
-import type { Failure } from '../../probe/outcome.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
@@ -21,6 +22,7 @@ import type {
 } from '../proxy/proxy.ts'
 import { explainUnloaded } from '../proxy/reload.ts'
 import { failRoleless } from '../proxy/roles.ts'
+import { reportSource } from '../source.ts'
 import { joinTraffic } from '../traffic/traffic.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, type Reported } from './apply-states.ts'
@@ -31,6 +33,11 @@ import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 
 /** Each busy proxy has a queue for a moment. */
 const secondLookMs: number = 1_500
+
+const statisticsName: string = 'the statistics of HAProxy'
+const offerStatistics: Hint = [
+  fix('Give HAProxy a stats socket, and reload it. See', 'lvs-checks docs back-ends'),
+]
 
 export async function observeHaproxy(
   request: WatchRequest,
@@ -43,7 +50,8 @@ export async function observeHaproxy(
       probes,
       deadline,
     )
-  const { state: first, refusal } = await readStatistics(request.config, probes, deadline)
+  const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
+  request.noteSource?.(reportSource(statisticsName, problem))
   if (first === undefined) {
     if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)
     const [pools, traffic] = await Promise.all([
@@ -68,7 +76,7 @@ export async function observeHaproxy(
 }
 
 export async function readPortsTraffic(
-  { proxy, config, ports }: PortsRequest,
+  { proxy, config, ports, noteSource }: PortsRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<PortsTraffic[]> {
@@ -79,10 +87,11 @@ export async function readPortsTraffic(
     })),
   )
   const pools = config.pools.filter(({ name }) => groups.some(({ records }) => records.has(name)))
-  const request = { proxy, config, pools, services: ports.map(({ key }) => key), isEdited: false }
+  const request = { proxy, config, pools, services: ports.map(({ key }) => key), isEdited: false, noteSource }
   const read = async (): Promise<HaproxyState | undefined> =>
     (await readStatistics(config, probes, deadline)).state
-  const first: HaproxyState | undefined = await read()
+  const { state: first, problem } = await readStatistics(config, probes, deadline)
+  noteSource?.(reportSource(statisticsName, problem))
   const all = await (first
     ? followStatistics(request, first, read, probes, deadline)
     : followLogAlone(request, probes, deadline))
@@ -136,18 +145,24 @@ async function readStatistics(
   { statistics }: ProxyConfig,
   probes: Probes,
   deadline: Deadline,
-): Promise<{ readonly state?: HaproxyState; readonly refusal?: Failure | undefined }> {
+): Promise<{
+  readonly state?: HaproxyState
+  readonly refusal?: Failure | undefined
+  readonly problem?: Failure
+}> {
   const places = [
     ...statistics.filter(({ address }) => address.startsWith('/')),
     ...statistics.filter(({ address }) => isOfLoopback(parseEndpoint(address)?.host ?? '')),
   ]
   let refusal: Failure | undefined
+  let reason: string = 'its configuration has no stats socket'
   for (const place of places.slice(0, 4)) {
     const text = await probes.statistics(place, withinSeconds(1.5, deadline))
     const state = text.ok ? parseStatistics(text.value) : undefined
     if (state !== undefined) return { state }
+    reason = `${place.address}: ${text.ok ? 'the answer has an unknown format' : text.text}`
     if (!text.ok && text.kind === 'denied')
       refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
   }
-  return { refusal }
+  return { refusal, problem: refusal ?? failure('missing', reason, offerStatistics) }
 }

@@ -1,8 +1,12 @@
 /** The traffic of the pools and servers of HAProxy. Its counters are cheap and complete, but its log shows more. */
+
+import { look } from '../../core/action.ts'
 import { limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type ConfiguredPool, nameMemory, type Watched, type WatchRequest } from '../proxy/proxy.ts'
+import { reportSource } from '../source.ts'
 import { type Counts, countFailed, followCounters, type Reading } from '../traffic/counters.ts'
 import { findFailures } from '../traffic/harm.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
@@ -11,6 +15,7 @@ import { followRequests } from '../traffic/requests.ts'
 import {
   courseSeconds,
   fewestFailures,
+  longestLookSeconds,
   ownRequests,
   presentSeconds,
   type Stretch,
@@ -21,7 +26,7 @@ import {
   type Traffic,
 } from '../traffic/traffic.ts'
 import { measureStretch } from './counts.ts'
-import { readLastMessages } from './log.ts'
+import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
 import type { HaproxyState } from './state.ts'
 
@@ -32,6 +37,11 @@ export type Traffics = ReadonlyMap<string, Traffic>
 const suspiciousShare: number = 0.01
 /** The counters must have so many requests that have succeeded, to show that a filtered log has them too. */
 const fewestServed: number = 20
+
+const logName: string = 'the log of HAProxy'
+const silentLog: Failure = failure('missing', 'it has none of the requests that HAProxy has counted', [
+  look('Check that syslog runs, that its disk has space, and that HAProxy logs its requests'),
+])
 
 export function addTraffic(
   pools: readonly ConfiguredPool[],
@@ -82,6 +92,8 @@ export async function followStatistics(
   if (pools.length === 0) return counted
   const bytes: number = pools.some(({ isHarmed }) => isHarmed) ? limits.requestLog : limits.proxyLog
   const log: Log = await readRequests(request, bytes, probes, deadline)
+  if (log.byPool.size === 0 && !request.config.requestLog?.isFiltered && counted.values().some(isBusy))
+    request.noteSource?.(reportSource(logName, silentLog))
   const logged: Traffics = await followLog(
     request,
     pools.map(({ keys }) => keys),
@@ -155,6 +167,16 @@ function takeReading(request: WatchRequest, state: HaproxyState, isHttp: boolean
   }
 }
 
+function isBusy(traffic: Traffic): boolean {
+  const { requests, seconds } = sumPresent(traffic)
+  return (
+    traffic.source === 'counters' &&
+    requests >= fewestServed &&
+    requests >= seconds &&
+    seconds <= longestLookSeconds
+  )
+}
+
 function looksHarmed(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const isSlow: boolean = traffic.stretches.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
@@ -175,7 +197,7 @@ interface Log {
 }
 
 async function readRequests(
-  { proxy, config, pools }: WatchRequest,
+  { proxy, config, pools, noteSource }: WatchRequest,
   bytes: number,
   probes: Probes,
   deadline: Deadline,
@@ -206,6 +228,9 @@ async function readRequests(
       path,
     })
   }
+  const denial: Failure | undefined = messages.length === 0 ? await findDenial(probes) : undefined
+  // Without a line, an idle log looks like one that goes to another host.
+  if (requests.length > 0 || denial) noteSource?.(reportSource(logName, denial))
   return { byPool: Map.groupBy(requests, ({ keys }) => keys[0]), since }
 }
 

@@ -11,6 +11,7 @@ import { findFrequentError, readUnitLog, selectErrors } from '../../probe/host/u
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
+import { limitSources, reportSource, type SourceReport } from '../source.ts'
 import { type Access, listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
 import { findEdit, hasEditedList, testChange } from './change.ts'
 import {
@@ -21,6 +22,7 @@ import {
   type LocatedConfig,
   type ProxyConfig,
   recentMs,
+  type WatchRequest,
 } from './proxy.ts'
 import { formatReload } from './reload.ts'
 import { findRivals } from './rivals.ts'
@@ -80,7 +82,10 @@ function describeUnread(
   if (config.ok || services.length === 0) return []
   if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
   noteGap(`the back ends of ${name}`, config, probes)
-  return withoutTree({ name, services })
+  return {
+    ...withoutTree({ name, services }),
+    sources: [reportSource(`the configuration of ${name}`, config)],
+  }
 }
 
 function listEntrances({ vip, port }: OwnPort, config: ProxyConfig): Entrance[] {
@@ -119,7 +124,9 @@ async function gatherProxy(
   })
   const edit = await findEdit(proxy, config, probes)
   const services: string[] = ports.map(({ key }) => key)
-  const request = {
+  const sources: SourceReport[] = [reportSource(`the configuration of ${name}`)]
+  const request: WatchRequest = {
+    noteSource: each => sources.push(each),
     proxy,
     config,
     services,
@@ -165,6 +172,8 @@ async function gatherProxy(
         ? undefined
         : patterns.slice(0, mostOfWebsite).map(each => shorten(clean(each), 80)),
     isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
+    sources: limitSources(sources),
+    load: { id: proxy.started, seconds: Math.max(0, Math.round((deadline.today() - proxy.loaded) / 1000)) },
     change,
     rivals: rivals.length === 0 ? undefined : rivals,
     ...rest,

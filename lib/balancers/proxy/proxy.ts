@@ -9,6 +9,7 @@ import type { Distrust } from '../../probe/distrust.ts'
 import type { LoggedError } from '../../probe/host/unit-log.ts'
 import type { Statistics } from '../../probe/net/statistics.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { NoteSource } from '../source.ts'
 import type { Traffic } from '../traffic/traffic.ts'
 import { type Access, mostPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
@@ -29,7 +30,7 @@ export interface ProxyReader {
   readTraffic(request: PortsRequest, probes: Probes, deadline: Deadline): Promise<PortsTraffic[]>
 }
 
-export interface PortsRequest extends Pick<WatchRequest, 'proxy' | 'config'> {
+export interface PortsRequest extends Pick<WatchRequest, 'proxy' | 'config' | 'noteSource'> {
   readonly ports: readonly {
     readonly key: string
     readonly port: number
@@ -198,6 +199,7 @@ export interface WatchRequest {
   readonly isEdited: boolean
   /** Those of the services. */
   readonly entrances?: readonly Entrance[]
+  readonly noteSource?: NoteSource | undefined
 }
 
 /** The connections that count for one limit. That of a pool is the sum for its servers. */

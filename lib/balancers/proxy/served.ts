@@ -1,7 +1,9 @@
 /** On a real server: what its own proxy has recorded for the clients that the directors send there. */
+
 import type { Deadline } from '../../probe/deadline.ts'
 import { limitSight } from '../../probe/distrust.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { type NoteSource, reportSource } from '../source.ts'
 import type { Traffic } from '../traffic/traffic.ts'
 import { type Entrance, findEntrances, type PortsTraffic } from './proxy.ts'
 import { findProxies } from './running.ts'
@@ -21,6 +23,7 @@ const usualName: RegExp = /nginx|openresty|haproxy/
 /** It reports no problem: a real server needs no proxy, and the agent need not be allowed to read it. */
 export async function readServedTraffic(
   ports: readonly ServedPort[],
+  noteSource: NoteSource,
   probes: Probes,
   deadline: Deadline,
 ): Promise<PortsTraffic[]> {
@@ -28,13 +31,15 @@ export async function readServedTraffic(
   const taken = new Set<string>()
   const found = (await findProxies(probes, deadline)).map(proxy => {
     const { config, reader, distrust } = proxy
+    if (proxy.isGenuine)
+      noteSource(reportSource(`the configuration of ${proxy.name}`, config.ok ? undefined : config))
     if (!config.ok) return []
     const own = ports.flatMap(each => {
       const entrances: Entrance[] = taken.has(each.key) ? [] : findEntrances(each, config.value)
       return entrances.length === 0 ? [] : { ...each, entrances }
     })
     for (const { key } of own) taken.add(key)
-    const request = { proxy, config: config.value, ports: own }
+    const request = { proxy, config: config.value, ports: own, noteSource }
     return own.length === 0 ? [] : reader.readTraffic(request, limitSight(probes, distrust), deadline)
   })
   return (await Promise.all(found))

@@ -72,6 +72,8 @@ export interface Traffic {
 
 /** A stretch belongs to the present if it has ended within so many seconds. That of the look a minute ago does not. */
 export const presentSeconds: number = 55
+/** Traffic shows what clients get now if its last requests have ended within so many seconds. */
+export const freshSeconds: number = 10
 /** Nothing older is read or kept. */
 export const courseSeconds: number = 300
 /** Seconds. An older look says little about the present. */

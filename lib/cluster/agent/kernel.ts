@@ -1,4 +1,5 @@
 /** The settings and the connections of IPVS, for predictions. */
+import { type NoteSource, reportSource } from '../../balancers/source.ts'
 import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { withoutQueued } from '../../checks/lvs-director/path/gather/count-answers.ts'
@@ -12,13 +13,15 @@ import { withinSeconds } from '../../probe/deadline.ts'
 import { readServiceCounters } from '../../probe/host/ipvs.ts'
 import { readKernelFileStart } from '../../probe/host/sources.ts'
 import { readSysctl } from '../../probe/host/sysctl.ts'
-import type { Outcome } from '../../probe/outcome.ts'
+import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/kernel.ts'
 import type { View } from '../wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
 export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
+  /** Why the list of connections is unknown. */
+  readonly problem?: Failure
   /** Only those of a whole list. */
   readonly prints?: readonly Print[]
   /** Those that this director forwards, and the number of all entries that were read. */
@@ -38,7 +41,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
     const setting = await readSysctl(['net', 'ipv4', 'vs', name], probes)
     if (setting.ok) settings[name] = setting.value
   }
-  if (!text.ok) return { settings }
+  if (!text.ok) return { settings, problem: text }
   const isWhole = text.value.length < sampleSize - longestLine
   const connections: Connection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
@@ -113,6 +116,7 @@ export async function gatherTraffic(
   { table, expected }: DriftFacts,
   director: LocalFacts | undefined,
   own: Reading & { readonly time: number },
+  noteSource: NoteSource,
   { probes, deadline }: Context,
 ): Promise<View['forwarded']> {
   if (!table.ok || !expected.ok || table.value.saved) return undefined
@@ -120,9 +124,10 @@ export async function gatherTraffic(
   const isElsewhere: boolean = isTableElsewhere(expected.value, director)
   const pid = isElsewhere && expected.value.global.ipvsNamespace === undefined ? table.value.pid : undefined
   if (isElsewhere && pid === undefined) return undefined
-  const { list, sample, time } = isElsewhere
+  const { list, sample, time, problem } = isElsewhere
     ? { ...(await readKernel(pid, probes)), time: deadline.today() }
     : own
+  if (services.length > 0) noteSource(reportSource('the connections of IPVS', problem))
   if (list === undefined || list.connections.length === 0) return undefined
   const takeovers = (director?.log?.ok ? director.log.value.instances : []).flatMap(({ last }) =>
     last?.to === 'MASTER' && last.time <= time ? last.time : [],

@@ -1,4 +1,5 @@
 import { findProxies } from '../../balancers/proxy/running.ts'
+import { limitSources, type NoteSource, type SourceReport } from '../../balancers/source.ts'
 import { compareFacts } from '../../checks/ipvs-drift/compare/compare.ts'
 import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
@@ -89,12 +90,14 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     local?.sockets === undefined ? [] : local,
   )
   const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
-  const followTraffic = async (): Promise<Pick<View, 'segments' | 'forwarded'>> => {
+  const sources: SourceReport[] = []
+  const noteSource: NoteSource = each => sources.push(each)
+  const followTraffic = async (): Promise<Pick<View, 'segments' | 'forwarded' | 'sources'>> => {
     const [segments, forwarded] = await Promise.all([
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),
-      drift && early && gatherTraffic(drift, director, early, context),
+      drift && early && gatherTraffic(drift, director, early, noteSource, context),
     ])
-    return { segments, forwarded }
+    return { segments, forwarded, sources: limitSources(sources) }
   }
   const mayUseSudo = checked.some(each => each.options?.firewall === true)
   // Only the clock of the monitoring host counts.
@@ -132,7 +135,11 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
                   options.agent ? { ...each, error } : each,
               ),
         served: options.agent
-          ? await gatherServedTraffic(factsOf<RealServerFacts>('check_lvs_realserver', checked), context)
+          ? await gatherServedTraffic(
+              factsOf<RealServerFacts>('check_lvs_realserver', checked),
+              noteSource,
+              context,
+            )
           : undefined,
         history,
         // Last, because it may wait for some seconds.

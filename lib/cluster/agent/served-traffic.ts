@@ -1,5 +1,7 @@
 /** With DR and TUN, a director sees no answers. So each real server shows what its clients have got. */
+
 import type { ServedPort } from '../../balancers/proxy/served.ts'
+import type { NoteSource } from '../../balancers/source.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
 import { socketPlaceOf } from '../../checks/lvs-realserver/service/listening.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
@@ -10,6 +12,7 @@ const mostPorts: number = 200
 
 export async function gatherServedTraffic(
   facts: readonly RealServerFacts[],
+  noteSource: NoteSource,
   { probes, deadline }: Context,
 ): Promise<View['served']> {
   const targets = facts.flatMap(({ local }) =>
@@ -25,6 +28,6 @@ export async function gatherServedTraffic(
   if (ports.length === 0) return undefined
   const { readServedTraffic } = await import('../../balancers/proxy/served.ts')
   const unique: ServedPort[] = [...new Map(ports.map(each => [each.key, each])).values()]
-  const all = await readServedTraffic(unique.slice(0, mostPorts), probes, deadline)
+  const all = await readServedTraffic(unique.slice(0, mostPorts), noteSource, probes, deadline)
   return all.length === 0 ? undefined : all
 }

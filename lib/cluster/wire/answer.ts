@@ -22,7 +22,7 @@ import * as field from './fields.ts'
 import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
 import { sectionsSchema } from './settings/schema.ts'
-import { segmentsSchema, servedSchema, serverTrafficSchema } from './traffic.ts'
+import { segmentsSchema, servedSchema, serverTrafficSchema, sourcesSchema } from './traffic.ts'
 import { sentTunnel, tunnelEnds } from './tunnels.ts'
 
 const { actions, amount, flag, id, measured, name, names, seconds, state, text, time } = field
@@ -347,6 +347,8 @@ export const sentView = z.object({
   served: z.array(servedSchema).max(2_000).optional().catch(undefined),
   /** Absent from agents before 0.12.0. */
   segments: segmentsSchema.optional().catch(undefined),
+  /** Those that belong to none of its `programs`. */
+  sources: sourcesSchema,
   /** With --since. */
   history: history.optional(),
 })

@@ -18,7 +18,7 @@ import {
 import { limits } from '../../core/limits.ts'
 import { amount, flag, type KeysOf, name, names, seconds, type TypeOf } from './fields.ts'
 import { replicationSchema } from './replication.ts'
-import { trafficSchema } from './traffic.ts'
+import { sourcesSchema, trafficSchema } from './traffic.ts'
 
 const seen = z.enum(observations).optional().catch('unknown')
 
@@ -98,6 +98,8 @@ const wholeProgram = z
     foreignPools: z.array(name).max(100).optional(),
     namePatterns: z.array(name).max(100).optional(),
     isEdited: flag,
+    sources: sourcesSchema,
+    load: z.object({ id: amount, seconds }).optional().catch(undefined),
     error: z.object({ text: name, seconds }).optional(),
   } satisfies KeysOf<OwnProgram>)
   .extend({

@@ -1,5 +1,6 @@
 /** The traffic of real clients. Agents before 0.12.0 send none. */
 import * as z from 'zod'
+import { maxSources, type SourceReport } from '../../balancers/source.ts'
 import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
 import {
   failureKinds,
@@ -10,7 +11,7 @@ import {
   trafficSources,
   type Usual,
 } from '../../balancers/traffic/traffic.ts'
-import { amount, flag, type KeysOf, name, names, seconds, type TypeOf } from './fields.ts'
+import { actions, amount, flag, type KeysOf, longText, name, names, seconds, type TypeOf } from './fields.ts'
 
 const share = amount.max(1)
 
@@ -43,6 +44,17 @@ const traffic = z.object({
   slowShare: share.optional(),
   oneIn: amount.min(1).optional(),
 } satisfies KeysOf<Traffic>)
+
+const sourceReport = z.object({
+  name: longText,
+  isReadable: z.boolean(),
+  reason: longText.optional(),
+  actions: actions.optional(),
+  hidesRequests: flag,
+} satisfies KeysOf<SourceReport>)
+
+/** Agents up to 0.12.0 send none. */
+export const sourcesSchema = z.array(sourceReport).max(maxSources).optional().catch(undefined)
 
 /** One for each source. */
 export const trafficSchema = z.array(traffic).max(10).optional().catch(undefined)

@@ -1,11 +1,14 @@
 /** Reads the ends of the access logs: a little of each, and more only where that shows too little. */
+
 import { posix } from 'node:path'
 import { limits } from '../../../core/limits.ts'
 import type { FileEnd } from '../../../probe/files/file-end.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { courseSeconds, usualLimit } from '../../traffic/traffic.ts'
+import type { NoteSource } from '../../source.ts'
+import { courseSeconds, freshSeconds, usualLimit } from '../../traffic/traffic.ts'
 import { type AccessLine, compileFormat, type LineFormat, readLines } from './format.ts'
 import type { AccessLog, Site } from './sites.ts'
+import { reportLog } from './sources.ts'
 
 export interface UsableLog extends AccessLog {
   readonly lineFormat: LineFormat
@@ -60,13 +63,18 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
 /** A log without a line of the last minutes proves nothing, because nginx may be unable to write it. */
 export async function readLogEnds(
   logs: readonly UsableLog[],
+  noteSource: NoteSource,
   probes: Probes,
   now: number,
 ): Promise<LogEnd[]> {
-  const live: UsableLog[] = await selectLive(logs, probes, now)
+  const live: UsableLog[] = await selectLive(logs, noteSource, probes, now)
   const share: number = Math.max(fewestBytes, Math.floor(limits.proxyLog / live.length))
   const first: LogEnd[] = []
-  for (const log of live) first.push(...(await readEnd(log, share, probes, now)))
+  for (const log of live) {
+    const end: LogEnd[] = await readEnd(log, share, probes, now)
+    if (end.length === 0 && (await hasOtherFormat(log, probes))) noteSource(reportLog(log, 'other format'))
+    first.push(...end)
+  }
   const extras: number[] = planMore(first, now)
   const ends: LogEnd[] = []
   for (const [at, end] of first.entries()) {
@@ -76,7 +84,13 @@ export async function readLogEnds(
   return ends
 }
 
-async function selectLive(logs: readonly UsableLog[], probes: Probes, now: number): Promise<UsableLog[]> {
+/** Returns the logs that have changed in the last minutes, and reports the state of all. */
+async function selectLive(
+  logs: readonly UsableLog[],
+  noteSource: NoteSource,
+  probes: Probes,
+  now: number,
+): Promise<UsableLog[]> {
   const folders = new Map<string, Promise<boolean>>()
   const isFull = async (folder: string): Promise<boolean> => {
     const space = await probes.describeSpace(folder)
@@ -84,12 +98,20 @@ async function selectLive(logs: readonly UsableLog[], probes: Probes, now: numbe
   }
   const live: UsableLog[] = []
   for (const log of logs) {
-    const current: FileEnd | undefined = await readOwnFile(log.path, 0, probes)
+    const current = await probes.readFileEnd(log.path, 0)
+    if (!current.ok || current.value.isOpenToAll) {
+      noteSource(reportLog(log, current.ok ? 'open to all' : current))
+      continue
+    }
     // nginx writes to the previous file until it is told to open the new one.
-    const file = current?.offset === 0 ? await readPrevious(log.path, 0, probes, now) : current
-    if (file === undefined || file.modified < now - courseSeconds * 1000) continue
-    const isSilent: boolean = file.modified < now - reach.least * 1000
-    if (!isSilent || !(await folders.getOrInsertComputed(posix.dirname(log.path), isFull))) live.push(log)
+    const file = current.value.offset === 0 ? await readPrevious(log.path, 0, probes, now) : current.value
+    const age: number = (now - (file?.modified ?? 0)) / 1000
+    if (age > reach.least && (await folders.getOrInsertComputed(posix.dirname(log.path), isFull))) {
+      noteSource(reportLog(log, 'disk full'))
+      continue
+    }
+    noteSource(reportLog(log, log.isDelayed && age > freshSeconds ? 'delayed' : undefined))
+    if (age <= courseSeconds) live.push(log)
   }
   return live
 }
@@ -139,6 +161,12 @@ async function readEnd(log: UsableLog, bytes: number, probes: Probes, now: numbe
   const next: number = oldest % 1000 === 0 ? oldest + 1000 : oldest
   const isUsable: boolean = next < now - 200 && lines.some(({ time }) => time >= next)
   return [{ log, lines, since: isUsable ? next : oldest, cutAt: bytes }]
+}
+
+async function hasOtherFormat({ path, lineFormat }: UsableLog, probes: Probes): Promise<boolean> {
+  const text: string = (await readOwnFile(path, fewestBytes, probes))?.bytes.toString('latin1') ?? ''
+  // The first line and the last one may be incomplete.
+  return text.split('\n').length > 3 && [...readLines(text, lineFormat)].length === 0
 }
 
 async function readOwnFile(path: string, bytes: number, probes: Probes): Promise<FileEnd | undefined> {

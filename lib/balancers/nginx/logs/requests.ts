@@ -1,6 +1,8 @@
 /** Turns the access logs into the traffic of some subjects. */
+
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { NoteSource } from '../../source.ts'
 import type { LoggedRequest } from '../../traffic/logged-request.ts'
 import { followRequests, type ReadLog } from '../../traffic/requests.ts'
 import { slowMs, type Traffic } from '../../traffic/traffic.ts'
@@ -12,6 +14,7 @@ import { type PoolNames, prepareWays, type Way } from './ways.ts'
 
 export interface LogRequest extends Pick<ReadLog, 'name' | 'isOfRealServer'> {
   readonly logs: readonly UsableLog[]
+  readonly noteSource: NoteSource
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
   /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
@@ -41,7 +44,7 @@ export async function followLogs(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const ends: LogEnd[] = await readLogEnds(request.logs, probes, deadline.today())
+  const ends: LogEnd[] = await readLogEnds(request.logs, request.noteSource, probes, deadline.today())
   const read = new Set<AccessLog>(ends.map(({ log }) => log.origin))
   const bySubject = new Map<string, LogEnd[]>()
   const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))

@@ -1,6 +1,8 @@
 /** Reads from nginx.conf where the requests of each website are logged, and what nginx does with them. */
+
 import { posix } from 'node:path'
 import type { Entrance, ListedWebsite, ProxyConfig } from '../../proxy/proxy.ts'
+import { freshSeconds } from '../../traffic/traffic.ts'
 import { type Directive, flatten, select } from '../directives.ts'
 
 export interface NginxConfig extends ProxyConfig {
@@ -12,6 +14,8 @@ export interface AccessLog {
   readonly format: string
   /** Its lines are not in the order of their times. */
   readonly isBuffered: boolean
+  /** Its lines may wait in the buffer for more than a few seconds. */
+  readonly isDelayed: boolean
 }
 
 /** One website of a server block. */
@@ -124,8 +128,14 @@ function prepareLogs(
     if (format === undefined || !options.every(isUsable)) return undefined
     if (written.startsWith('syslog:') || /^\/(?:dev|proc|sys)\/|\$/.test(path)) return undefined
     const isBuffered: boolean = options.some(each => each.startsWith('buffer='))
-    return known.getOrInsert(`${path} ${name}`, { path, format, isBuffered })
+    const isDelayed: boolean = isBuffered && !options.some(flushesSoon)
+    return known.getOrInsert(`${path} ${name}`, { path, format, isBuffered, isDelayed })
   }
+}
+
+function flushesSoon(option: string): boolean {
+  const [, number, unit] = /^flush=(\d+)(ms|s)?$/.exec(option) ?? []
+  return Number(number) / (unit === 'ms' ? 1000 : 1) <= freshSeconds
 }
 
 /** undefined with escape=none, because a client can then write whole lines. */

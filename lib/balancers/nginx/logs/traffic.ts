@@ -1,4 +1,5 @@
 /** The traffic of nginx: for each part of the tree on a director, and for each port on a real server. */
+
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { joinPortGroups, type PortGroup } from '../../proxy/port-groups.ts'
@@ -19,6 +20,7 @@ import { chooseLogs, type UsableLog } from './ends.ts'
 import type { ErrorLine } from './failures.ts'
 import { followLogs, type LogRequest } from './requests.ts'
 import type { NginxConfig, Site } from './sites.ts'
+import { reportUnlogged } from './sources.ts'
 import type { PoolNames } from './ways.ts'
 
 /** A block for port 80 that only redirects has the same name as its website. */
@@ -47,7 +49,7 @@ function findOnly<Each>(all: readonly (Each | undefined)[]): Each | undefined {
 
 /** @param inLog the address to which nginx has resolved the name of a server */
 export async function addTraffic(
-  { proxy, services, config, pools, entrances = [] }: WatchRequest,
+  { proxy, services, config, pools, entrances = [], noteSource = () => {} }: WatchRequest,
   inLog: (server: ListedServer) => string,
   errors: readonly ErrorLine[],
   probes: Probes,
@@ -63,9 +65,12 @@ export async function addTraffic(
     ]),
   )
   const siteKeys = new Map<Site, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
+  const logs: UsableLog[] = chooseLogs(sites, each => own.has(each))
+  reportUnlogged([...own], logs).forEach(noteSource)
   const request: LogRequest = {
     name: nameMemory({ proxy, services }, 'log'),
-    logs: chooseLogs(sites, each => own.has(each)),
+    logs,
+    noteSource,
     poolNames: listPoolNamesInLog([...config.pools, ...pools], spell),
     readErrors: async () => errors,
     listKeys(ways, { upstream = '' }) {
@@ -94,7 +99,7 @@ export async function addTraffic(
 }
 
 export async function readPortsTraffic(
-  { proxy, config, ports }: PortsRequest,
+  { proxy, config, ports, noteSource = () => {} }: PortsRequest,
   readErrors: LogRequest['readErrors'],
   probes: Probes,
   deadline: Deadline,
@@ -102,6 +107,10 @@ export async function readPortsTraffic(
   const { sites = [] }: NginxConfig = config
   const reached = ports.map(each => ({ ...each, sites: new Set(sites.filter(matchSites(each.entrances))) }))
   const logs: UsableLog[] = chooseLogs(sites, site => reached.some(each => each.sites.has(site)))
+  reportUnlogged(
+    reached.flatMap(each => [...each.sites]),
+    logs,
+  ).forEach(noteSource)
   const nameLines = ({ path, lineFormat }: UsableLog, port: unknown): string =>
     lineFormat.groups.port ? `${path} ${port}` : path
   const groups: PortGroup[] = joinPortGroups(
@@ -116,6 +125,7 @@ export async function readPortsTraffic(
     name: nameMemory({ proxy, services: ports.map(({ key }) => key) }, 'log'),
     isOfRealServer: true,
     logs,
+    noteSource,
     poolNames: listPoolNamesInLog(config.pools),
     readErrors,
     listKeys: (ways, { port }, log) =>

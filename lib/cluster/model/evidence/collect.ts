@@ -14,6 +14,7 @@ import type { Snapshot } from '../../wire/look.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import { listActiveTrees, listSeen } from '../traffic.ts'
 import type { Coverage, Entry, Evidence, Reason } from './evidence.ts'
+import { listHostSources } from './sources.ts'
 
 export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
   const reports = Map.groupBy(
@@ -35,6 +36,7 @@ export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
     }
   }
   return {
+    sources: listHostSources(snapshot, parts),
     ofService: key => services.get(key) ?? [],
     ofWebsite: name => websites.get(name) ?? [],
     ofVip: address => [readPing(parts.findVip(address), time)],

@@ -1,5 +1,7 @@
 /** Evidence is what the sources of one snapshot have shown about the services, websites and servers. It contains no opinion. */
 
+import type { SourceReport } from '../../../balancers/source.ts'
+
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
 
 /** A Reason says why a source shows nothing. */
@@ -26,8 +28,17 @@ export interface Entry {
   readonly counts?: { readonly requests: number; readonly failed: number; readonly seconds: number }
 }
 
+/** A HostSource is a lasting source of one host. */
+export interface HostSource extends SourceReport {
+  readonly host: string
+  /** A rule reports its failure at once, so its loss needs no second alarm. */
+  readonly hasOwnAlarm?: true
+}
+
 /** Evidence has one record for each subject. */
 export interface Evidence {
+  /** An absent source is not a lost one: its agent may be silent or old, and its program may be stopped. */
+  readonly sources: readonly HostSource[]
   /** @param key as formatService() writes it */
   readonly ofService: (key: string) => readonly Entry[]
   readonly ofWebsite: (name: string) => readonly Entry[]

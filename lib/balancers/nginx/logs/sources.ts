@@ -1,0 +1,56 @@
+/** Explains why the access logs do not show the requests of the last seconds. */
+import { fix, type Hint, look } from '../../../core/action.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords } from '../../../core/text.ts'
+import { type Failure, failure } from '../../../probe/outcome.ts'
+import { reportSource, type SourceReport } from '../../source.ts'
+import { listPoolNames } from '../../tree.ts'
+import type { AccessLog, Site } from './sites.ts'
+
+type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed'
+
+const addLog: Hint = [fix('Log all requests to a file, without gzip. See', 'lvs-checks docs traffic')]
+
+export function reportLog({ path }: AccessLog, problem: LogProblem | undefined): SourceReport {
+  const report: SourceReport = reportSource(
+    `the access log ${path}`,
+    problem && explain(problem, quoteWord(path)),
+  )
+  return problem === undefined
+    ? report
+    : { ...report, isReadable: problem === 'delayed', hidesRequests: true }
+}
+
+function explain(problem: LogProblem, path: string): Failure {
+  switch (problem) {
+    case 'open to all':
+      return failure('untrusted', 'every user may write to it', [fix('Protect it', `chmod o-w ${path}`)])
+    case 'disk full':
+      return failure('missing', 'its disk is full', [look('Free some space', `df -h ${path}`)])
+    case 'other format':
+      return failure('malformed', 'its lines differ from its log_format', [fix('Reload nginx')])
+    case 'delayed':
+      return failure('timeout', 'nginx keeps new lines in a buffer', [
+        fix('Use flush=5s in its access_log line'),
+      ])
+    default:
+      return problem.kind === 'missing'
+        ? { ...problem, hint: [fix('Let nginx open its logs again', 'nginx -s reopen')] }
+        : problem
+  }
+}
+
+/** Reports the websites without a usable log. A block that only redirects needs none. */
+export function reportUnlogged(
+  sites: readonly Site[],
+  logs: readonly { readonly sites: readonly Site[] }[],
+): SourceReport[] {
+  if (sites.length === 0) return []
+  const name: string = 'the access log of nginx'
+  const logged = new Set<Site>(logs.flatMap(each => each.sites))
+  const unlogged: Site[] = sites.filter(each => !logged.has(each) && listPoolNames([each.website]).length > 0)
+  if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
+  const names: string = joinWords([...new Set(unlogged.flatMap(({ website }) => website.names[0] ?? []))], 3)
+  const reason: string = `nginx writes no usable log${names && ` for ${names}`}`
+  return [{ name, isReadable: logs.length > 0, reason, actions: addLog, hidesRequests: true }]
+}

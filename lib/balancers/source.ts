@@ -1,0 +1,39 @@
+/** An agent reports each source that it reads in every run. Otherwise a log that it cannot read would look like a quiet night. */
+import { type Action, look } from '../core/action.ts'
+import { shorten } from '../core/text.ts'
+import type { Failure } from '../probe/outcome.ts'
+
+/** A SourceReport says whether a host could read one source. An idle source is readable. */
+export interface SourceReport {
+  /** The same in each run: `the statistics of HAProxy`. */
+  readonly name: string
+  readonly isReadable: boolean
+  /** Why it is not readable, or why a readable source lacks the last seconds. */
+  readonly reason?: string | undefined
+  /** The way out, on its host. */
+  readonly actions?: readonly Action[] | undefined
+  /** No other source shows the requests that this one lacks. */
+  readonly hidesRequests?: true | undefined
+}
+
+export type NoteSource = (report: SourceReport) => void
+
+export const maxSources: number = 100
+
+/** @param problem undefined if the source is readable */
+export function reportSource(name: string, problem?: Failure): SourceReport {
+  if (problem === undefined) return { name, isReadable: true }
+  const actions: readonly Action[] = problem.hint ?? [
+    look('See what the agent needs', 'lvs-checks docs traffic'),
+  ]
+  return { name, isReadable: false, reason: shorten(problem.text, 500), actions }
+}
+
+/** Selects the reports that fit into an answer. Those with a problem come first. */
+export function limitSources(all: readonly SourceReport[]): SourceReport[] | undefined {
+  const { bad = [], good = [] } = Object.groupBy(all, ({ reason }) => (reason === undefined ? 'good' : 'bad'))
+  const byName = Map.groupBy([...bad, ...good], ({ name }) => name)
+  return all.length === 0
+    ? undefined
+    : [...byName.values()].flatMap(([first]) => first ?? []).slice(0, maxSources)
+}

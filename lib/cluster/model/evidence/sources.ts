@@ -1,0 +1,34 @@
+/** Lists the lasting sources of all hosts. */
+
+import type { SourceReport } from '../../../balancers/source.ts'
+import type { Report, View } from '../../wire/answer.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import type { Parts } from '../parts.ts'
+import type { HostSource } from './evidence.ts'
+
+export function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts): HostSource[] {
+  const views = new Map(snapshot.views.map(each => [each.host, each]))
+  const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
+  const hosts = new Map([...directors, ...realServers].map(each => [each.name, each]))
+  return [...hosts].flatMap(([host, { agent }]) => {
+    const view: View | undefined = views.get(host)
+    const reports: readonly Report[] = reportsOf.get(host) ?? []
+    const ofTable: Report[] = reports.filter(({ check }) => check === 'check_ipvs_drift')
+    const sent: SourceReport[] = [view, ...(view?.programs ?? [])].flatMap(each => each?.sources ?? [])
+    return [
+      ...(agent.or(undefined) === undefined ? [] : [readChecks('the agent', agent.or(false), reports)]),
+      ...(view && ofTable.length > 0
+        ? [readChecks('the IPVS table', view.table !== undefined, ofTable)]
+        : []),
+      ...sent,
+    ].map(each => ({ host, ...each }))
+  })
+}
+
+function readChecks(name: string, isReadable: boolean, reports: readonly Report[]): Omit<HostSource, 'host'> {
+  if (isReadable) return { name, isReadable, hasOwnAlarm: true }
+  const problems = reports.flatMap(each => each.problems)
+  const { text = 'it has no result', actions } =
+    problems.find(({ state }) => state === 'UNKNOWN') ?? problems[0] ?? {}
+  return { name, isReadable, hasOwnAlarm: true, reason: text, actions }
+}
