@@ -1,17 +1,24 @@
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { type Story, type ToldFault, tellStory } from '../../lib/cluster/tell/story.ts'
+import type { Explanation } from '../../lib/cluster/tell/explanation.ts'
+import { type Summary, summarizeCluster } from '../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 
 /** What `status` tells about a look. */
-export function diagnose(look: Snapshot): Story {
-  return tellStory(makeCluster(look))
+export function diagnose(look: Snapshot): Summary {
+  return summarizeCluster(makeCluster(look))
+}
+
+/** The words for each fault that is not planned. */
+export function explainAll(look: Snapshot): Explanation[] {
+  const { causes, explain } = diagnose(look)
+  return causes.map(explain)
 }
 
 /** All that `status` tells about a cause, after the sentence about clients. */
-export function describeWhole({ reason, explanation = [] }: ToldFault): string {
-  return [reason[0], ...explanation].join('. ')
+export function describeWhole({ reason, background }: Explanation): string {
+  return [reason[0], ...background].join('. ')
 }
 
 export function describeFirst(look: Snapshot): string {
-  return diagnose(look).causes.slice(0, 1).map(describeWhole).join()
+  return explainAll(look).slice(0, 1).map(describeWhole).join()
 }

@@ -9,15 +9,15 @@ import { success } from '../../lib/probe/outcome.ts'
 import { pairRecordings } from '../lab/status/recordings.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
-import { diagnose } from './diagnose.ts'
+import { diagnose, explainAll } from './diagnose.ts'
 import { lookOf } from './model.ts'
 import { ask } from './pager/support.ts'
 import { healthy, recorded, reportOf, withReports, withSilentAgent } from './support.ts'
 
 const listRules = (look: Snapshot): string[] => diagnose(look).causes.map(({ cause }) => cause.rule)
 const readSteps = (look: Snapshot): string =>
-  diagnose(look)
-    .causes.flatMap(({ steps }) => steps.map(({ text }) => text))
+  explainAll(look)
+    .flatMap(({ steps }) => steps.map(({ text }) => text))
     .join('\n')
 
 const [vip, second, vip6] = ['192.0.2.10', '192.0.2.11', '2001:db8::10']

@@ -12,7 +12,7 @@ import { addressOf, directors } from '../lab/network.ts'
 import { siteYaml } from '../lab/status/site.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { judge } from '../support/scenario.ts'
-import { describeWhole, diagnose } from './diagnose.ts'
+import { describeWhole, diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 const same: Change = text => text
@@ -37,7 +37,7 @@ function configure(
 }
 
 function read(facts: Snapshot): string {
-  const [cause] = diagnose(facts).causes
+  const [cause] = explainAll(facts)
   return [cause && describeWhole(cause), ...(cause?.steps ?? []).map(({ text }) => text)].join('\n')
 }
 
@@ -174,9 +174,10 @@ describe('a UDP service', () => {
     const other = reportOf({ host: 'r2', check: 'check_lvs_realserver' }, 'service-down', 'another fault')
     const facts = withReports(healthy, failing('wrong-source', 'wrong-source'), other)
     const nat: Change = text => text.replace(/DR(?=\s+protocol UDP)/, 'NAT')
-    const [direct, translated] = [same, nat].map(config =>
-      diagnose(configure(facts, { config, site })).causes.find(({ cause }) => cause.rule === 'wrong-source'),
-    )
+    const [direct, translated] = [same, nat].map(config => {
+      const { causes, explain } = diagnose(configure(facts, { config, site }))
+      return explain(causes.find(({ cause }) => cause.rule === 'wrong-source') ?? expect.fail())
+    })
     expect(direct && describeWhole(direct)).toBe('it fails')
     expect(direct?.steps).toMatchObject([
       { label: 'fix it on r2', text: expect.stringContaining('listen on') },

@@ -92,8 +92,9 @@ describe('a role that comes and goes', () => {
 
   test('is one fault, although both directors report it', () => {
     const facts = withReports(healthy, flapping('d1'), flapping('d2'))
-    const { causes } = diagnose(withLogs(facts, { d1: [...master, ...failing], d2: standby }))
-    expect(causes).toMatchObject([{ alike: [{ host: 'd1' }], steps: [{ label: 'look next on d1' }, {}] }])
+    const { causes, explain } = diagnose(withLogs(facts, { d1: [...master, ...failing], d2: standby }))
+    expect(causes).toMatchObject([{ alike: [{ host: 'd1' }] }])
+    expect(causes.map(explain)).toMatchObject([{ steps: [{ label: 'look next on d1' }, {}] }])
   })
 
   test('without the log of the MASTER, the network is not blamed', () => {

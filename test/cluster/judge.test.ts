@@ -4,7 +4,7 @@ import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
-import { describeFirst, describeWhole, diagnose } from './diagnose.ts'
+import { describeFirst, describeWhole, diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from './support.ts'
 
 const director = (host: string) => ({ host, check: 'check_lvs_director' })
@@ -74,7 +74,7 @@ describe('a cause explains only what it can cause', () => {
       clients: 'all fail',
       values: { connections: 8 },
     })
-    expect(diagnose(withReports(healthy, serviceDown('r4'), outage)).causes.map(describeWhole)).toEqual([
+    expect(explainAll(withReports(healthy, serviceDown('r4'), outage)).map(describeWhole)).toEqual([
       'all fail. Its cause is unknown, but other faults lie on its way',
       'on r4, nothing listens on port 80',
     ])
@@ -153,7 +153,7 @@ test('a VIP that the file of the MASTER lacks is lost because of that', () => {
 })
 
 test('a real server is not the cause of an outage while no director has the VIPs', () => {
-  expect(diagnose(recorded('no-master+service-stopped')).causes.map(describeWhole)).toEqual([
+  expect(explainAll(recorded('no-master+service-stopped')).map(describeWhole)).toEqual([
     expect.stringMatching(/^keepalived on d1 and d2 .*\. As a result, no host answers/),
     expect.stringMatching(/^on r1, nothing listens (?!.*services fail)/),
   ])
@@ -232,7 +232,7 @@ describe('a rule that says nothing about its links', () => {
   const later = (host: string, more: Partial<SentProblem>, check = 'check_lvs_director') =>
     reportOf({ host, check }, 'later-rule', 'something is odd', { state: 'WARNING', ...more })
   const sentencesWith = (...reports: readonly Report[]) =>
-    diagnose(withReports(healthy, ...reports)).causes.map(describeWhole)
+    explainAll(withReports(healthy, ...reports)).map(describeWhole)
 
   test.each([
     ['the holder', later('d1', {})],
@@ -299,9 +299,9 @@ test('the sentence of an older agent explains what it names, and its hint become
       hint: 'Reload keepalived: systemctl reload keepalived. On the other director, run: ipvsadm -Ln',
     },
   )
-  const { causes } = diagnose(withReports(healthy, older, refused(8080), refused(80)))
+  const { causes, explain } = diagnose(withReports(healthy, older, refused(8080), refused(80)))
   expect(causes.map(({ cause }) => cause.rule)).toEqual(['virtual-server-missing', 'refused'])
-  expect(causes[0]?.steps.map(({ label, kind }) => [label, kind])).toEqual([
+  expect(causes.map(explain)[0]?.steps.map(({ label, kind }) => [label, kind])).toEqual([
     ['fix it on d1', 'fix'],
     ['also', 'look'],
   ])

@@ -58,10 +58,10 @@ function factsOf({
 
 /** Each fault as `HOST RULE`. */
 function diagnose(situation: Situation) {
-  const { state, causes, sentence, remarks } = makeStatus(factsOf(situation))
+  const { state, causes, sentence, remarks, explain } = makeStatus(factsOf(situation))
   return {
     state,
-    sentence: [sentence, ...(causes[0]?.lines ?? [])].join('. '),
+    sentence: [sentence, ...(causes.map(explain)[0]?.lines ?? [])].join('. '),
     remarks,
     faults: causes.map(({ cause }) => `${cause.host} ${cause.rule}`),
   }

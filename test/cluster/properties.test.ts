@@ -53,8 +53,8 @@ function listIncidents(facts: Snapshot): string[] {
 async function expectOneIncidentEach(outline: Outline, size: Size): Promise<Snapshot> {
   const cluster = buildCluster(outline, size, plain)
   const facts = await runChecks(cluster)
-  const { causes } = diagnose(facts)
-  const shown = [JSON.stringify(outline), ...causes.map(({ sentence }) => sentence)].join('\n')
+  const { causes, explain } = diagnose(facts)
+  const shown = [JSON.stringify(outline), ...causes.map(each => explain(each).sentence)].join('\n')
   const faulty = cluster.applications.flatMap(({ fault, vips }) =>
     fault === undefined ? [] : { ...faults[fault], vips },
   )

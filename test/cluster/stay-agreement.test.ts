@@ -23,7 +23,7 @@ import {
 } from '../checks/lvs-failover/cluster.ts'
 import { sourcesOf } from '../support/config-sources.ts'
 import { modelOf } from './description/support.ts'
-import { diagnose } from './diagnose.ts'
+import { explainAll } from './diagnose.ts'
 import { failures, ping } from './generated/network.ts'
 import { reportOf } from './support.ts'
 
@@ -60,9 +60,9 @@ async function askStatus(config: Config, standby: Partial<Director>) {
     }),
   ]
   const reports = [...look.reports.filter(({ host }) => host !== vip), ...dead]
-  const { lines, steps, stay } =
-    diagnose({ ...look, reports }).causes.find(each => each.stay) ?? expect.fail()
-  const json = stay?.reason && describeReason(stay.reason)
+  const { lines, steps, details } =
+    explainAll({ ...look, reports }).find(each => each.details.stay) ?? expect.fail()
+  const json = details.stay?.reason && describeReason(details.stay.reason)
   return {
     sentence: lines.join('. '),
     fix: steps.find(({ label }) => label === 'for the next failover')?.text,

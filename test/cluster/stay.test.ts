@@ -8,7 +8,7 @@ import type { LogLine } from '../../lib/parsers/log/event.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { changedConfig, known, master, runningFor } from '../checks/lvs-director/edits.ts'
 import { instance, modelOf } from './description/support.ts'
-import { describeWhole, diagnose } from './diagnose.ts'
+import { describeWhole, explainAll } from './diagnose.ts'
 import { reportOf } from './support.ts'
 
 const vip = '192.0.2.10'
@@ -220,7 +220,7 @@ const cases: Readonly<Record<string, Case>> = {
 
 test('the reasons why a VIP stays with a dead service', async () => {
   const lines = Object.entries(cases).flatMap(([title, each]) => {
-    const [cause = expect.fail()] = diagnose(pairOf(each)).causes
+    const [cause = expect.fail()] = explainAll(pairOf(each))
     return [
       `# ${title}`,
       describeWhole(cause),
@@ -238,7 +238,7 @@ describe('a floating address', () => {
     const facts = pairOf([config, { log: [became] }], reports)
     const layout = { ...facts.layout, floating: [{ address: vip, bound: 'master' } as const] }
     const views = facts.views.map(each => ({ ...each, addresses: each.host === holder ? [vip] : [] }))
-    return diagnose({ ...facts, layout, views }).causes[0]
+    return explainAll({ ...facts, layout, views })[0]?.details
   }
   test('that has not followed the MASTER gets its notify script', () => {
     expect(diagnoseWith('d2', [])?.stay?.notify).toMatchObject({
@@ -273,15 +273,15 @@ describe('no reason is given', () => {
     ['if two directors have the VIP', [web('', ''), {}, { roles: { WEB: 'MASTER' } }]],
     ['if nothing points to the holder', [web('', ''), {}], [refused]],
   ])('%s', ([, each, reports]) => {
-    const { causes } = diagnose(pairOf(each, reports))
+    const causes = explainAll(pairOf(each, reports))
     expect(causes).not.toEqual([])
-    expect(causes.flatMap(({ stay }) => stay ?? [])).toEqual([])
+    expect(causes.flatMap(({ details }) => details.stay ?? [])).toEqual([])
   })
 })
 
 describe('the advice to track the service', () => {
   const adviceOf = (facts: Snapshot) =>
-    diagnose(facts).causes[0]?.steps.find(({ label }) => label === 'for the next failover')?.text
+    explainAll(facts)[0]?.steps.find(({ label }) => label === 'for the next failover')?.text
   const untracked: Case = [web('', ''), {}]
   test('keeps a standby out of FAULT if a notify script starts its service', () => {
     const facts = pairOf(untracked)
@@ -294,7 +294,7 @@ describe('the advice to track the service', () => {
     const more = { about, clients: 'all fail', values: { role: 'holder' } } as const
     const noRoute = reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'no-route-back', 'no route', more)
     const facts = pairOf(untracked, [refused, noRoute])
-    expect(diagnose(facts).causes[0]?.stay?.reason).toEqual({ kind: 'untracked' })
+    expect(explainAll(facts)[0]?.details.stay?.reason).toEqual({ kind: 'untracked' })
     expect(adviceOf(facts)).toBeUndefined()
   })
 })

@@ -2,11 +2,10 @@ import { expect, test } from 'vitest'
 import { keepVips } from '../../lib/checks/lasting.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { addLastingSteps, fix, runCommand } from '../../lib/core/action.ts'
-import { diagnose } from './diagnose.ts'
+import { diagnose, explainAll } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
-const listSteps = (look: Snapshot) =>
-  diagnose(look).causes[0]?.steps.map(({ label, text }) => `${label}: ${text}`)
+const listSteps = (look: Snapshot) => explainAll(look)[0]?.steps.map(({ label, text }) => `${label}: ${text}`)
 
 function reportLost(host: string, vip: string) {
   const actions = [...addLastingSteps([keepVips(runCommand(`add ${vip}`))])]

@@ -10,15 +10,14 @@ test.each([
   ['with IPVS', labRecordings],
   ['with a proxy', pairRecordings],
 ])('in the recorded scenes %s, each cause has a step, and no command has a placeholder', (_, recordings) => {
-  const flaws = recordings
-    .list()
-    .flatMap(name =>
-      diagnose(recordings.open(name)).causes.flatMap(({ cause, steps }) =>
-        steps.length === 0
-          ? `${name}: ${cause.rule} has no step`
-          : steps.flatMap(({ command = '' }) => (findPlaceholder(command) ? `${name}: ${command}` : [])),
-      ),
-    )
+  const flaws = recordings.list().flatMap(name => {
+    const { causes, explain } = diagnose(recordings.open(name))
+    return causes.flatMap(fault => {
+      const { steps } = explain(fault)
+      if (steps.length === 0) return `${name}: ${fault.cause.rule} has no step`
+      return steps.flatMap(({ command = '' }) => (findPlaceholder(command) ? `${name}: ${command}` : []))
+    })
+  })
   expect(recordings.list().length).toBeGreaterThan(100)
   expect(flaws.filter(flaw => flaw !== outdated)).toEqual([])
 })

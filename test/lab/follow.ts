@@ -5,7 +5,7 @@ import type { NextStep } from '../../lib/cluster/tell/words/steps.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { cleanCommand } from '../../lib/core/show-command.ts'
-import { diagnose } from '../cluster/diagnose.ts'
+import { diagnose, explainAll } from '../cluster/diagnose.ts'
 import type { Run } from '../support/binary.ts'
 import { directors, hostNames } from './network.ts'
 
@@ -111,7 +111,7 @@ export async function follow(
   stage: Stage,
   { byHand, skips, remains = [] }: Reader<() => Promise<unknown>>,
 ): Promise<Followed> {
-  const ofCauses = diagnose(look).causes.map(({ steps }) =>
+  const ofCauses = explainAll(look).map(({ steps }) =>
     listTasks(steps, stage.names ?? namesOfLab).filter(({ line }) => !skips?.test(line)),
   )
   const first = ofCauses[0]?.[0]
@@ -187,12 +187,14 @@ async function examine(
 ): Promise<{ problem?: string; rules: readonly string[] }> {
   const answer = await stage.askClient()
   for (let run = 1; ; run++) {
-    const { causes } = diagnose(await stage.askStatus())
+    const { causes, explain } = diagnose(await stage.askStatus())
     const rules = causes.map(({ cause }) => cause.rule)
     const problems = [
       ...(answer === undefined ? [] : [`a client gets: ${answer}`]),
-      ...causes.flatMap(({ cause: { rule }, sentence }) =>
-        allowed.includes(rule) ? [] : `status reports ${rule}: ${sentence}`,
+      ...causes.flatMap(each =>
+        allowed.includes(each.cause.rule)
+          ? []
+          : `status reports ${each.cause.rule}: ${explain(each).sentence}`,
       ),
     ]
     if (problems.length === 0) return { rules }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { View } from '../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { describeReason } from '../../lib/commands/status/output/data.ts'
-import { diagnose } from '../cluster/diagnose.ts'
+import { explainAll } from '../cluster/diagnose.ts'
 import { reportOf } from '../cluster/support.ts'
 import type { Host } from '../support/hosts/host.ts'
 import { makeLan } from '../support/lan.ts'
@@ -93,7 +93,7 @@ function findReason(vip: string, views: readonly View[]): string | undefined {
     }),
     reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'service-down', 'nothing listens', dead),
   ]
-  const { reason } = diagnose({ layout, began: 0, ended: 0, reports, views }).causes[0]?.stay ?? {}
+  const { reason } = explainAll({ layout, began: 0, ended: 0, reports, views })[0]?.details.stay ?? {}
   return reason && describeReason(reason).kind
 }
 

@@ -1,5 +1,6 @@
 import type { Service } from '../model/parts.ts'
 import type { Standing } from '../wire/answer.ts'
+import type { Inquiry } from './settings/suspects.ts'
 import type { StayReason } from './stay/reason.ts'
 
 /** Details explain a fault further. They change no verdict. */
@@ -8,6 +9,8 @@ export interface Details {
   readonly stay?: Stay
   readonly disagreement?: Disagreement
   readonly cutOff?: CutOff
+  /** The changes and differences that may explain the fault. */
+  readonly inquiry?: Inquiry
 }
 
 /** Hosts that are running, although they are silent towards one host. So the fault lies between the two. */

@@ -5,20 +5,12 @@ import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import type { Details } from './details.ts'
-import { findCutOff, withoutNeedlessGuesses } from './evidence.ts'
-import { findDisagreement } from './health-checks.ts'
-import { findStay } from './stay/stay.ts'
+import { withoutNeedlessGuesses } from './evidence.ts'
 
 /** Tells causes from their consequences. */
-export function findFaults(observed: Cluster): (Fault & Details)[] {
+export function findFaults(observed: Cluster): Fault[] {
   const cluster: Cluster = withoutNeedlessGuesses(observed)
-  return groupFaults(cluster, expectPlanned(cluster)).map(each => ({
-    ...each,
-    stay: findStay(each, cluster),
-    disagreement: findDisagreement(each, cluster),
-    cutOff: findCutOff(each, cluster),
-  }))
+  return groupFaults(cluster, expectPlanned(cluster))
 }
 
 /** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */

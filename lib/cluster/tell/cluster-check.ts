@@ -1,9 +1,10 @@
 import { type Action, look, spellAction } from '../../core/action.ts'
-import { type Finding, group, state } from '../../core/finding.ts'
+import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { fitsFirstLine } from '../../core/show-command.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
 import { type Cluster, waitForLasting } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
 import { describeProblem } from '../model/names.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
@@ -12,12 +13,12 @@ import { noteAge } from '../site/options/sharing.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust, writeStep } from './pager/mail.ts'
 import { measureCluster } from './rates.ts'
-import { type Story, type ToldFault, tellStory } from './story.ts'
+import { type Summary, summarizeCluster } from './summary.ts'
 import { usualRoom } from './words/first-line.ts'
 import { describeUntested, listTestedStandbys } from './words/local-services.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
 
-const mostListed = 20
+const maxListed = 20
 
 /** The verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
@@ -33,15 +34,15 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
 /** Notifications often show only the first line, so it contains the fix if it has room. */
 function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about } = options
-  const story = tellStory(cluster, about !== 'clients' && !options.standby)
-  if (options.standby && cluster.failure === undefined) return judgeStandbys(story)
-  const { causes, sentence, remarks, unknowns } = story
+  const summary = summarizeCluster(cluster, about !== 'clients' && !options.standby)
+  if (options.standby && cluster.failure === undefined) return judgeStandbys(summary)
+  const { causes, sentence, remarks, unknowns } = summary
   const [first] = causes
-  const metrics = cluster.failure === undefined ? metricsOf(story, options) : []
+  const metrics = cluster.failure === undefined ? metricsOf(summary, options) : []
   const write = about === undefined ? String : makeRobust
   const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
   if (about !== undefined) {
-    const finding = judgeQuestion(story, options)
+    const finding = judgeQuestion(summary, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
   const notes = [...remarks.map(each => state('OK', each)), ...unknowns.map(each => state('UNKNOWN', each))]
@@ -49,69 +50,68 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     // Only planned work is shown without -v.
     const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [[...remarks, ...unknowns], []]
     return state('OK', `${cluster.name}: ${sentence}`, {
-      explanation: story.basis,
+      explanation: summary.basis,
       metrics,
       details,
       children: [...shown, ...history],
     })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
-  const { line, rest } = first.write(more)
-  const [step] = listActions(first, cluster).map(each =>
+  const { line, rest } = summary.explain(first).write(more)
+  const [step] = listActions(first, summary).map(each =>
     fitsFirstLine(each) ? `${line}. ${spellAction(each)}` : line,
   )
-  const main = reportCause(first, story)
-  const others = causes
-    .slice(1, mostListed)
-    .map((each, at) => reportCause({ ...each, sentence: `fault ${at + 2}: ${each.sentence}` }, story))
+  const main = reportCause(first, summary)
+  const others = causes.slice(1, maxListed).map((each, at) => reportCause(each, summary, `fault ${at + 2}: `))
   return {
     ...main,
-    state: story.state,
+    state: summary.state,
     text: step !== undefined && step.length <= usualRoom ? step : line,
-    explanation: [...rest, ...story.basis],
+    explanation: [...rest, ...summary.basis],
     metrics,
     children: [...others, ...main.children, ...notes, ...history],
   }
 }
 
-function reportCause(fault: ToldFault, { cluster }: Story): Finding {
-  const { cause, about, state: level, clients, sentence, lines, consequences } = fault
+function reportCause(fault: Fault, summary: Summary, prefix: string = ''): Finding {
+  const { cause, alike, state: level, clients, consequences } = fault
+  const { sentence, lines } = summary.explain(fault)
   const listed = consequences
-    .slice(0, mostListed)
-    .map(each => reportStatement(each, describeProblem(each, cluster)))
+    .slice(0, maxListed)
+    .map(each => reportProblem(each, describeProblem(each, summary.cluster)))
   const rest = consequences.length - listed.length
   const more =
     rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
   return {
-    ...reportStatement(cause, sentence),
+    ...reportProblem(cause, prefix + sentence),
     state: level,
-    about,
+    about: aboutAll(alike.map(aboutOf)),
     clients,
     explanation: lines,
-    actions: listActions(fault, cluster),
+    actions: listActions(fault, summary),
     children: [...listed, ...more],
   }
 }
 
 /** A pipe would begin the perfdata. */
-function listActions({ steps }: ToldFault, { naming }: Cluster): Action[] {
-  return steps.map(({ action }) =>
+function listActions(fault: Fault, { cluster: { naming }, explain }: Summary): Action[] {
+  return explain(fault).steps.map(({ action }) =>
     action.command?.includes('|') ? look(writeStep(action, writeCommandLine('status', naming))) : action,
   )
 }
 
-function reportStatement(problem: Problem, text: string): Finding {
+function reportProblem(problem: Problem, text: string): Finding {
   const { rule, clients, values } = problem
   return { ...state(problem.state, text), rule, about: aboutOf(problem), clients, values, actions: [] }
 }
 
 function listHistory(cluster: Cluster, seconds: number, write: (line: string) => string): Finding[] {
   const { moments, remarks } = makeTimeline(cluster, seconds)
-  const lines = [...moments.slice(-mostListed).map(each => formatMoment(each, cluster.ended)), ...remarks]
+  const lines = [...moments.slice(-maxListed).map(each => formatMoment(each, cluster.ended)), ...remarks]
   return [state('OK', 'what has happened', { children: lines.map(line => state('OK', write(line))) })]
 }
 
-function metricsOf({ cluster, causes, alarms }: Story, { about }: ClusterOptions): Metric[] {
+function metricsOf({ cluster, causes, alarms }: Summary, { about }: ClusterOptions): Metric[] {
   const isAboutClients: boolean = about !== 'redundancy' && !cluster.isOnlyConfiguration
   return [
     { label: 'faults', value: causes.length, unit: '', min: 0 },
@@ -133,11 +133,11 @@ function listTrafficMetrics(cluster: Cluster): Metric[] {
 }
 
 /** The verdict for `--standby`. All other faults have services of their own. */
-function judgeStandbys({ cluster, causes }: Story): Finding {
+function judgeStandbys({ cluster, causes }: Summary): Finding {
   const problems = causes
     .flatMap(({ alike, consequences }) => [...alike, ...consequences])
     .filter(({ values }) => values.role === 'standby')
-    .map(each => ({ ...reportStatement(each, describeProblem(each, cluster)), actions: each.actions }))
+    .map(each => ({ ...reportProblem(each, describeProblem(each, cluster)), actions: each.actions }))
   const tested = listTestedStandbys(cluster)
   const text =
     tested.length === 0

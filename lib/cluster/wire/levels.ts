@@ -15,6 +15,10 @@ export function findWorst(levels: Iterable<State | undefined>): State {
   return order[[...levels].reduce((most, each) => Math.max(most, weigh(each)), 0)] ?? 'OK'
 }
 
+export function toLevels(keys: readonly string[], level: State): Levels {
+  return new Map(keys.map(key => [key, level]))
+}
+
 /** The worst level of each key. */
 export function joinLevels(all: readonly (Iterable<readonly [string, State]> | undefined)[]): Levels {
   const joined = new Map<string, State>()

@@ -1,15 +1,16 @@
 import fc from 'fast-check'
-import type { Story } from '../../../lib/cluster/tell/story.ts'
+import type { Summary } from '../../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { logNotes } from '../../../lib/cluster/wire/write-answer.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
-export function listDecisions({ causes }: Story): unknown[] {
-  return causes.map(({ cause, alike, consequences, state, clients, hurtsUsers, steps }) => {
+export function listDecisions({ causes, explain }: Summary): unknown[] {
+  return causes.map(fault => {
+    const { cause, alike, consequences, state, clients, hurtsUsers } = fault
     const name = ({ rule, host, check, about }: typeof cause) =>
       `${rule} ${host} ${check} ${JSON.stringify(about)}`
     const statements = { cause: name(cause), alike: alike.map(name), consequences: consequences.map(name) }
-    return { ...statements, state, clients, hurtsUsers, steps: steps.length }
+    return { ...statements, state, clients, hurtsUsers, steps: explain(fault).steps.length }
   })
 }
 

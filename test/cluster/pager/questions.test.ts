@@ -3,7 +3,7 @@ import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { writeStep } from '../../../lib/cluster/tell/pager/mail.ts'
 import { fix } from '../../../lib/core/action.ts'
 import { listRecorded } from '../../lab/status/recordings.ts'
-import { diagnose } from '../diagnose.ts'
+import { diagnose, explainAll } from '../diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { ask, withPorts } from './support.ts'
 
@@ -150,7 +150,7 @@ describe('planned work', () => {
     expect(statesOf(facts, '--planned', host)).toEqual(['OK', 'OK'])
     const whole = ask(facts, '--planned', host)
     expect(whole.state).toBe('OK')
-    const [{ reason } = expect.fail()] = diagnose(facts).causes
+    const [{ reason } = expect.fail()] = explainAll(facts)
     expect(reason.some(each => whole.rest.join().includes(`planned: ${each.slice(0, 30)}`))).toBe(true)
     expect(statesOf(facts, '--planned', 'n1')).toEqual(['OK', 'WARNING'])
   })
@@ -183,8 +183,8 @@ describe('planned work', () => {
     const old = ['d1', 'd2'].map(host =>
       reportOf({ host, check: 'check_keepalived_config' }, 'backup-age', 'the backup is old'),
     )
-    const { causes, planned } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
-    expect([causes, planned].map(all => all.map(({ sentence }) => sentence))).toEqual([
+    const { causes, planned, explain } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
+    expect([causes, planned].map(all => all.map(each => explain(each).sentence))).toEqual([
       ['on d2, the backup is old. Clients are still served by d1'],
       ['on d1, the backup is old'],
     ])

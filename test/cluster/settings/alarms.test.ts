@@ -2,12 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { explainAll } from '../diagnose.ts'
 import { show } from '../support.ts'
 import { Monitor, readFilter, readKeepalived, section } from './support.ts'
 
 const tuned = [section('sysctl', { 'net.a': '2' })]
 const linesOf = (look: Snapshot) =>
-  makeStatus(look).causes[0]?.lines.filter(each => /chang|difference|weak/.test(each))
+  explainAll(look)[0]?.lines.filter(each => /chang|difference|weak/.test(each))
 
 /** r4 passes its health check, but its clients get errors. */
 const fault = 'real-server-broken-behind-healthy-vip'

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderPage } from '../../../lib/commands/status/page/page.ts'
+import { explainAll } from '../../cluster/diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from '../../cluster/support.ts'
 import { readWallScene } from '../../lab/status/wall.ts'
 import { need } from '../../support/need.ts'
@@ -64,7 +64,7 @@ need('chromium')('the page of --html, in a browser', () => {
   test('shows the verdicts, the cause, the fix and the way of the traffic, and loads nothing else', async () => {
     await using page = await open(renderClusters(broken))
     const text = await page.evaluate('document.body.innerText')
-    for (const { sentence } of makeStatus(broken).causes) expect(text).toContain(sentence)
+    for (const { sentence } of explainAll(broken)) expect(text).toContain(sentence)
     expect(text).toMatch(
       /Clients are not served.*No reserve.*was stopped.*systemctl start keepalived.*on no director.*d1\nno keepalived/s,
     )

@@ -1,5 +1,5 @@
 /** Compares the answers of the checks with what real clients have seen. A live scene and a replayed one must pass the same test. */
-import type { Story } from '../../../lib/cluster/tell/story.ts'
+import type { Summary } from '../../../lib/cluster/tell/summary.ts'
 import { diagnose } from '../../cluster/diagnose.ts'
 import { openLook } from '../../lab/status/look-files.ts'
 import { pauseOf } from './clients.ts'
@@ -15,18 +15,18 @@ export async function listBootedProblems(shape: BootedShape, name: string, scene
   const recorded: string = JSON.stringify(scene)
   const leaked: string | undefined = shape.secrets?.find(each => recorded.includes(each))
   if (leaked !== undefined) return [`the recording contains the password ${leaked}`]
-  const story: Story = diagnose(openLook(scene.after))
+  const summary: Summary = diagnose(openLook(scene.after))
   const fault: Fault | undefined = shape.faults[name]
-  if (fault !== undefined) return [...compareFault(fault, scene, story)]
+  if (fault !== undefined) return [...compareFault(fault, scene, summary)]
   if (scene.stop !== undefined)
     return [...compareStop(shape, scene, scene.stop, await predictStop(scene.before, scene.stop.subject))]
-  if (!name.startsWith('fail-')) return [...compareSetup(shape, scene.setup), ...compareQuiet(scene, story)]
+  if (!name.startsWith('fail-')) return [...compareSetup(shape, scene.setup), ...compareQuiet(scene, summary)]
   const predicted: Predicted | undefined = (await listFailures(scene.before)).get(name)
   if (predicted === undefined) return ['what-if does not list this failure']
   return [
     ...compareVerdict(shape, scene, predicted),
     ...compareHolders(scene, predicted),
-    ...compareName(shape, predicted, story),
+    ...compareName(shape, predicted, summary),
   ]
 }
 
@@ -37,17 +37,17 @@ function* compareSetup({ credentials }: BootedShape, setup: Setup | undefined): 
     yield 'the setup has not asked for credentials'
 }
 
-function* compareQuiet({ failing }: Scene, { state, sentence }: Story): Generator<string> {
+function* compareQuiet({ failing }: Scene, { state, sentence }: Summary): Generator<string> {
   if (failing.length > 0) yield `these clients fail: ${failing.join(', ')}`
   if (state !== 'OK') yield `status is ${state}: ${sentence}`
 }
 
-function* compareFault({ clients, named }: Fault, { failing }: Scene, story: Story): Generator<string> {
+function* compareFault({ clients, named }: Fault, { failing }: Scene, summary: Summary): Generator<string> {
   if ((clients === 'fail') !== failing.length > 0)
     yield `expected that clients ${clients}, but ${describeFailing(failing)}`
-  const [first] = story.causes
+  const [first] = summary.causes
   if (!first?.alike.some(({ rule, host }) => rule === named.rule && host === (named.on ?? host)))
-    yield `expected ${named.rule} first, but status reports ${first?.cause.rule}: ${story.sentence}`
+    yield `expected ${named.rule} first, but status reports ${first?.cause.rule}: ${summary.sentence}`
 }
 
 function* compareVerdict(shape: BootedShape, scene: Scene, predicted: Predicted): Generator<string> {
@@ -76,16 +76,18 @@ function* compareHolders({ holders }: Scene, predicted: Predicted): Generator<st
 }
 
 /** The first cause must contain the failed part or its host. */
-function* compareName(shape: BootedShape, { question }: Predicted, story: Story): Generator<string> {
+function* compareName(shape: BootedShape, { question }: Predicted, summary: Summary): Generator<string> {
   const { host = question.host } = locate(shape, question.host) ?? {}
-  const [first] = story.causes
-  const words: string[] = [first?.sentence, ...(first?.lines ?? [])].join(' ').split(/[\s,;()]+/)
+  const [first] = summary.causes
+  const words: string[] = (first ? [summary.sentence, ...summary.explain(first).lines] : [])
+    .join(' ')
+    .split(/[\s,;()]+/)
   const names: readonly (string | undefined)[] = [question.host, host, shape.hosts[host]?.address]
   const isNamed: boolean = words.some(word =>
     [word.replace(/[.:]$/, ''), ...word.split(/[:/]/)].some(each => names.includes(each)),
   )
-  if (story.state === 'OK' || !isNamed)
-    yield `status does not name ${question.host}: ${story.state}: ${story.sentence}`
+  if (summary.state === 'OK' || !isNamed)
+    yield `status does not name ${question.host}: ${summary.state}: ${summary.sentence}`
 }
 
 function* compareStop(

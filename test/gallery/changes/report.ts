@@ -1,8 +1,9 @@
 /** Today's answers for the saved looks, and their scores. */
+
 import { join } from 'node:path'
-import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { explainAll } from '../../cluster/diagnose.ts'
 import { openLook } from '../../lab/status/look-files.ts'
 import { showStatus } from '../answers.ts'
 import type { ShapeName } from '../incidents/incident.ts'
@@ -38,8 +39,8 @@ const replay = ({ look }: Run): string => showStatus(openLook(look))
 
 /** Advice for a later failover claims no cause. */
 function listFixes({ look }: Run): string[] {
-  return makeStatus(openLook(look))
-    .causes.flatMap(({ steps }) => steps)
+  return explainAll(openLook(look))
+    .flatMap(({ steps }) => steps)
     .filter(({ action, label }) => action.kind === 'fix' && !label.startsWith('for the next'))
     .map(({ label, text }) => `${label}: ${text}`)
 }

@@ -1,5 +1,6 @@
+import type { Fault as FoundFault } from '../../../lib/cluster/model/fault.ts'
 import type { Problem } from '../../../lib/cluster/model/problem.ts'
-import type { ToldFault } from '../../../lib/cluster/tell/story.ts'
+import type { Summary } from '../../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/commands/status/output/text.ts'
@@ -31,18 +32,20 @@ export function expectationOf(fault: Fault): {
 }
 
 /** True if the sentence of a cause names the rule and the host of a fault, as the cause or as its main consequence. */
-function names({ alike, headline }: ToldFault, fault: Fault): boolean {
+function names(cause: FoundFault, fault: Fault, { explain }: Summary): boolean {
+  const { headline } = explain(cause)
   const { rules, on } = expectationOf(fault)
   const isIt = ({ rule, host }: Problem) => rules.includes(rule) && (on === undefined || host === on)
-  return [...alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
+  return [...cause.alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
 }
 
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */
 export function findMismatch(faults: readonly Fault[], facts: Snapshot): string | undefined {
   const others = faults.flatMap(({ besides = [] }) => besides)
-  const isOwn = (cause: ToldFault) => faults.some(fault => names(cause, fault))
-  const causes = diagnose(facts).causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))
-  const found = new Set(faults.flatMap(fault => causes.find(cause => names(cause, fault)) ?? []))
+  const summary: Summary = diagnose(facts)
+  const isOwn = (cause: FoundFault) => faults.some(fault => names(cause, fault, summary))
+  const causes = summary.causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))
+  const found = new Set(faults.flatMap(fault => causes.find(cause => names(cause, fault, summary)) ?? []))
   if (found.size === faults.length && causes.length === faults.length) return undefined
   const expected = faults
     .map(expectationOf)

@@ -22,7 +22,7 @@ export function renderStatusChapters(
   const renderRows = (size: number) =>
     scenes.flatMap(({ name, faults, day }) => {
       if (!names.includes(name) || faults.length !== size) return []
-      const { state, sentence, causes, alarms } = diagnose(recorded(name))
+      const { state, sentence, causes, alarms, explain } = diagnose(recorded(name))
       const { watches, privileged } = extrasOf(faults)
       const notes = [
         ...watches.map(({ check }) => `one more call of ${check}`),
@@ -32,7 +32,7 @@ export function renderStatusChapters(
       const said =
         causes.length === 0
           ? [`${state}: ${sentence}`]
-          : causes.map(each => `${each.state}: ${each.sentence}`)
+          : causes.map(each => `${each.state}: ${explain(each).sentence}`)
       const note = notes.length === 0 ? '' : ` (with: ${notes.join(', ')})`
       return `| ${titles.join('<br>')}${note} | ${said.map(escapeCell).join('<br>')} | ${alarms} |\n`
     })

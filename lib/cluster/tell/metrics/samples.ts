@@ -10,10 +10,11 @@ import { findRole } from '../../model/hosts.ts'
 import type { TrackerState } from '../../wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
 import { listTables, listTakeovers, type Table, type TableServer } from '../measurements.ts'
+import { identify } from '../pager/causes.ts'
 import { askAboutClients } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
 import { measureCluster } from '../rates.ts'
-import { type Story, tellStory } from '../story.ts'
+import { type Summary, summarizeCluster } from '../summary.ts'
 import { type ClusterSample, listKnown, listRateSamples, roleNumbers } from './families.ts'
 import { listTreeSamples } from './trees.ts'
 
@@ -27,13 +28,13 @@ const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> 
   unknown: undefined,
 }
 
-export function listClusterSamples(story: Story): ClusterSample[] {
-  const { cluster } = story
+export function listClusterSamples(summary: Summary): ClusterSample[] {
+  const { cluster } = summary
   const lasting: Cluster = waitForLasting(cluster)
   // A short burst stays in the logs for longer than an alert waits.
-  const forAlerts: Story = lasting === cluster ? story : tellStory(lasting)
+  const forAlerts: Summary = lasting === cluster ? summary : summarizeCluster(lasting)
   const samples = [
-    ...listVerdictSamples(story, forAlerts),
+    ...listVerdictSamples(summary, forAlerts),
     ...Object.values(measureCluster(cluster)).flatMap(rates => listRateSamples('cluster', {}, rates)),
     ...listVrrpSamples(cluster),
     ...listServiceSamples(forAlerts),
@@ -56,15 +57,15 @@ export function listClusterSamples(story: Story): ClusterSample[] {
   return samples.map(each => ({ ...each, labels: { cluster: cluster.name, ...each.labels } }))
 }
 
-function listVerdictSamples(story: Story, forAlerts: Story): ClusterSample[] {
-  const { began, ended, planned, failure } = story.cluster
+function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample[] {
+  const { began, ended, planned, failure } = summary.cluster
   const { clients, reserve, causes } = findVerdicts(forAlerts)
   const weaknesses = new Set(causes).difference(new Set(forAlerts.causes))
   return [
     ...listKnown(
       {},
       {
-        lvs_cluster_state: exitCodes[story.state],
+        lvs_cluster_state: exitCodes[summary.state],
         lvs_cluster_clients_state: exitCodes[clients.state],
         lvs_cluster_redundancy_state: exitCodes[reserve.state],
         lvs_cluster_last_run_timestamp_seconds: ended / 1000,
@@ -74,12 +75,14 @@ function listVerdictSamples(story: Story, forAlerts: Story): ClusterSample[] {
     ...Object.entries({ clients, redundancy: reserve }).flatMap(([question, { title, isQualified }]) =>
       listKnown({ question, verdict: title, qualified: `${isQualified}` }, { lvs_cluster_verdict_info: 1 }),
     ),
-    ...story.causes.flatMap(({ alike, state }) =>
+    ...summary.causes.flatMap(({ alike, state }) =>
       alike.flatMap(({ host, rule }) => listKnown({ host, rule }, { lvs_cluster_cause: exitCodes[state] })),
     ),
-    ...[...weaknesses].flatMap(({ cause: { rule }, about: { host = '' } }) =>
-      listKnown({ host, rule }, { lvs_cluster_weakness_info: 1 }),
-    ),
+    ...[...weaknesses]
+      .map(identify)
+      .flatMap(({ rule, about: { host = '' } }) =>
+        listKnown({ host, rule }, { lvs_cluster_weakness_info: 1 }),
+      ),
     ...planned.flatMap(host => listKnown({ host }, { lvs_cluster_maintenance_info: 1 })),
     ...(failure ? listKnown({ error: shorten(failure.text, 300) }, { lvs_cluster_error_info: 1 }) : []),
   ]
@@ -120,9 +123,9 @@ function listVrrpSamples(cluster: Cluster): ClusterSample[] {
   ]
 }
 
-function listServiceSamples(story: Story): ClusterSample[] {
-  const { levels } = askAboutClients(story)
-  return story.cluster.services.flatMap(each => {
+function listServiceSamples(summary: Summary): ClusterSample[] {
+  const { levels } = askAboutClients(summary)
+  return summary.cluster.services.flatMap(each => {
     const { key: service, vip = '', port = '', scheduler = '', responseSeconds, certificateEnd, test } = each
     const state = levels.get(service) ?? (test === 'asked' ? 'OK' : undefined)
     return [

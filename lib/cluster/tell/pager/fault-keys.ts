@@ -8,9 +8,9 @@ import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { Levels } from '../../wire/levels.ts'
 
 /** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
-export function keyOfLoss(server: string, { host, rule }: Problem, told: Levels): string {
+export function keyOfLoss(server: string, { host, rule }: Problem, notified: Levels): string {
   const former: string = `${host}\t${rule} ${server}`
-  return told.has(former) ? former : keyOfAbsence(server)
+  return notified.has(former) ? former : keyOfAbsence(server)
 }
 
 function keyOfAbsence(host: string): string {
@@ -26,15 +26,15 @@ function isDeadOnDirector({ rule, place, values }: Problem): boolean {
   return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
 }
 
-const mostWebsites: number = 20
+const maxWebsites: number = 20
 
 /** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
-export function listFaultKeys(problem: Problem, told: Levels): string[] {
+export function listFaultKeys(problem: Problem, notified: Levels): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = problem
   if (isOfWebsite(problem))
-    return (problem.about.websites ?? []).slice(0, mostWebsites).map(name => `${host}\t${rule} ${name}`)
+    return (problem.about.websites ?? []).slice(0, maxWebsites).map(name => `${host}\t${rule} ${name}`)
   const lost: string[] = listLostServers(problem)
-  if (lost.length > 0) return lost.map(name => keyOfLoss(name, problem, told))
+  if (lost.length > 0) return lost.map(name => keyOfLoss(name, problem, notified))
   // A dead program and the tracked script that notices it later are one fault.
   if (isDeadOnDirector(problem))
     return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
@@ -50,12 +50,12 @@ export function hostOfFault(key: string): string {
 }
 
 /** A mistake in a file notifies at once, and the missing reload minutes later. Both are one edit. An open alarm keeps its key. */
-export function findFirstSign(problem: Problem, { problems }: Cluster, told: Levels): Problem {
-  if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, told).some(key => told.has(key)))
+export function findFirstSign(problem: Problem, { problems }: Cluster, notified: Levels): Problem {
+  if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, notified).some(key => notified.has(key)))
     return problem
-  const isToldMistake = (each: Problem): boolean =>
+  const isNotifiedMistake = (each: Problem): boolean =>
     [each.host, each.peer].includes(problem.host) &&
     isMistakeInFile(each.check, each.rule) &&
-    listFaultKeys(each, told).some(key => told.has(key))
-  return problems.find(isToldMistake) ?? problem
+    listFaultKeys(each, notified).some(key => notified.has(key))
+  return problems.find(isNotifiedMistake) ?? problem
 }

@@ -1,52 +1,63 @@
 import { look, spellAction } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
+import type { NonEmpty } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
-import type { RuleId } from '../../../core/rule.ts'
+import type { State } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
-import { forReaders } from '../../../core/values.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import type { Harm } from '../../model/fault.ts'
 import { nameCluster, writeCommandLine } from '../../site/options/command-line.ts'
 import type { ClusterOptions } from '../../site/options/options.ts'
-import { joinLevels, type Levels, weigh } from '../../wire/levels.ts'
+import { joinLevels, type Levels } from '../../wire/levels.ts'
 import { type Notice, type Previous, writeMemory } from '../../wire/memory.ts'
-import { type Account, explain, type Story, type ToldFault } from '../story.ts'
+import { explainFault } from '../explanation.ts'
+import type { Summary } from '../summary.ts'
 import { listTargets } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
 import { adviseStay } from '../words/stay.ts'
+import {
+  type Cause,
+  type CauseWords,
+  explainCause,
+  identify,
+  isFault,
+  type LevelsByCause,
+  rank,
+  selectKeys,
+} from './causes.ts'
 import { holdAlarm, holdState } from './hold.ts'
 import { makeRobust, writeStep } from './mail.ts'
-import { findNews, listTold, type News } from './news.ts'
-import { type Alarm, askAboutClients, describeMove, listLevels, type PagerAnswer } from './questions.ts'
+import { findNews, listNotified, type News } from './news.ts'
+import { askAboutClients, describeMove, listHarms, listLevels, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
 
-const mostListed = 10
+const maxListed = 10
 
 /** An answer, with the command that shows all its details. */
-type Writer = PagerAnswer & { readonly status: string; readonly cluster: Cluster }
+type Writer = PagerAnswer & { readonly status: string; readonly summary: Summary }
 
 /** The verdict for `--about`. */
-export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
+export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
   const { about, previous } = options
-  const blindness: string | undefined = about === 'redundancy' ? describeBlindness(story) : undefined
+  const blindness: string | undefined = about === 'redundancy' ? describeBlindness(summary) : undefined
   if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
-  const told = joinLevels(previous === undefined ? [] : listTold(previous))
-  const answer = about === 'clients' ? askAboutClients(story) : askAboutRedundancy(story, told)
+  const notified = joinLevels(previous === undefined ? [] : listNotified(previous))
+  const answer = about === 'clients' ? askAboutClients(summary) : askAboutRedundancy(summary, notified)
   const status = writeCommandLine('status', nameCluster(options))
-  const mayRecover: boolean = about === 'clients' && answer.alarms.length === 0
+  const mayRecover: boolean = about === 'clients' && answer.alarms.size === 0
   const kept: Finding | undefined =
-    mayRecover && previous ? holdAlarm(previous, story.cluster, status) : undefined
+    mayRecover && previous ? holdAlarm(previous, summary.cluster, status) : undefined
   if (kept !== undefined) return kept
-  const writer: Writer = { ...answer, status, cluster: story.cluster }
-  const planned = story.planned
-    .slice(0, mostListed)
-    .map(each => state('OK', makeRobust(`planned: ${answer.describeCause(each)[0]}`)))
-  const held = (answer.held ?? []).slice(0, mostListed).map(each => state('OK', makeRobust(each)))
-  if (answer.alarms.length === 0)
+  const writer: Writer = { ...answer, status, summary }
+  const planned = summary.planned
+    .slice(0, maxListed)
+    .map(each => state('OK', makeRobust(`planned: ${summary.explain(each).reason[0]}`)))
+  const held = (answer.held ?? []).slice(0, maxListed).map(each => state('OK', makeRobust(each)))
+  if (answer.alarms.size === 0)
     return state('OK', [...describeCalm(answer), answer.allClear].map(makeRobust).join('. '), {
-      explanation: about === 'clients' ? story.basis.map(makeRobust) : [],
+      explanation: about === 'clients' ? summary.basis.map(makeRobust) : [],
       children: [...planned, ...held],
     })
-  const alarming = reportAlarms(rank(answer.alarms, told), writer)
+  const alarming = reportAlarms(answer.alarms, notified, writer)
   const finding = { ...alarming, children: [...alarming.children, ...planned, ...held] }
   if (previous === undefined) return finding
   const news = findNews(answer, previous)
@@ -56,18 +67,18 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
 
 /** Bad news about clients would contradict the state OK. */
 function describeCalm(answer: PagerAnswer): string[] {
-  const [who] = answer.describeWho([])
+  const [who] = answer.describeWho(new Map())
   return who.state === 'OK' ? [who.text] : []
 }
 
 /** The results of the numbered services, until the next run of the main one. */
 function writeNotices(
-  { turns, told, over }: News,
+  { turns, told: notified, over }: News,
   { memory, states }: Previous,
   writer: Writer,
 ): (Notice | undefined)[] {
-  const writeAbout = (alarms: readonly Alarm[], begin?: (who: string) => string): Omit<Notice, 'state'> => {
-    const { text, explanation = [], actions = [] } = reportAlarms(rank(alarms, new Map()), writer, begin)
+  const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
+    const { text, explanation = [], actions = [] } = reportAlarms(alarms, new Map(), writer, begin)
     return { text: spell(text), lines: [...explanation, ...actions.slice(0, 1).map(spellAction)] }
   }
   const recover = (begin: (who: string) => string): Notice => ({
@@ -77,8 +88,8 @@ function writeNotices(
   return turns.map((turn, at) => {
     const last = memory?.notices[at]
     const isShown = states[at + 1] !== 'OK'
-    const own = told[at + 1] ?? new Map()
-    const alarms = writer.alarms.filter(({ key }) => own.has(key))
+    const own = notified[at + 1] ?? new Map()
+    const alarms = selectKeys(writer.alarms, own)
     if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
     if (turn === 'moved') return recover(describeMove)
     // It must not miss the text of its recovery.
@@ -86,88 +97,80 @@ function writeNotices(
     if (last === undefined || last.state === 'OK')
       return { state: writer.stateOf(own), ...writeAbout(alarms) }
     // Another state would notify again, and another text must wait until the first one is sent.
-    return isShown && alarms.length > 0 ? { ...last, ...writeAbout(alarms) } : last
+    return isShown && alarms.size > 0 ? { ...last, ...writeAbout(alarms) } : last
   })
 }
 
-/** The worst first, and of these the new ones. Otherwise the order of the diagnosis stays. */
-function rank(alarms: readonly Alarm[], told: Levels): Alarm[] {
-  const isOld = ({ key, level }: Alarm) => Number(weigh(level) <= weigh(told.get(key)))
-  return alarms.toSorted((one, other) => weigh(other.level) - weigh(one.level) || isOld(one) - isOld(other))
-}
-
 /** @param begin makes the beginning of the line from the sentence about clients */
-function reportAlarms(alarms: readonly Alarm[], writer: Writer, begin = (who: string) => who): Finding {
-  const [first = [], ...others] = Map.groupBy(alarms, ({ cause }) => cause).values()
-  const [who, ...more] = writer.describeWho(first)
-  const cause = focus(first, writer)
-  const listHurt = (some: readonly Alarm[]) => new Set(some.flatMap(({ harm }) => harm?.target ?? []))
-  const hurt = [...listHurt(others.flat()).difference(listHurt(first))]
+function reportAlarms(
+  alarms: LevelsByCause,
+  notified: Levels,
+  writer: Writer,
+  begin = (who: string) => who,
+): Finding {
+  const ranked = [...rank(alarms, notified)]
+  const first: LevelsByCause = new Map(ranked.slice(0, 1))
+  const others = ranked.slice(1)
+  const [cause] = first.keys()
+  const [who, ...more] = writer.describeWho(first, notified)
+  const harms: Harm[] = listHarms(first)
+  const words: CauseWords = focus(cause, harms, writer.summary)
+  const listHurt = (some: readonly Harm[]) => new Set(some.map(({ target }) => target))
+  const hurt = [...listHurt(listHarms(others, notified)).difference(listHurt(harms))]
   const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
-  const reportOther = (own: readonly Alarm[]): Finding => {
-    const [whoElse] = writer.describeWho(own)
-    const [why] = writer.describeCause(own[0]?.cause)
+  const reportOther = ([other, levels]: [Cause | undefined, Levels]): Finding => {
+    const [whoElse] = writer.describeWho(new Map([[other, levels]]), notified)
+    const own: CauseWords = explainCause(other, writer.summary)
+    const [why] = writeReason(other, own, writer)
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
-    return report(own, text, writeSteps(own[0]?.cause, writer).slice(0, 1), writer)
+    return report(other, writer.stateOf(levels), text, writeSteps(own, writer).slice(0, 1))
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
-  const { line, rest } = writeFirstLine(starts, writer.describeCause(cause), ends)
-  const [step, ...steps] = writeSteps(cause, writer)
+  const { line, rest } = writeFirstLine(starts, writeReason(cause, words, writer), ends)
+  const [step, ...steps] = cause === undefined ? [] : writeSteps(words, writer)
   // The usual mail of Nagios has only the first line.
   const whole: string = `${makeRobust(line)}. ${step}`
   const hasStep: boolean = step !== undefined && whole.length <= usualRoom
-  const forStay = adviseStay(findCause(first)?.stay).map(({ action }) => writeStep(action, writer.status))
+  const forStay = adviseStay(words.details.stay).map(({ action }) => writeStep(action, writer.status))
   const hints = new Set([...(hasStep || step === undefined ? [] : [step]), ...steps.slice(0, 1), ...forStay])
   return {
-    ...report(first, hasStep ? whole : makeRobust(line), [...hints], writer),
-    state: writer.stateOf(listLevels(alarms)),
-    explanation: [...rest, ...(cause?.explanation ?? [])].map(makeRobust),
+    ...report(cause, writer.stateOf(listLevels(alarms)), hasStep ? whole : makeRobust(line), [...hints]),
+    explanation: [...rest, ...words.background].map(makeRobust),
     children: [
       ...more.map(each => state(each.state, makeRobust(each.text))),
-      ...others.slice(0, mostListed).map(reportOther),
+      ...others.slice(0, maxListed).map(reportOther),
     ],
   }
 }
 
-/** The cause of these alarms. If only connections show it, it must not name those of an older outage. */
-function focus(alarms: readonly Alarm[], { cluster }: Writer): Account | undefined {
-  const whole = findCause(alarms)
-  const shown = new Set(alarms.map(({ harm }) => harm?.statement))
-  const alike = whole?.alike.filter(each => each.place === 'service' && shown.has(each)) ?? []
-  const [cause] = alike
-  if (whole === undefined || cause === undefined) return alarms[0]?.cause
-  const narrow = { ...whole, cause, alike }
-  return alike.length === whole.alike.length ? whole : explain(narrow, cluster)
+/** The words for the cause of these harms. If only connections show it, they must not name those of an older outage. */
+function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summary): CauseWords {
+  const whole: CauseWords = explainCause(cause, summary)
+  if (!isFault(cause)) return whole
+  const shown = new Set(harms.map(({ statement }) => statement))
+  const alike = cause.alike.filter(each => each.place === 'service' && shown.has(each))
+  const [first] = alike
+  if (first === undefined || alike.length === cause.alike.length) return whole
+  return explainFault({ ...cause, cause: first, alike }, summary.cluster, whole.details)
 }
 
-function report(alarms: readonly Alarm[], text: string, steps: readonly string[], writer: Writer): Finding {
-  const finding = state(writer.stateOf(listLevels(alarms)), text, {
-    actions: steps.map(each => look(each)),
-  })
-  const cause = alarms[0]?.cause
-  if (cause === undefined) return finding
-  const { rule, values } = cause.cause
-  return {
-    ...finding,
-    rule: rule as RuleId,
-    about: cause.about,
-    clients: cause.clients,
-    values: forReaders(values),
-  }
+function report(cause: Cause | undefined, level: State, text: string, steps: readonly string[]): Finding {
+  return { ...state(level, text, { actions: steps.map(each => look(each)) }), ...(cause && identify(cause)) }
+}
+
+/** An unrelated fault must not look like the cause of an outage. */
+function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: Writer): NonEmpty<string> {
+  const [whole, ...shorter] = reason
+  const start: string = cause && writer.isUnrelated?.(cause) ? 'Another fault: ' : ''
+  return [start + whole, ...shorter.map(each => start + each)]
 }
 
 /** There is always one thing to do. */
-function writeSteps(cause: Account | undefined, { status }: Writer): string[] {
-  if (cause === undefined) return []
-  const steps = cause.steps.map(({ action }) => writeStep(action, status))
+function writeSteps(words: CauseWords, { status }: Writer): string[] {
+  const steps = words.steps.map(({ action }) => writeStep(action, status))
   return steps.length > 0
     ? [...new Set(steps)]
     : [writeStep(look('Look next on the monitoring host', status), status)]
-}
-
-/** undefined for a weakness, and for a doubt without a cause. */
-function findCause([first]: readonly Alarm[]): ToldFault | undefined {
-  return first?.cause !== undefined && 'alike' in first.cause ? first.cause : undefined
 }

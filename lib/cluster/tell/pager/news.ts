@@ -35,7 +35,7 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
 
   const before = memory?.seen ?? new Map<string, State>()
   const lasting = joinLevels([before, levels])
-  const known = listTold(previous)
+  const known = listNotified(previous)
   const told = keepWorse(known.map(each => relax(each, lasting, isHidden)))
   const all = joinLevels(told)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
@@ -51,8 +51,8 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
   }
   for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : known[at]?.size ? 'ended' : 'idle'
   // The main service stays in alarm while anything fails, so a numbered one reports the end of the first outage.
-  const heir = numbered.findLast(at => isBusy(at) && hasNotified(at))
-  if (!isBusy(0) && ended.length > 0 && heir !== undefined) release(heir, 'ended')
+  const successor = numbered.findLast(at => isBusy(at) && hasNotified(at))
+  if (!isBusy(0) && ended.length > 0 && successor !== undefined) release(successor, 'ended')
 
   // Each change between two states of a problem notifies again.
   const isCertain = seenState === 'CRITICAL' || seenState === memory?.seenState
@@ -74,7 +74,7 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
 }
 
 /** What each service has notified about. Without a memory nothing is known, so everything is news. */
-export function listTold({ memory, stamp, isHard, states }: Previous): Levels[] {
+export function listNotified({ memory, stamp, isHard, states }: Previous): Levels[] {
   const told = Array.from({ length: alarmCount }, (_, at): Levels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return told
   const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]

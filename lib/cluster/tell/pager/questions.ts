@@ -1,37 +1,28 @@
 import { mentionGaps } from '../../../core/gap.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
-import type { State } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Harm, Target } from '../../model/fault.ts'
+import type { Fault, Harm, Target } from '../../model/fault.ts'
 import { isDoubt, listAsked } from '../../model/group/harms.ts'
 import { isOfWebsite } from '../../model/problem.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
-import type { Account, Story, ToldFault } from '../story.ts'
+import { findWorst, joinLevels, type Levels, toLevels } from '../../wire/levels.ts'
+import type { Summary } from '../summary.ts'
 import { describeAsked, describeHarms, describeServed, listTargets, type Who } from '../words/clients.ts'
 import { beginSentence } from '../words/first-line.ts'
+import { type Cause, dropEmpty, isFault, type LevelsByCause, rank, selectKeys } from './causes.ts'
 import type { Present } from './news.ts'
-
-/** One thing to notify about. */
-export interface Alarm {
-  /** The same in each run, as long as it lasts. */
-  readonly key: string
-  readonly level: State
-  /** undefined if the check cannot tell, although nothing has failed. */
-  readonly cause: ToldFault | Account | undefined
-  readonly harm?: Harm
-}
 
 /** The answer to `--about`, before anybody knows what is new in it. */
 export interface PagerAnswer extends Present {
-  readonly alarms: readonly Alarm[]
+  readonly alarms: LevelsByCause
   /** A sentence for each fault that needs no mail, or none yet. */
   readonly held?: readonly string[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
-  describeWho(alarms: readonly Alarm[]): NonEmpty<Who>
-  describeCause(cause: Account | undefined): NonEmpty<string>
+  describeWho(alarms: LevelsByCause, notified?: Levels): NonEmpty<Who>
+  /** Clients are hurt, but not by this cause. */
+  isUnrelated?(cause: Cause): boolean
   /** The second sentence if nothing is wrong. */
   readonly allClear: string
   /** The beginning of a notification about an end, while something else lasts. */
@@ -43,16 +34,17 @@ const wholeCluster = 'cluster'
 const forAll = ' for all'
 /** The same for each website or pool that fails. */
 const forPart = ' for part '
-const mostParts: number = 20
+const maxParts: number = 20
 const keyOfService = (key: string): string => key.split(' for ', 1)[0] ?? key
 const keyOfTarget = (target: Target): string => (typeof target === 'string' ? target : target.key)
 
 /** Do clients get their service? */
-export function askAboutClients(story: Story): PagerAnswer {
-  const { cluster } = story
-  const alarms = listClientAlarms(story)
-  const levels = listLevels(alarms)
-  const unproven = alarms.length === 0 ? listUnproven(cluster) : []
+export function askAboutClients(summary: Summary): PagerAnswer {
+  const { cluster } = summary
+  const alarms = listClientAlarms(summary)
+  // The memory lists all harms before the doubts.
+  const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
+  const unproven = alarms.size === 0 ? listUnproven(cluster) : []
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -62,8 +54,7 @@ export function askAboutClients(story: Story): PagerAnswer {
     levels,
     stateOf: some => findWorst(some.values()),
     isHidden: key => levels.has(wholeCluster) || levels.get(keyOfService(key)) === 'UNKNOWN',
-    describeWho: some => describeWho(some, cluster),
-    describeCause: cause => describeCause(cause, cluster),
+    describeWho: (some, notified) => describeWho(some, cluster, notified),
     allClear:
       describeAsked(cluster) +
       mentionGaps(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
@@ -79,48 +70,56 @@ export function askAboutClients(story: Story): PagerAnswer {
 }
 
 /** What both questions need to know: the harms to clients, and what leaves them in doubt. */
-export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
-  const harms = causes.flatMap(cause =>
-    cause.harms.flatMap(harm => {
-      const key = keyOfTarget(harm.target)
-      const { clients: impact, values } = harm.statement
-      // Some clients accept any certificate.
-      const isTotal =
-        harm.isSeen &&
-        impact === 'all fail' &&
-        !hasTrait(values.reason, 'certificate') &&
-        !isOfWebsite(harm.statement)
-      const parts = harm.part?.websites ?? harm.part?.pools?.map(name => `the pool ${name}`) ?? []
-      const keys = [
-        key,
-        ...(isTotal ? [key + forAll] : []),
-        ...parts.slice(0, mostParts).map(each => key + forPart + each),
-      ]
-      return keys.map(each => ({ key: each, level: harm.state, cause, harm }))
+export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
+  const alarms: LevelsByCause = dropEmpty(
+    [...causes, ...planned].map(fault => {
+      const harms: readonly Harm[] = fault.isPlanned ? [] : fault.harms
+      return [fault, joinLevels([...harms.map(levelsOfHarm), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
     }),
   )
-  const doubts = [...causes, ...planned].flatMap(cause =>
-    [...cause.alike, ...cause.consequences].filter(isDoubt).flatMap(({ services }) => {
-      const keys = services?.size ? [...services].map(({ key }) => key) : [wholeCluster]
-      return keys.map((key): Alarm => ({ key, level: 'UNKNOWN', cause }))
-    }),
-  )
-  const alarms: Alarm[] = [...harms, ...doubts]
-  if (alarms.length > 0) return alarms
-  const cause = causes.find(({ state }) => state === 'UNKNOWN')
+  if (alarms.size > 0) return alarms
+  const fault = causes.find(({ state }) => state === 'UNKNOWN')
+  const doubt: Levels = toLevels([wholeCluster], 'UNKNOWN')
   const { ways } = followClients(cluster)
   if (ways.some(({ service, vip }) => !service && !vip))
-    return [{ key: wholeCluster, level: 'UNKNOWN', cause: explainUndescribed(cause) }]
-  return hasWitness(ways, cluster) ? [] : [{ key: wholeCluster, level: 'UNKNOWN', cause }]
+    return new Map([[reportUndescribed(fault, explain), doubt]])
+  return new Map(hasWitness(ways, cluster) ? [] : [[fault, doubt]])
 }
 
-function explainUndescribed(cause: ToldFault | undefined): Account {
-  const reason: string = 'no director has described itself, so VIPs and services may be missing'
-  return {
-    ...{ state: 'UNKNOWN', clients: 'unknown', about: {}, steps: cause?.steps ?? [] },
-    cause: cause?.cause ?? { rule: 'description-missing', about: {} },
-    reason: [cause === undefined ? reason : `${reason}. ${beginSentence(cause.reason[0])}`],
-  }
+function levelsOfHarm({ target, state, part, statement, isSeen }: Harm): Levels {
+  const key: string = keyOfTarget(target)
+  const { clients, values } = statement
+  // Some clients accept any certificate.
+  const isTotal: boolean =
+    isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(statement)
+  const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
+  const ofParts: string[] = parts.slice(0, maxParts).map(each => key + forPart + each)
+  return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)
+}
+
+function listDoubtKeys({ alike, consequences }: Fault): string[] {
+  return [...alike, ...consequences]
+    .filter(isDoubt)
+    .flatMap(({ services }) => (services?.size ? [...services].map(({ key }) => key) : wholeCluster))
+}
+
+/** The harms that have a key of these alarms. With `notified`, those of each fault are ranked. */
+export function listHarms(alarms: Iterable<readonly [Cause | undefined, Levels]>, notified?: Levels): Harm[] {
+  return [...alarms].flatMap(([cause, levels]) => {
+    if (!isFault(cause) || cause.isPlanned) return []
+    const own = selectKeys(new Map(cause.harms.map(harm => [harm, levelsOfHarm(harm)])), levels)
+    return [...(notified ? rank(own, notified) : own).keys()]
+  })
+}
+
+function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']): Cause {
+  const text: string = 'no director has described itself, so VIPs and services may be missing'
+  const concern: Cause = { rule: 'description-missing', state: 'UNKNOWN', about: {}, text, actions: [] }
+  if (fault === undefined) return concern
+  const { rule, values } = fault.cause
+  const { reason, steps } = explain(fault)
+  const actions = steps.map(({ action }) => action)
+  return { ...concern, rule, values, text: `${text}. ${beginSentence(reason[0])}`, actions }
 }
 
 /** The clients of one service pass each hop, or those of one VIP if no service is known. */
@@ -141,25 +140,17 @@ export function describeMove(who: string): string {
   return `Not over yet, the main service keeps this alarm: ${who}`
 }
 
-export function listLevels(alarms: readonly Alarm[]): Levels {
-  return joinLevels([alarms.map(({ key, level }) => [key, level] as const)])
+export function listLevels(alarms: LevelsByCause): Levels {
+  return joinLevels([...alarms.values()])
 }
 
-export function describeWho(
-  alarms: readonly Alarm[],
-  cluster: Cluster,
-): ReturnType<PagerAnswer['describeWho']> {
+export function describeWho(alarms: LevelsByCause, cluster: Cluster, notified?: Levels): NonEmpty<Who> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
-  const harms = describeHarms(alarms.flatMap(({ harm }) => harm ?? []))
-  const [first, ...others] = alarms.some(({ harm }) => harm === undefined) ? [...harms, doubt] : harms
+  const harms: Who[] = describeHarms(listHarms(alarms, notified))
+  const hasDoubt: boolean = [...alarms].some(
+    ([cause, own]) =>
+      own.has(wholeCluster) || (isFault(cause) && listDoubtKeys(cause).some(key => own.has(key))),
+  )
+  const [first, ...others] = hasDoubt ? [...harms, doubt] : harms
   return [first ?? { state: 'OK', text: describeServed(cluster) }, ...others]
-}
-
-export function describeCause(cause: Account | undefined, { isOneHost }: Cluster): NonEmpty<string> {
-  if (cause !== undefined) return cause.reason
-  return [
-    isOneHost
-      ? 'One host alone does not show it: use --site FILE on the monitoring host'
-      : 'No check connects to a service, and no director shows that it forwards: name a service in the site file',
-  ]
 }

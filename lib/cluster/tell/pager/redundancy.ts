@@ -2,7 +2,6 @@
 
 import { type Action, look } from '../../../core/action.ts'
 import { describeAge } from '../../../core/days.ts'
-import { aboutAll } from '../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { overload } from '../../../probe/overload.ts'
 import { isAftermath } from '../../diagnose/aftermath.ts'
@@ -14,40 +13,33 @@ import type { Problem } from '../../model/problem.ts'
 import { isInGrace, listLostServers } from '../../model/spells.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
-import { findWorst, type Levels } from '../../wire/levels.ts'
-import type { Account, Story, ToldFault } from '../story.ts'
+import { findWorst, joinLevels, type Levels, toLevels } from '../../wire/levels.ts'
+import type { Summary } from '../summary.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { describeReservation } from '../words/local-services.ts'
 import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
-import { makeStep } from '../words/steps.ts'
+import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
 import { findFirstSign, hostOfFault, keyOfLoss, listFaultKeys, listFaults } from './fault-keys.ts'
-import {
-  type Alarm,
-  describeCause,
-  describeWho,
-  listClientAlarms,
-  listLevels,
-  type PagerAnswer,
-} from './questions.ts'
+import { describeWho, listClientAlarms, listLevels, type PagerAnswer } from './questions.ts'
 
 /**
  * Is anything broken that clients do not feel yet?
- * @param told faults with an alarm. They do not end when clients begin to feel them
+ * @param notified faults with an alarm. They do not end when clients begin to feel them
  */
-export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
-  const { cluster, causes, outlook } = story
+export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAnswer {
+  const { cluster, causes, outlook, explain } = summary
   const { planned, failure, findDirector } = cluster
-  const ofClients = listClientAlarms(story)
-  const named = new Set(ofClients.flatMap(({ cause, harm }) => (harm && cause) ?? []))
+  const ofClients = listClientAlarms(summary)
+  const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
   const lacksTakeover = causes.some(
     each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
   )
-  const isFelt = (fault: ToldFault) => {
+  const isFelt = (fault: Fault) => {
     const { cause } = fault
     // A mere guess may be a fault of its own, but a tracked script watches the service.
     if (named.has(fault)) return !isGuess(fault) || cause.shows === 'tracker'
     if (isDoubt(cause)) return failure === undefined
-    if (isBehindOutage(fault, ofClients)) return true
+    if (isBehindOutage(fault, causes)) return true
     // This is why the VIP stays with a dead service.
     const director = cause.place === 'director' ? findDirector(cause.host) : undefined
     const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
@@ -56,29 +48,29 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
   const felt = new Set(causes.filter(isFelt))
   const traces = new Set(causes.filter(each => cluster.isForMail && isAftermath(each, cluster)))
   const waiting = new Set(
-    causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, told)),
+    causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, notified)),
   )
-  const faults = causes
-    .filter(each => !traces.has(each) && !waiting.has(each))
-    .flatMap(cause =>
-      listFaults(cause).flatMap(each =>
-        listFaultKeys(findFirstSign(each, cluster, told), told).flatMap(key => {
-          const level = felt.has(cause) ? told.get(key) : each.state
-          return level === undefined ? [] : { key, level, cause }
+  const levelsOf = (fault: Fault): Levels =>
+    joinLevels(
+      listFaults(fault).map(each =>
+        listFaultKeys(findFirstSign(each, cluster, notified), notified).flatMap(key => {
+          const level = felt.has(fault) ? notified.get(key) : each.state
+          return level === undefined ? [] : [[key, level] as const]
         }),
       ),
     )
-  const alarms: readonly Alarm[] = [...faults, ...listWeaknesses(story, told)]
+  const due: Fault[] = causes.filter(each => !traces.has(each) && !waiting.has(each))
+  const alarms: LevelsByCause = dropEmpty([
+    ...due.map(each => [each, levelsOf(each)] as const),
+    ...listWeaknesses(summary, notified),
+  ])
   const unchecked = mentionUnchecked(cluster, outlook?.unseen)
   const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
     agent.or(true) || isPlanned ? [] : name,
   )
   const withoutDoor = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const [who] = describeWho(ofClients, cluster)
-  const isWell = ofClients.length === 0
-  // It must not look like the cause of an outage.
-  const isOther = (cause: Account | undefined) =>
-    named.size > 0 && cause !== undefined && ![...named, ...story.planned].includes(cause)
+  const isWell = ofClients.size === 0
   const describeClear = (): string => {
     const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
     if (lost.size > 0)
@@ -91,22 +83,18 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
   return {
     alarms,
     held: [
-      ...[...waiting].map(({ reason }) => `no alarm yet: ${reason[0]}`),
-      ...[...traces].map(({ reason }) => `part of an earlier incident: ${reason[0]}`),
+      ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
+      ...[...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
     ],
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutDoor].includes(hostOfFault(key)),
-    describeWho([first]) {
+    describeWho(some) {
       // "A possible cause" must follow the harm that it may explain.
-      const own = ofClients.filter(({ cause }) => cause === first?.cause)
-      return [own.length > 0 ? describeWho(own, cluster)[0] : who]
+      const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
+      return [own.size > 0 ? describeWho(own, cluster)[0] : who]
     },
-    describeCause(cause) {
-      const [whole, ...shorter] = describeCause(cause, cluster)
-      const start: string = isOther(cause) ? 'Another fault: ' : ''
-      return [start + whole, ...shorter.map(each => start + each)]
-    },
+    isUnrelated: cause => named.size > 0 && !named.has(cause),
     allClear: describeClear() + unchecked,
     describeEnd(keys, who) {
       const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
@@ -120,15 +108,14 @@ export function askAboutRedundancy(story: Story, told: Levels): PagerAnswer {
 }
 
 /** Why a look shows nothing about the reserve, if the question about clients reports that. */
-export function describeBlindness(story: Story): string | undefined {
-  const { failure, directors, isStarved } = story.cluster
+export function describeBlindness(summary: Summary): string | undefined {
+  const { failure, directors, isStarved } = summary.cluster
   if (failure?.isCutOff) return 'the monitoring host is cut off'
   const isSilent: boolean =
     directors.length > 0 && directors.every(({ agent, isUp }) => !agent.or(false) && !isUp.or(false))
-  if (isSilent && listClientAlarms(story).length > 0) return 'no director answers'
-  const isInDoubt = (alarms: readonly Alarm[]): boolean =>
-    findWorst(listLevels(alarms).values()) === 'UNKNOWN'
-  return isStarved && isInDoubt(listClientAlarms(story)) && story.state === 'UNKNOWN'
+  if (isSilent && listClientAlarms(summary).size > 0) return 'no director answers'
+  const isInDoubt = (alarms: LevelsByCause): boolean => findWorst(listLevels(alarms).values()) === 'UNKNOWN'
+  return isStarved && isInDoubt(listClientAlarms(summary)) && summary.state === 'UNKNOWN'
     ? overload.text
     : undefined
 }
@@ -138,12 +125,11 @@ function emptiesPool({ rule, shows }: Problem): boolean {
 }
 
 /** A second outage of a service hides its empty pool from the clients. That does not make the pool a new fault. */
-function isBehindOutage({ cause, alike, consequences }: Fault, ofClients: readonly Alarm[]): boolean {
+function isBehindOutage({ cause, alike, consequences }: Fault, all: readonly Fault[]): boolean {
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
+  const harms = all.flatMap(each => each.harms)
   const dead = new Set(
-    ofClients.flatMap(({ harm }) =>
-      harm?.statement.clients === 'all fail' && !harm.part ? harm.target : [],
-    ),
+    harms.flatMap(({ statement, part, target }) => (statement.clients === 'all fail' && !part ? target : [])),
   )
   return [...alike, ...consequences].some(
     each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),
@@ -151,12 +137,12 @@ function isBehindOutage({ cause, alike, consequences }: Fault, ofClients: readon
 }
 
 /** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
-function mayWait(fault: Fault, cluster: Cluster, told: Levels): boolean {
+function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
   const isNewLoss = (problem: Problem): boolean => {
     const servers: string[] = listLostServers(problem)
     return (
       servers.length > 0 &&
-      servers.every(name => !told.has(keyOfLoss(name, problem, told)) && isInGrace(name, cluster))
+      servers.every(name => !notified.has(keyOfLoss(name, problem, notified)) && isInGrace(name, cluster))
     )
   }
   return ![...fault.alike, ...fault.consequences].some(emptiesPool) && listFaults(fault).every(isNewLoss)
@@ -167,34 +153,25 @@ const ofWeakness = '\tweakness '
 
 /**
  * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
- * @param told the keys with an alarm
+ * @param notified the keys with an alarm
  */
-function listWeaknesses({ outlook, cluster }: Story, told: Levels): Alarm[] {
+function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause, Levels][] {
   const command = writeCommandLine('what-if', cluster.naming)
   const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const found = weaknesses.flatMap(each => {
-    const cause = makeAccount(each, describeWeakness(each), adviseWeakness(each, command))
-    return each.keys.map((key): Alarm => ({ key: ofWeakness + key, level: 'WARNING', cause }))
+  const found = weaknesses.map((each): [Cause, Levels] => {
+    const keys: string[] = each.keys.map(key => ofWeakness + key)
+    const actions: Action[] = adviseWeakness(each, command)
+    return [{ ...each, state: 'WARNING', text: describeWeakness(each), actions }, toLevels(keys, 'WARNING')]
   })
   const isUndecided = (key: string) =>
     undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
-  const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
-  const cause = makeAccount(
-    { rule: 'cannot-predict', about: {} },
-    'the next failover had a weakness, and the check cannot tell yet whether it has ended',
-    [look('See each failure on the monitoring host', command)],
-  )
-  return [...found, ...kept.map((key): Alarm => ({ key, level: 'WARNING', cause }))]
-}
-
-function makeAccount(cause: Account['cause'], reason: string, actions: readonly Action[]): Account {
-  const steps = actions.map(each => makeStep('fix it', each, false))
-  return {
-    cause,
+  const kept = [...notified.keys()].filter(key => isUndecided(key) && !found.some(([, own]) => own.has(key)))
+  const unknown: Cause = {
+    rule: 'cannot-predict',
     state: 'WARNING',
-    clients: 'nothing yet',
-    about: aboutAll([cause.about]),
-    reason: [reason],
-    steps,
+    about: {},
+    text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
+    actions: [look('See each failure on the monitoring host', command)],
   }
+  return [...found, [unknown, toLevels(kept, 'WARNING')]]
 }

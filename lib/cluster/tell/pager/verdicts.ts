@@ -14,11 +14,12 @@ import { lacksPool } from '../../model/problem.ts'
 import { listMissingWebsites } from '../../model/trees.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { Account, Story } from '../story.ts'
+import type { Summary } from '../summary.ts'
 import { isMeasured, onlyConnects } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
-import { askAboutClients, listUnproven, type PagerAnswer } from './questions.ts'
+import { type Cause, explainCause } from './causes.ts'
+import { askAboutClients, listHarms, listUnproven, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
 
 export interface Verdict {
@@ -34,22 +35,23 @@ export interface Verdicts {
   readonly clients: Verdict
   readonly reserve: Verdict
   /** The faults, then the weaknesses of the next failover. */
-  readonly causes: readonly Account[]
+  readonly causes: readonly Cause[]
 }
 
-export function findVerdicts(story: Story, forecasts: readonly Forecast[] = []): Verdicts {
-  const aboutClients = askAboutClients(story)
-  const aboutReserve = askAboutRedundancy(story, new Map())
-  const clients = judgeClients(aboutClients, story)
-  const weaknesses = aboutReserve.alarms.flatMap(({ cause }) => cause ?? [])
+export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
+  const aboutClients = askAboutClients(summary)
+  const aboutReserve = askAboutRedundancy(summary, new Map())
+  const clients = judgeClients(aboutClients, summary)
+  const weaknesses = [...aboutReserve.alarms.keys()].flatMap(cause => cause ?? [])
   return {
     clients,
-    reserve: judgeReserve(aboutReserve, clients, story, forecasts),
-    causes: [...new Set([...story.causes, ...weaknesses])],
+    reserve: judgeReserve(aboutReserve, clients, summary, forecasts),
+    causes: [...new Set([...summary.causes, ...weaknesses])],
   }
 }
 
-function judgeClients(answer: PagerAnswer, { cluster }: Story): Verdict {
+function judgeClients(answer: PagerAnswer, summary: Summary): Verdict {
+  const { cluster } = summary
   const { alarms } = answer
   const state = answer.stateOf(answer.levels)
   const asked = listAsked(cluster)
@@ -67,11 +69,10 @@ function judgeClients(answer: PagerAnswer, { cluster }: Story): Verdict {
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {
-    const reason = alarms.some(({ cause }) => cause) ? text : answer.describeCause(undefined)[0]
+    const reason = alarms.has(undefined) ? explainCause(undefined, summary).reason[0] : text
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
-  const harms = alarms.flatMap(({ harm }) => harm ?? [])
-  return { state, isQualified: false, title: nameHarm(harms, asked), text }
+  return { state, isQualified: false, title: nameHarm(listHarms(alarms), asked), text }
 }
 
 function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
@@ -91,10 +92,10 @@ function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): str
 function judgeReserve(
   answer: PagerAnswer,
   clients: Verdict,
-  story: Story,
+  summary: Summary,
   forecasts: readonly Forecast[],
 ): Verdict {
-  const { cluster, outlook } = story
+  const { cluster, outlook } = summary
   const { directors, isOneHost, planned } = cluster
   const state = answer.stateOf(answer.levels)
   const say = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
@@ -103,7 +104,7 @@ function judgeReserve(
     title,
     text,
   })
-  const faults = count(story.causes.length, 'fault')
+  const faults = count(summary.causes.length, 'fault')
   if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
   if (isOneHost || directors.length === 0)
     return state === 'OK'
@@ -113,7 +114,7 @@ function judgeReserve(
   const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = directors.length > 1
   if (state !== 'OK') {
-    if (story.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
+    if (summary.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
     if (standbys.length === 0 && isPair) return say('No reserve', 'No other director is ready to take over')
     const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
     return say('Reserve needs attention', text)

@@ -3,7 +3,7 @@ import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Details } from '../../diagnose/details.ts'
+import type { Stay } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isGuess, isUnexplained } from '../../model/group/group-faults.ts'
@@ -12,8 +12,8 @@ import { hostsOf, type Problem } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 
 /** The short form of a frequent cause. It fits any number of hosts. */
-function describeBriefly(fault: Fault & Details): string | undefined {
-  const { cause, alike, consequences, stay } = fault
+function describeBriefly(fault: Fault, stay: Stay | undefined): string | undefined {
+  const { cause, alike, consequences } = fault
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
@@ -33,7 +33,7 @@ function describeBriefly(fault: Fault & Details): string | undefined {
 }
 
 /** Some checks name the cause at the end of a long sentence. This wording begins with it. */
-function describeTersely({ cause, alike }: Fault & Details): string | undefined {
+function describeTersely({ cause, alike }: Fault): string | undefined {
   const { rule, shows, trackers = [], vips = [], servers = [], values } = cause
   const hosts: string = joinWords(hostsOf(alike), 3)
   const [scripts, names] = [[...trackers], [...servers]]
@@ -80,12 +80,12 @@ function describeEnd(alike: readonly Problem[]): string {
 }
 
 /** The cause of a fault, for a reader who has just been told what clients get. The second wording may be shorter. */
-export function describeCause(fault: Fault & Details, cluster: Cluster): NonEmpty<string> {
+export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undefined): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
   const write = (text: string): string => (isGuess(fault) ? `A possible cause: ${text}` : text)
-  const brief: string | undefined = describeBriefly(fault)
+  const brief: string | undefined = describeBriefly(fault, stay)
   if (brief !== undefined) return [write(brief)]
   const terse: string = describeTersely(fault) ?? describeAlike(fault, cluster, 'terse')
   // Without a consequence, the reader needs to know what it would be.
@@ -94,7 +94,7 @@ export function describeCause(fault: Fault & Details, cluster: Cluster): NonEmpt
 }
 
 /** Only the connections show this fault. */
-function describeSymptom({ cause, alike }: Fault & Details, { findVip }: Cluster): string {
+function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -125,7 +125,7 @@ function describeSymptom({ cause, alike }: Fault & Details, { findVip }: Cluster
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeAlike({ cause, alike }: Fault & Details, cluster: Cluster, length: Length): string {
+function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length): string {
   const hosts = hostsOf(alike)
   const text = describeProblem(cause, cluster, length)
   if (cause.place === 'service' || cause.place === 'VIP') {
@@ -147,7 +147,7 @@ function describeAlike({ cause, alike }: Fault & Details, cluster: Cluster, leng
 }
 
 /** What the connections have shown if they are the only witness, and whether the cause is unknown. */
-export function describeEvidence(fault: Fault & Details, cluster: Cluster): string[] {
+export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   const { cause, alike, consequences, hasOthersOnItsWay } = fault
   const { values, servers, services: [service] = [] } = cause
   const numbers: string[] = [...alike, ...consequences].flatMap(each => each.values.numbers ?? [])
@@ -165,10 +165,7 @@ export function describeEvidence(fault: Fault & Details, cluster: Cluster): stri
 }
 
 /** A full file system alone proves nothing. But it is the first suspect if a program on its host fails. */
-export function describeFullDisks(
-  { cause, alike, consequences }: Fault & Details,
-  cluster: Cluster,
-): string[] {
+export function describeFullDisks({ cause, alike, consequences }: Fault, cluster: Cluster): string[] {
   const isOfProgram: boolean =
     cause.place === 'service' ||
     cause.shows === 'member' ||
@@ -189,7 +186,7 @@ export function describeFullDisks(
     .slice(0, 2)
 }
 
-function isSymptom({ cause, hurting }: Fault & Details): boolean {
+function isSymptom({ cause, hurting }: Fault): boolean {
   return (
     cause.place === 'service' &&
     hurting.includes(cause) &&
@@ -199,7 +196,7 @@ function isSymptom({ cause, hurting }: Fault & Details): boolean {
 }
 
 /** If a fault leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Fault & Details, cluster: Cluster): string[] {
+export function describeVacancy({ alike, consequences }: Fault, cluster: Cluster): string[] {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))

@@ -6,7 +6,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Details } from '../../diagnose/details.ts'
+import type { CutOff } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isUnexplained } from '../../model/group/group-faults.ts'
@@ -28,8 +28,8 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
 }
 
-export function listSteps(fault: Fault & Details, cluster: Cluster): NextStep[] {
-  const { cause, alike, consequences, uncertain, cutOff } = fault
+export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
+  const { cause, alike, consequences, uncertain } = fault
   if (cutOff !== undefined)
     return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster
@@ -63,13 +63,13 @@ export function listSteps(fault: Fault & Details, cluster: Cluster): NextStep[] 
 }
 
 /** In place of the steps for a cause that is only a weak suspect. */
-export function listStepsForSymptoms({ consequences }: Fault & Details, cluster: Cluster): NextStep[] {
+export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
   return seen.length === 0 ? [] : listPlacesToLook(seen, cluster)
 }
 
 /** keepalived reads its file and tests its scripts only at a start or a reload. */
-function adviseLoading({ cause, alike }: Fault & Details, { directors }: Cluster): NextStep[] {
+function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
   // A later command among its own actions loads the file. For a difference of two directors, any command does.
@@ -91,7 +91,7 @@ function adviseLoading({ cause, alike }: Fault & Details, { directors }: Cluster
 const mostGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
-function listOwnSteps({ cause, alike, consequences }: Fault & Details, cluster: Cluster): NextStep[] {
+function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)

@@ -3,12 +3,14 @@
 import { isAftermath } from '../../../cluster/diagnose/aftermath.ts'
 import { listAllChanges } from '../../../cluster/diagnose/settings/past.ts'
 import { makeCluster } from '../../../cluster/model/cluster.ts'
-import { hostsOf } from '../../../cluster/model/problem.ts'
+import type { Fault } from '../../../cluster/model/fault.ts'
+import { aboutOf, hostsOf } from '../../../cluster/model/problem.ts'
 import type { OnHosts } from '../../../cluster/model/settings/changes.ts'
 import { hasTrait } from '../../../cluster/rules/rule-index.ts'
-import { type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
+import { summarizeCluster } from '../../../cluster/tell/summary.ts'
 import { findGap, type Gap, isOnSchedule, type Period } from '../../../cluster/wire/history.ts'
 import type { Change } from '../../../cluster/wire/settings/pack.ts'
+import { aboutAll } from '../../../core/finding.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { type History, readLook } from './find.ts'
 
@@ -113,7 +115,7 @@ async function listSightings(history: History, period: Period): Promise<Sighting
     const sentence = `the cause is unknown, because its look is damaged: ${look}`
     return [{ key: period.verdict, state: isPlanned ? 'OK' : period.state, isPlanned, sentence }]
   }
-  const { cluster, causes, planned } = tellStory(makeCluster(look), false)
+  const { cluster, causes, planned, explain } = summarizeCluster(makeCluster(look), false)
   return [
     ...cluster.planned.map(
       (host): Sighting => ({
@@ -123,11 +125,14 @@ async function listSightings(history: History, period: Period): Promise<Sighting
         sentence: `${host} is in maintenance`,
       }),
     ),
-    ...[...causes, ...planned].filter(each => !isAftermath(each, cluster)).map(toSighting),
+    ...[...causes, ...planned]
+      .filter(each => !isAftermath(each, cluster))
+      .map(each => toSighting(each, explain(each).sentence)),
   ]
 }
 
-function toSighting({ cause: { rule }, alike, about, state, isPlanned, sentence }: ToldFault): Sighting {
+function toSighting({ cause: { rule }, alike, state, isPlanned }: Fault, sentence: string): Sighting {
+  const about = aboutAll(alike.map(aboutOf))
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),
   )

@@ -1,10 +1,10 @@
 import type { StayReason } from '../../../cluster/diagnose/stay/reason.ts'
+import type { Fault } from '../../../cluster/model/fault.ts'
 import { aboutOf, hostsOf, type Problem } from '../../../cluster/model/problem.ts'
 import { publishDifference } from '../../../cluster/model/settings/words.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
 import { measureCluster } from '../../../cluster/tell/rates.ts'
-import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { renderPrometheus } from '../../../core/prometheus.ts'
@@ -26,21 +26,25 @@ function describeStatus(status: Status): object {
     const about = aboutOf(problem)
     return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }
-  const describeCause = (each: ToldFault) => ({
-    sentence: each.sentence,
-    explanation: each.lines,
-    state: each.state,
-    rule: each.cause.rule,
-    hosts: hostsOf(each.alike),
-    hurtsUsers: each.hurtsUsers,
-    clients: each.clients,
-    steps: each.steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
-    stay: each.stay && { ...each.stay, reason: each.stay.reason && describeReason(each.stay.reason) },
-    suspects: each.inquiry?.suspects.map(publishDifference),
-    isWeak: each.inquiry?.weak && true,
-    statements: each.alike.map(describe),
-    consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
-  })
+  const describeCause = (each: Fault) => {
+    const { sentence, lines, steps, details } = status.explain(each)
+    const { stay, inquiry } = details
+    return {
+      sentence,
+      explanation: lines,
+      state: each.state,
+      rule: each.cause.rule,
+      hosts: hostsOf(each.alike),
+      hurtsUsers: each.hurtsUsers,
+      clients: each.clients,
+      steps: steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
+      stay: stay && { ...stay, reason: stay.reason && describeReason(stay.reason) },
+      suspects: inquiry?.suspects.map(publishDifference),
+      isWeak: inquiry?.weak && true,
+      statements: each.alike.map(describe),
+      consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
+    }
+  }
   return {
     cluster: cluster.name,
     version,

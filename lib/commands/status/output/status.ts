@@ -1,6 +1,7 @@
 import { makeCluster } from '../../../cluster/model/cluster.ts'
+import type { Fault } from '../../../cluster/model/fault.ts'
 import { describeProblem } from '../../../cluster/model/names.ts'
-import { type Story, type ToldFault, tellStory } from '../../../cluster/tell/story.ts'
+import { type Summary, summarizeCluster } from '../../../cluster/tell/summary.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
@@ -8,7 +9,7 @@ import { severity } from '../../../core/state.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
-export interface Status extends Story {
+export interface Status extends Summary {
   readonly look: Snapshot
   /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
@@ -25,21 +26,21 @@ export interface StatusResult {
 /** @param since seconds of the timeline */
 export function makeStatus(look: Snapshot, since?: number): Status {
   const cluster = makeCluster(look)
-  const story = tellStory(cluster)
+  const summary = summarizeCluster(cluster)
   const isChecked = cluster.failure === undefined
   const { directors, vips, services } = cluster
   const hasParts = directors.length + vips.length + services.length > 0
   return {
-    ...story,
-    remarks: [...story.remarks, ...story.unknowns, ...cluster.notes.map(note => `note: ${note}`)],
+    ...summary,
+    remarks: [...summary.remarks, ...summary.unknowns, ...cluster.notes.map(note => `note: ${note}`)],
     look,
-    picture: isChecked && hasParts ? drawPicture(story) : undefined,
+    picture: isChecked && hasParts ? drawPicture(summary) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
   }
 }
 
 /** The sentences of the checks behind a cause, each once. */
-export function listEvidence({ alike, consequences }: ToldFault, { cluster }: Story): string[] {
+export function listEvidence({ alike, consequences }: Fault, { cluster }: Summary): string[] {
   return [...new Set([...alike, ...consequences].map(each => describeProblem(each, cluster)))]
 }
 

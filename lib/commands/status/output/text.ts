@@ -1,4 +1,4 @@
-import type { ToldFault } from '../../../cluster/tell/story.ts'
+import type { Fault } from '../../../cluster/model/fault.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
 import { describeRecent, describeSuspect } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
@@ -25,16 +25,17 @@ export function renderAnswer({ worst, others = [] }: StatusResult, style: TextSt
 
 /** The causes, then the picture, then the timeline. Sentences are not wrapped, so that commands can be pasted. */
 export function renderStatus(status: Status, style: TextStyle): string {
-  const { cluster, state, sentence, basis, causes, remarks, picture } = status
+  const { cluster, state, sentence, basis, causes, remarks, picture, explain } = status
   const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
   const [first = [...basis, ...describeRecent(cluster)].map(each => `  ${clean(each)}`), ...others] =
     shown.map((cause, at) => [
-      ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
-      ...renderCause(
-        { ...cause, lines: [...arrangeLines(cause, at === 0, status), ...(at === 0 ? basis : [])] },
-        status,
-        style,
+      ...(at === 0
+        ? []
+        : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(explain(cause).sentence)}`]),
+      ...[...arrangeLines(cause, at === 0, status), ...(at === 0 ? basis : [])].map(each =>
+        clean(`  ${each}`),
       ),
+      ...renderCause(cause, status, style),
     ])
   const hidden = causes.length - shown.length
   const blocks = [
@@ -49,8 +50,9 @@ export function renderStatus(status: Status, style: TextStyle): string {
 }
 
 /** The suspects end within the first five lines. A further fault only shows its likeliest one. */
-function arrangeLines({ lines, inquiry }: ToldFault, isFirst: boolean, { cluster }: Status): string[] {
-  const own: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
+function arrangeLines(fault: Fault, isFirst: boolean, { cluster, explain }: Status): string[] {
+  const { lines, details } = explain(fault)
+  const own: string[] = details.inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
   const needless: string[] = isFirst ? [] : own.slice(1)
   const kept: string[] = lines.filter(each => !needless.includes(each))
   const start: number = kept.findIndex(each => own.includes(each))
@@ -64,8 +66,8 @@ function arrangeLines({ lines, inquiry }: ToldFault, isFirst: boolean, { cluster
   ]
 }
 
-function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle): string[] {
-  const { follows } = cause
+function renderCause(cause: Fault, status: Status, { isVerbose }: TextStyle): string[] {
+  const { follows, steps, details } = status.explain(cause)
   const rest = follows.length - most.follows
   const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
   const more: string[] = isVerbose
@@ -74,10 +76,9 @@ function renderCause(cause: ToldFault, status: Status, { isVerbose }: TextStyle)
       ? []
       : [`follows from it: ${brief.join(' · ')}`]
   return [
-    ...cause.lines.map(each => clean(`  ${each}`)),
     // Only a monitoring system takes a pipe for the start of perfdata.
-    ...cause.steps.map(({ label, text, command }) => cleanStep(`${label}: ${text}`, command)),
-    ...(cause.inquiry?.weak
+    ...steps.map(({ label, text, command }) => cleanStep(`${label}: ${text}`, command)),
+    ...(details.inquiry?.weak
       ? []
       : [clean(`why, and what not to do: lvs-checks explain ${cause.cause.rule}`)]),
     ...more.map(clean),

@@ -1,5 +1,5 @@
+import type { Fault } from '../../../cluster/model/fault.ts'
 import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
-import type { ToldFault } from '../../../cluster/tell/story.ts'
 import { formatTime } from '../../../core/days.ts'
 import { severity } from '../../../core/state.ts'
 import { count, shorten } from '../../../core/text.ts'
@@ -113,15 +113,16 @@ ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</secti
   )
 }
 
-function renderFault(cause: ToldFault, number: number, status: Status): Markup {
-  const { state, sentence, lines, steps, follows } = cause
+function renderFault(cause: Fault, number: number, status: Status): Markup {
+  const { state } = cause
+  const { sentence, lines, steps, follows, details } = status.explain(cause)
   const evidence = listEvidence(cause, status)
   const rest = evidence.length - most.evidence
   const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
 ${lines.map(each => html`<p>${each}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
-${!cause.inquiry?.weak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
+${!details.inquiry?.weak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
 ${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
 }

@@ -1,6 +1,6 @@
 /** The top of the page: two verdicts, the cause, and one thing to do. */
 
-import type { Account, ToldFault } from '../../../cluster/tell/story.ts'
+import { type Cause, explainCause, identify } from '../../../cluster/tell/pager/causes.ts'
 import { describeStay } from '../../../cluster/tell/words/stay.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
 import { describeSuspect } from '../../../cluster/tell/words/suspects.ts'
@@ -28,17 +28,19 @@ export function renderCause({ verdicts, status }: Board, listed: number = most.o
   const [first, ...others] = verdicts.causes
   if (first === undefined)
     return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
-  const describe = ({ reason, stay, inquiry }: Account & Pick<ToldFault, 'stay' | 'inquiry'>): string => {
+  const describe = (cause: Cause): string => {
+    const { reason, details } = explainCause(cause, status)
+    const { stay, inquiry } = details
     const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
     const changes: string[] = lead.map(each => describeSuspect(each, status.cluster))
     return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), most.characters)
   }
-  const [step] = first.steps
+  const [step] = explainCause(first, status).steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
   const rest = others.length - listed
   const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
   return html`<div class="trouble ${first.state}"><div><h3>${title}</h3><p>${describe(first)}</p></div>
-<div><h3>${step?.label ?? 'look next'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${first.cause.rule}</code>`}</p></div>${
+<div><h3>${step?.label ?? 'look next'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identify(first).rule}</code>`}</p></div>${
     listed > 0 &&
     others.length > 0 &&
     html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`

@@ -1,6 +1,6 @@
 /** Where each fault is in the picture. */
 import { isOfWebsite, type Problem } from '../../../cluster/model/problem.ts'
-import type { Story } from '../../../cluster/tell/story.ts'
+import type { Summary } from '../../../cluster/tell/summary.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
 
 /** Something is wrong here. */
@@ -19,7 +19,7 @@ export interface Marked {
 export type Marks = ReadonlyMap<string, FaultMark>
 
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
-export function placeMarks({ causes }: Story): Marks {
+export function placeMarks({ causes }: Summary): Marks {
   const marks = new Map<string, FaultMark>()
   const add = (problems: readonly Problem[], fault: number, isCause: boolean) => {
     for (const problem of problems.toSorted((one, other) => severity(one.state) - severity(other.state)))

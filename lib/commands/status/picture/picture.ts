@@ -2,7 +2,7 @@ import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { findRole } from '../../../cluster/model/hosts.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import { indexRates, type RatesOfParts } from '../../../cluster/tell/rates.ts'
-import type { Story } from '../../../cluster/tell/story.ts'
+import type { Summary } from '../../../cluster/tell/summary.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Marked, type Marks, placeMarks } from './marks.ts'
@@ -32,10 +32,10 @@ export interface DirectorBox extends Marked {
   readonly isActive: boolean
 }
 
-export function drawPicture(story: Story): Picture {
-  const { cluster } = story
+export function drawPicture(summary: Summary): Picture {
+  const { cluster } = summary
   const { directors } = cluster
-  const marks = placeMarks(story)
+  const marks = placeMarks(summary)
   const rates: RatesOfParts = indexRates(cluster)
   const services = cluster.services.map(service => drawService(service, marks, rates, cluster))
   return {

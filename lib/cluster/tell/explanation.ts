@@ -1,0 +1,154 @@
+import { type Folded, longestFirstLine } from '../../core/fold.ts'
+import type { NonEmpty } from '../../core/group-alike.ts'
+import type { Details } from '../diagnose/details.ts'
+import { findCutOff } from '../diagnose/evidence.ts'
+import { findDisagreement } from '../diagnose/health-checks.ts'
+import { inquire, listCutOff } from '../diagnose/settings/suspects.ts'
+import { findStay } from '../diagnose/stay/stay.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Fault } from '../model/fault.ts'
+import { isGuess } from '../model/group/group-faults.ts'
+import type { Problem } from '../model/problem.ts'
+import { lowerFirst } from '../predict/words.ts'
+import { isMistakeInFile } from '../rules/rule-index.ts'
+import { describeHarms, isMeasured } from './words/clients.ts'
+import { type Brief, summarizeConsequences } from './words/consequences.ts'
+import { usualRoom, writeFirstLine } from './words/first-line.ts'
+import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
+import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
+import { adviseStay, describeStay } from './words/stay.ts'
+import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
+import {
+  adviseOnConsole,
+  adviseOnLead,
+  adviseOnMore,
+  describeLead,
+  describeSuspect,
+  describeUnchanged,
+  describeWeak,
+} from './words/suspects.ts'
+
+/** The words for one fault. */
+export interface Explanation {
+  /** The first line: who is affected, then the cause. */
+  readonly sentence: string
+  /** The sentences that follow the first line. */
+  readonly lines: readonly string[]
+  /** Writes both again, with these words at the end of the first line. */
+  write(end: string): Folded
+  /** For a reader who already knows what clients get: the whole cause, then shorter wordings. */
+  readonly reason: NonEmpty<string>
+  /** The sentences that follow the reason, such as why the VIP stays. */
+  readonly background: readonly string[]
+  /** The main consequence. */
+  readonly headline: Brief | undefined
+  /** All other consequences. */
+  readonly follows: readonly string[]
+  readonly steps: readonly NextStep[]
+  readonly details: Details
+}
+
+/** @param inquires also compare the settings, which takes the most time */
+export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): Details {
+  return {
+    stay: findStay(fault, cluster),
+    disagreement: findDisagreement(fault, cluster),
+    cutOff: findCutOff(fault, cluster),
+    inquiry: inquires ? inquire(fault, cluster) : undefined,
+  }
+}
+
+/** @param served the sentence about clients if none is hurt */
+export function explainFault(fault: Fault, cluster: Cluster, details: Details, served?: string): Explanation {
+  const { consequences, uncertain, harms } = fault
+  const { stay, disagreement, cutOff, inquiry } = details
+  const isInFirstLine = (each: Problem): boolean =>
+    isMeasured(each) && harms.some(({ statement }) => statement === each)
+  const [certain = [], possible = []] = [false, true].map(is =>
+    summarizeConsequences(
+      consequences.filter(each => uncertain.has(each) === is && !isInFirstLine(each)),
+      cluster,
+    ),
+  )
+  const [result, guess] = [certain, possible].map(all =>
+    all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
+  )
+  // The sentence about clients covers the services that fail.
+  const isNews = ({ statements }: Brief): boolean =>
+    statements.some(each => each.place !== 'service' || !fault.hurting.includes(each))
+  const [who] = describeHarms(harms)
+  const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
+    text === who?.text ? [] : text,
+  )
+  const ofRule: NonEmpty<string> = describeCause(
+    inquiry?.weak ? { ...fault, uncertain: new Set() } : fault,
+    cluster,
+    stay,
+  )
+  const reason: NonEmpty<string> = inquiry?.weak
+    ? [result && isNews(result) ? result.text : describeLead(inquiry)]
+    : ofRule
+  const effects: string[] = [
+    ...(result && isNews(result) ? [`As a result, ${result.text}`] : []),
+    ...(guess && (isNews(guess) || !isGuess(fault))
+      ? [`This may ${result ? 'also ' : ''}be why ${guess.text}`]
+      : []),
+  ]
+  const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
+  // "As a result" must not seem to follow from a change.
+  const nearest: string[] = inquiry?.weak
+    ? [...suspects, ...describeWeak(inquiry, ofRule[0])]
+    : [...effects, ...suspects]
+  const further: string[] = [
+    ...describeEvidence(fault, cluster),
+    ...describeFullDisks(fault, cluster),
+    ...describeStay(stay),
+    ...describeVacancy(fault, cluster),
+    ...(disagreement ? [describeDisagreement(disagreement)] : []),
+    ...(inquiry ? describeUnchanged(inquiry, cluster) : []),
+  ]
+  // After the word CRITICAL, good news must not come first.
+  const relief: string | undefined = fault.state === 'CRITICAL' ? served : undefined
+  const start: string[] = (who === undefined ? [relief ? undefined : served] : [who.text, who.brief]).flatMap(
+    each => (each === undefined ? [] : lowerFirst(each)),
+  )
+  const maxLength: number = Math.min(
+    usualRoom,
+    longestFirstLine - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
+  )
+  const write = (end: string): Folded => {
+    const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
+    const middle: string[] = suspects.length > 0 ? [...nearest, ...others] : [...others, ...nearest]
+    const whole: string = `${line}. ${relief}`
+    if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
+      return { line: whole, rest: [...middle, ...further] }
+    return { line, rest: [...rest, ...middle, ...(relief ? [relief] : []), ...further] }
+  }
+  const { line, rest } = write('')
+  return {
+    details,
+    sentence: line,
+    lines: rest,
+    write,
+    reason,
+    background: [...nearest, ...further],
+    headline: result ?? guess,
+    follows: [
+      ...certain
+        .filter(each => each !== result && (!each.isHeadline || isNews(each)))
+        .map(({ text }) => text),
+      ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
+    ],
+    steps: [
+      // Nobody should load a file before its mistake is fixed.
+      ...(inquiry && (inquiry.weak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
+        ? adviseOnLead(inquiry, cluster)
+        : []),
+      ...(inquiry?.weak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster, cutOff)),
+      ...adviseStay(stay),
+      ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
+      ...adviseOnConsole(listCutOff(fault, cluster), cluster),
+      ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
+    ],
+  }
+}

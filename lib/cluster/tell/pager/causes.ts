@@ -1,0 +1,67 @@
+/** The causes about which the pager notifies, each with the levels of its keys. */
+
+import { type About, aboutAll, type Finding } from '../../../core/finding.ts'
+import type { RuleId } from '../../../core/rule.ts'
+import type { KnownValues } from '../../../core/values.ts'
+import { forReaders } from '../../../core/values.ts'
+import type { Fault } from '../../model/fault.ts'
+import { aboutOf, type Concern } from '../../model/problem.ts'
+import type { ConcernValues } from '../../rules/concerns.ts'
+import { findWorst, type Levels, weigh } from '../../wire/levels.ts'
+import type { Explanation } from '../explanation.ts'
+import type { Summary } from '../summary.ts'
+import { makeStep } from '../words/steps.ts'
+
+/** A concern is a weakness of the next failover, or a doubt that no check reports. */
+export type Cause = Fault | Concern<string, KnownValues | ConcernValues>
+
+/** The cause is undefined if the check cannot tell, although nothing has failed. */
+export type LevelsByCause = ReadonlyMap<Cause | undefined, Levels>
+
+export type CauseWords = Pick<Explanation, 'reason' | 'background' | 'steps' | 'details'>
+
+export function isFault(cause: Cause | undefined): cause is Fault {
+  return cause !== undefined && 'alike' in cause
+}
+
+/** What programs read about a cause. The `about` of a fault covers all hosts that have it. */
+export function identify(cause: Cause): Pick<Finding, 'clients' | 'values'> & { rule: RuleId; about: About } {
+  const { rule, values } = isFault(cause) ? cause.cause : cause
+  return {
+    rule: rule as RuleId,
+    about: aboutAll(isFault(cause) ? cause.alike.map(aboutOf) : [cause.about]),
+    clients: isFault(cause) ? cause.clients : cause.state === 'UNKNOWN' ? 'unknown' : 'nothing yet',
+    values: forReaders(values),
+  }
+}
+
+export function explainCause(cause: Cause | undefined, { cluster, explain }: Summary): CauseWords {
+  if (isFault(cause)) return explain(cause)
+  const doubt: string = cluster.isOneHost
+    ? 'One host alone does not show it: use --site FILE on the monitoring host'
+    : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
+  const steps = cause?.actions.map(each => makeStep('fix it', each, false)) ?? []
+  return { reason: [cause?.text ?? doubt], background: [], steps, details: {} }
+}
+
+export function dropEmpty<Item>(all: readonly (readonly [Item, Levels])[]): Map<Item, Levels> {
+  return new Map(all.filter(([, levels]) => levels.size > 0))
+}
+
+/** Keeps only these keys, and the items that have one of them. */
+export function selectKeys<Item>(all: Iterable<readonly [Item, Levels]>, keys: Levels): Map<Item, Levels> {
+  return dropEmpty([...all].map(([item, own]) => [item, new Map([...own].filter(([key]) => keys.has(key)))]))
+}
+
+/** The worst first, and of these the new ones. Otherwise the order of the diagnosis stays. */
+export function rank<Item>(all: Iterable<readonly [Item, Levels]>, notified: Levels): Map<Item, Levels> {
+  const rated = [...all].map(([item, levels]) => {
+    const worst: number = weigh(findWorst(levels.values()))
+    const isNew = [...levels].some(
+      ([key, level]) => weigh(level) === worst && worst > weigh(notified.get(key)),
+    )
+    return { item, levels, worst, isNew }
+  })
+  rated.sort((one, other) => other.worst - one.worst || Number(other.isNew) - Number(one.isNew))
+  return new Map(rated.map(({ item, levels }) => [item, levels]))
+}
