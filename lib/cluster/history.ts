@@ -3,6 +3,9 @@
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { worst } from '../core/state.ts'
+import { listKeys, openStored, storeGap } from '../probe/files/stored-file.ts'
+import { noteGap } from '../probe/gaps.ts'
+import { failure } from '../probe/outcome.ts'
 import type { Probes } from '../probe/probes.ts'
 import { isAftermath } from './diagnose/aftermath.ts'
 import { findFaults } from './diagnose/diagnose.ts'
@@ -14,7 +17,6 @@ import {
   type Heading,
   hasFault,
   historyLimits,
-  historyPrefix,
   isOnSchedule,
   listPeriods,
   nameLook,
@@ -40,19 +42,19 @@ export function nameHistory(options: HistoryOptions): string {
 }
 
 /**
- * Adds a new look to the history of its cluster. It never throws: a look that is not recorded leaves a gap.
+ * Adds a new look to the history of its cluster. It never throws, because the verdict of this run matters more.
  * @param look of the whole cluster, with its hosts in maintenance
  */
 export async function recordLook(
   look: Snapshot,
   options: HistoryOptions,
-  { store }: Probes,
+  probes: Probes,
   { text, interval = 60, recorder = 'check' }: Recording = {},
 ): Promise<void> {
   try {
     if (look.isOnlyConfiguration) return
     const [key, time] = [nameHistory(options), Math.floor(look.ended)]
-    const periods = listPeriods(await store.list(`${historyPrefix}${key}.${recorder}.`))
+    const periods = listPeriods(await listKeys('history', `${key}.${recorder}.`, probes))
     const last = periods.at(-1)
     const number = (last?.number ?? 0) + 1
     const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(look) }
@@ -64,12 +66,12 @@ export async function recordLook(
       (await import('./wire/saved-look.ts')).writeSavedLook({ look })
     const file = { name: nameLook(continues ? last : own, time), bytes: Buffer.byteLength(content) }
     // No later run would remove a file whose name it cannot read.
-    if (file.bytes > historyLimits.look || listPeriods([file]).length === 0) return
-    if (!(await store.write(file.name, content)).ok) return
+    if (listPeriods([file]).length === 0) throw new RangeError(`${file.name} is not a valid name`)
+    if (!(await openStored('history', file.name, probes).save(content))) return
     const files = [...periods.flatMap(({ looks }) => looks), file]
-    for (const name of listNeedless(listPeriods(files))) await store.remove(name)
-  } catch {
-    // The verdict of this run matters more.
+    for (const name of listNeedless(listPeriods(files))) await openStored('history', name, probes).remove()
+  } catch (error) {
+    noteGap(storeGap, failure('malformed', `the history lacks this run: ${error}`), probes)
   }
 }
 

@@ -1,9 +1,7 @@
-/** The look of a director or a real server at itself. */
-import { limits } from '../core/limits.ts'
 import type { Probes } from '../probe/probes.ts'
 import { gatherOwnHost } from './agent/own-host.ts'
 import type { Context } from './agent/run-check.ts'
-import { sentFiles, watchSettings } from './agent/settings/watch.ts'
+import { openSent, watchSettings } from './agent/settings/watch.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import type { Snapshot } from './wire/look.ts'
@@ -30,8 +28,6 @@ export async function lookAtOwnHost(options: ClusterOptions, context: Context): 
 /** The agent usually runs as another user, whose store only root can read. */
 async function readLastSent(probes: Probes): Promise<string[]> {
   const stores = [probes.store, ...(await probes.storesOfMonitoring())]
-  const read = await Promise.all(
-    stores.flatMap(each => sentFiles.map(file => each.read(file, limits.unpackedSettings))),
-  )
-  return read.flatMap(each => (each.ok ? each.value : []))
+  const files = stores.flatMap(store => openSent({ ...probes, store }))
+  return (await Promise.all(files.map(each => each.load()))).filter(each => each !== undefined)
 }

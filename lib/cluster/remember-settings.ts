@@ -1,13 +1,14 @@
 /** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
-import type * as z from 'zod'
+
 import { limits } from '../core/limits.ts'
+import { openStored } from '../probe/files/stored-file.ts'
+import { storedFiles } from '../probe/files/stored-files.ts'
 import type { Probes } from '../probe/probes.ts'
-import { type ClusterKey, nameInCache } from './look/last-known.ts'
-import { dayMs } from './model/certificates.ts'
+import { type ClusterKey, makeKey, openOfCluster } from './look/last-known.ts'
 import { type Cluster, makeCluster } from './model/cluster.ts'
 import { continueOnsets } from './model/settings/onsets.ts'
 import { listStops } from './model/settings/stops.ts'
-import { readStored, time } from './wire/fields.ts'
+import { readStored, type TypeOf, time } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
 import {
@@ -31,8 +32,8 @@ export async function rememberSettings(
 ): Promise<Snapshot> {
   const { directors, realServers, began, ended } = cluster
   const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
-  const file: string = nameInCache(key, 'last-look', members)
-  const last = (await recall(file, lastLookSchema, probes))?.value
+  const file = openOfCluster<TypeOf<typeof lastLookSchema>>('onsets', [key, members], probes, lastLookSchema)
+  const last = await file.load()
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
       each.name,
@@ -41,13 +42,18 @@ export async function rememberSettings(
   )
   const hosts: HostPast[] = []
   for (const [host, { addresses }] of named) {
-    const own: string = nameInCache(key, `settings-${host}`, addresses[0])
-    const stored = await recall(own, hostPastSchema, probes)
+    const file = openStored<HostPast>(
+      'settings',
+      makeKey('settings', key, host, addresses[0]),
+      probes,
+      hostPastSchema,
+    )
+    const stored: HostPast | undefined = await file.load()
     // An unchanged file only gets a new time, at the end of its look.
-    const known = stored && markSeen(stored.value, Math.min(stored.time, last?.began ?? began, began))
+    const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
     if (cluster.settings.hasSent(host)) {
       const { sections, ...past } = continuePast(host, known, cluster)
-      await probes.remember(own, JSON.stringify({ ...past, sections }))
+      await file.save({ ...past, sections })
       hosts.push(past)
     } else if (known !== undefined)
       hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
@@ -58,7 +64,7 @@ export async function rememberSettings(
     last && { time: last.time, active: last.active, onsets: last.onsets },
   )
   const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
-  await probes.remember(file, JSON.stringify({ began, time: ended, active, onsets }))
+  await file.save({ began, time: ended, active, onsets })
   return { ...look, past: { hosts, onsets } }
 }
 
@@ -75,17 +81,6 @@ export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
   if (last === undefined) return look
   const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), makeCluster(look))
   return { ...look, past: { hosts: [past], onsets: [] } }
-}
-
-/** undefined for a damaged file, too. */
-async function recall<Value>(
-  name: string,
-  schema: z.ZodType<Value>,
-  probes: Probes,
-): Promise<{ value: Value; time: number } | undefined> {
-  const stored = await probes.recall(name)
-  const value: Value | undefined = stored.ok ? readStored(schema, stored.value.text) : undefined
-  return stored.ok && value !== undefined ? { value, time: stored.value.time } : undefined
 }
 
 function markSeen(past: HostPast, seen: number): HostPast {
@@ -113,7 +108,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
       loaded: loaded > from - 1_000 && loaded <= until ? Math.round(loaded) : undefined,
     }
   })
-  const oldest: number = until - limits.journalDays * dayMs
+  const oldest: number = until - storedFiles.settings.lifetime
   // A stopped program, or a user with fewer rights, must not make us forget a section.
   const unseen: Section[] = old.filter(({ name, seen = 0 }) => !find(present, name) && seen > oldest)
   const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(

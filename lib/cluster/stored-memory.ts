@@ -1,41 +1,43 @@
 /** With --memory, the pager's memory is in the store, and the output only names its time. */
+
 import type { Finding } from '../core/finding.ts'
+import { listKeys, openStored } from '../probe/files/stored-file.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { ClusterOptions } from './site/options/options.ts'
-import { memoryLabel, mostMemoryBytes, writeReceipt } from './wire/memory.ts'
+import { memoryLabel, writeReceipt } from './wire/memory.ts'
 
 /** The monitoring system may pass on an older result: it drops some, and starts checks late. */
 const mostFiles: number = 20
 
 function writePrefix({ memory = '', about }: ClusterOptions): string {
-  return `pager.${memory.replace(/[^\w.-]/g, '_').slice(0, 100)}.${about}.`
+  return `${memory.replace(/[^\w.-]/g, '_').slice(0, 100)}.${about}.`
 }
 
-function nameFile(receipt: string, options: ClusterOptions): string {
+function makeKey(receipt: string, options: ClusterOptions): string {
   return writePrefix(options) + receipt.replace(/\D/g, '')
 }
 
 /** The line that the last result has stored instead of printing it. */
-export async function recallMemory(options: ClusterOptions, { store }: Probes): Promise<string | undefined> {
+export async function recallMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
   const receipt: string | undefined = options.previous?.receipt
   if (receipt === undefined) return undefined
-  const stored = await store.read(nameFile(receipt, options), mostMemoryBytes)
-  return stored.ok ? stored.value : undefined
+  return openStored('pager', makeKey(receipt, options), probes).load()
 }
 
 /** If the store fails, the output keeps the line. An ugly mail is better than a lost one. */
 export async function storeMemory(
   finding: Finding,
   options: ClusterOptions,
-  { store }: Probes,
+  probes: Probes,
   now: number,
 ): Promise<Finding> {
   if (!options.memory || !finding.memory?.startsWith(memoryLabel)) return finding
   const receipt: string = writeReceipt(now)
-  const older = await store.list(writePrefix(options))
+  const older = await listKeys('pager', writePrefix(options), probes)
   // After a jump of the clock, the last file is not the newest.
-  const last: string = nameFile(options.previous?.receipt ?? '', options)
-  for (const { name } of older.slice(0, 1 - mostFiles)) if (name !== last) await store.remove(name)
-  const { ok } = await store.write(nameFile(receipt, options), finding.memory)
-  return ok ? { ...finding, memory: receipt } : finding
+  const last: string = makeKey(options.previous?.receipt ?? '', options)
+  for (const { name } of older.slice(0, 1 - mostFiles))
+    if (name !== last) await openStored('pager', name, probes).remove()
+  const isSaved: boolean = await openStored('pager', makeKey(receipt, options), probes).save(finding.memory)
+  return isSaved ? { ...finding, memory: receipt } : finding
 }

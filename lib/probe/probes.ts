@@ -1,13 +1,12 @@
 import type { Gap } from '../core/gap.ts'
 import type { ConfigFiles } from '../parsers/keepalived/sources.ts'
 import type { Deadline } from './deadline.ts'
-import type { Remembered } from './files/cache.ts'
 import type { KeptConfigs } from './files/config-files.ts'
 import type { Owner } from './files/copied-include.ts'
 import type { Space } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
-import type { Store, StoreReader } from './files/store.ts'
+import type { Store } from './files/store.ts'
 import type { FirewallReading } from './host/firewall-reading.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
@@ -73,14 +72,10 @@ export interface Probes {
   statistics(place: Statistics, deadline: Deadline): Promise<Outcome<string>>
   /** Whether a regular expression matches. It gets so many milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
-  /** Keeps a text for later runs. Returns its path. */
-  remember(name: string, text: string): Promise<Outcome<string>>
-  /** The last text that a run has kept under this name. */
-  recall(name: string): Promise<Outcome<Remembered>>
-  /** The files that this very user has stored. */
+  /** Use it through openStored(). */
   readonly store: Store
   /** Lets root read the stores of the monitoring systems. Their users can write anything there. */
-  storesOfMonitoring(): Promise<readonly StoreReader[]>
+  storesOfMonitoring(): Promise<readonly Store[]>
   /** The distribution of this host, and the user of its agent. Only hints ask for it. */
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */

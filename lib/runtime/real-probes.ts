@@ -1,3 +1,4 @@
+import { diskStore } from '../probe/files/disk-store.ts'
 import { failure, success } from '../probe/outcome.ts'
 import { askFairly, doubts } from '../probe/overload.ts'
 import type { Probes } from '../probe/probes.ts'
@@ -37,8 +38,7 @@ export const world: Probes = {
     const run = async () => (await import('../probe/programs/command.ts')).runCommand(program, argv, deadline)
     return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program) ? askFairly(deadline, run, doubts.transport) : run()
   },
-  hasUsedSudo: async argv =>
-    (await import('../probe/programs/sudo-memory.ts')).recallSudo().commands?.[argv.join(' ')] === true,
+  hasUsedSudo: async argv => (await import('../probe/programs/sudo.ts')).hasUsedSudo(argv),
   findProgram: async (...asked) => (await import('../probe/programs/command.ts')).locateProgram(...asked),
   readFile: async (...asked) => (await import('../probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('../probe/files/file.ts')).readFileStart(...asked),
@@ -52,14 +52,7 @@ export const world: Probes = {
   hasReader: async (...asked) => (await import('../probe/files/syslog-socket.ts')).hasReader(...asked),
   statistics: async (...asked) => (await import('../probe/net/statistics.ts')).askStatistics(...asked),
   match: async (...asked) => (await import('../probe/http/pattern.ts')).matchWithin(...asked),
-  remember: async (...asked) => (await import('../probe/files/cache.ts')).remember(...asked),
-  recall: async (...asked) => (await import('../probe/files/cache.ts')).recall(...asked),
-  store: {
-    write: async (name, text) => (await import('../probe/files/store-write.ts')).writeStored(name, text),
-    read: async (name, limit) => (await import('../probe/files/store.ts')).readStored(name, limit),
-    list: async prefix => (await import('../probe/files/store.ts')).listStored(prefix),
-    remove: async name => (await import('../probe/files/store-write.ts')).removeStored(name),
-  },
+  store: diskStore,
   storesOfMonitoring: async () => (await import('../probe/files/store-users.ts')).listStoresOfMonitoring(),
   thisHost: async () => (await import('../probe/this-host.ts')).describeThisHost(),
   environment: name => {

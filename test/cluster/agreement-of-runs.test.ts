@@ -5,7 +5,7 @@ import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
+import { success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
@@ -21,6 +21,7 @@ import {
   tracking,
 } from '../checks/lvs-failover/cluster.ts'
 import { openLook } from '../lab/status/look-files.ts'
+import { makeTimedStore } from '../support/probes.ts'
 import { bySweep } from '../support/sweep.ts'
 import { listAllWords } from './agreement/decisions.ts'
 import { listMismatches } from './agreement/mismatches.ts'
@@ -36,11 +37,7 @@ function makeMonitor(directors: readonly Director[]) {
   const stored = new Map<string, { text: string; time: number }>()
   const probes: Probes = {
     ...probesOf(directors),
-    remember: async (name, text) => success(`${stored.set(name, { text, time: Date.now() }).size}`),
-    recall: async name => {
-      const found = stored.get(name)
-      return found === undefined ? failure('missing', 'it does not exist') : success(found)
-    },
+    store: makeTimedStore(stored),
   }
   const run = async (): Promise<Snapshot> => {
     const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: siteFile, timeout: 600 }

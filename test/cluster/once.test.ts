@@ -25,7 +25,7 @@ import {
   siteFile,
 } from '../checks/lvs-failover/cluster.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { probesThatAnswer } from '../support/probes.ts'
+import { makeStore, probesThatAnswer } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const missing = failure('missing', 'it does not exist')
@@ -173,9 +173,7 @@ class Monitor {
         this.asked.push(`${request.target.host}:${request.target.port}`)
         return probes.tcp(request, deadline)
       },
-      remember: async (name, text) => success(`${this.#cache.set(name, text)}`),
-      recall: async name =>
-        this.#cache.has(name) ? success({ text: this.#cache.get(name) ?? '', time: 0 }) : missing,
+      store: makeStore(this.#cache),
     })
   }
 

@@ -1,4 +1,5 @@
 /** Databases on the directors and behind IPVS, with given answers. The gallery has the recorded ones behind HAProxy. */
+
 import { expect, test } from 'vitest'
 import { listReplicas } from '../../lib/cluster/look/replicas.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
@@ -9,7 +10,7 @@ import type { DatabaseResult } from '../../lib/core/observed.ts'
 import { follows, type Replication } from '../../lib/core/replication.ts'
 import type { Condition } from '../../lib/parsers/exchange/condition.ts'
 import type { Standing } from '../../lib/parsers/exchange/standing.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
+import { success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { examine, readCall } from '../../lib/runtime/run.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
@@ -26,6 +27,7 @@ import { askWhatIf } from '../gallery/answers.ts'
 import type { Scene } from '../gallery/booted/scene.ts'
 import { readRecording } from '../gallery/recording.ts'
 import { openLook } from '../lab/status/look-files.ts'
+import { makeStore } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
 
 const site: string = `services: { "${vip}:80": { check: redis } }\nfailover-tested: [${vip}]`
@@ -58,14 +60,7 @@ async function takeLook(
         connection: { address: host, port, connectMs: 1 },
         standing: answers[host] ?? primary(),
       }),
-    recall: async name =>
-      name.startsWith('replicas') && store.has(name)
-        ? success({ text: store.get(name) } as never)
-        : failure('missing', ''),
-    remember: async (name, text) => {
-      store.set(name, text)
-      return success(undefined as never)
-    },
+    store: makeStore(store),
   }
   return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
 }

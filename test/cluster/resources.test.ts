@@ -1,4 +1,5 @@
 /** What a program has run out of, and which packets get lost. resources.system.test.ts lets real programs decide. */
+
 import { describe, expect, test } from 'vitest'
 import { parseNginxFile } from '../../lib/balancers/nginx/config.ts'
 import { listNeeds, parseComplaints } from '../../lib/balancers/nginx/needs.ts'
@@ -14,14 +15,14 @@ import { spellHint } from '../../lib/core/action.ts'
 import { type Finding, state } from '../../lib/core/finding.ts'
 import { spell } from '../../lib/core/phrase.ts'
 import { parsePeerSegments, parseWritableMounts } from '../../lib/parsers/host/resources.ts'
-import type { Remembered } from '../../lib/probe/files/cache.ts'
 import type { Space } from '../../lib/probe/files/disk-space.ts'
 import type { FileFacts } from '../../lib/probe/files/file-facts.ts'
+import type { StoredText } from '../../lib/probe/files/store.ts'
 import { findFrequentError } from '../../lib/probe/host/unit-log.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { makeStore, probesThatAnswer } from '../support/probes.ts'
+import { makeTimedStore, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
 import { healthy, reportOf, show, withReports } from './support.ts'
 
@@ -29,7 +30,7 @@ const missing = failure('missing', 'it does not exist')
 
 /** A host as its files and programs show it. A program has its first two words as its key. */
 function makeHost(texts: Record<string, string>, space?: Space) {
-  const memory = new Map<string, Remembered>()
+  const memory = new Map<string, StoredText>()
   const clock = { time: 1e12 }
   const probes: Probes = {
     ...probesThatAnswer(missing),
@@ -44,9 +45,7 @@ function makeHost(texts: Record<string, string>, space?: Space) {
       }),
     describeFile: async () => success({ inode: 1 } as FileFacts),
     describeSpace: async () => (space ? success(space) : missing),
-    recall: async name => (memory.has(name) ? success(memory.get(name) as Remembered) : missing),
-    remember: async (name, text) => memory.set(name, { text, time: clock.time }) && success(name),
-    store: makeStore(),
+    store: makeTimedStore(memory, () => clock.time),
   }
   return {
     clock,

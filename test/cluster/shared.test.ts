@@ -46,7 +46,6 @@ function makeMonitor(first: readonly Director[] = healthy) {
     const probes: Probes = {
       ...plain,
       store: makeStore(host.files),
-      remember: async () => success(''),
       readFile: async (path, limit) =>
         kernel[path] ? success(Buffer.from(kernel[path])) : plain.readFile(path, limit),
       command: async (program, argv, deadline) => {

@@ -1,4 +1,5 @@
 /** The verdicts on websites, pools and servers. Each test gives other trees to the directors of a recorded pair. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
@@ -7,10 +8,10 @@ import { recallUsedPools } from '../../lib/cluster/look/used-pools.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { parts } from '../../plugins/parts.ts'
 import { dead, follower, leader, makePool, paused } from '../balancers/trees.ts'
+import { makeStore } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { ask } from './pager/support.ts'
 
@@ -124,9 +125,7 @@ describe('a website without a usable server', () => {
   test('stays known as used after a reload has cleared the counters', async () => {
     const store = new Map<string, string>()
     const probes = {
-      recall: async (name: string) =>
-        store.has(name) ? success({ text: store.get(name) }) : failure('missing', ''),
-      remember: async (name: string, text: string) => success(void store.set(name, text)),
+      store: makeStore(store),
     }
     const recall = (...pools: Pool[]) =>
       recallUsedPools(lookWith(tree(...pools)), {} as never, probes as never)

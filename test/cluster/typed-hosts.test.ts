@@ -9,6 +9,7 @@ import type { Probes } from '../../lib/probe/probes.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { registry, runCheck } from '../../plugins/index.ts'
+import { makeStore } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const folder = makeFolder()
@@ -36,8 +37,7 @@ async function ask(
       calls.push([program, ...argv].join(' '))
       return world.command('sh', ['-c', 'echo "$0" >&2; exit 255', message], deadline)
     },
-    recall: async () => failure('missing', 'nothing is stored'),
-    remember: async () => success(''),
+    store: makeStore(),
   }
   const { stdout } = await runCheck(['check_lvs_cluster', '--configuration', ...words], signal, {
     probes,

@@ -16,9 +16,12 @@ function check(line: string, problem: Failure = refused, directors = pair(balanc
     ...plain,
     readFile: async (path, limit) =>
       kernel[path] ? success(Buffer.from(kernel[path])) : plain.readFile(path, limit),
-    store: { ...plain.store, write: async () => problem },
     // The services must notice it even if an unchanged description needs no space.
-    remember: async () => (line.includes('--shared') ? success('') : problem),
+    store: {
+      ...plain.store,
+      write: async (_name, _text, area) =>
+        area === 'common' && line.includes('--shared') ? success('') : problem,
+    },
   }
   const words = [...line.split(' '), '--site', siteFile, '-t', '600']
   return runCheck(words, new AbortController().signal, { probes, colour: false })

@@ -96,7 +96,8 @@ async function start(names: readonly string[] = [shop, blog]) {
     http: (request, deadline) => world.http(redirect(request), deadline),
     store: {
       ...world.store,
-      read: async () => (stored === undefined ? failure('missing', '') : success(stored)),
+      remove: async () => undefined,
+      read: async () => (stored === undefined ? failure('missing', '') : success({ text: stored, time: 0 })),
       async write(_, text) {
         stored = text
         return success('')

@@ -1,9 +1,10 @@
 /** A director made of texts, on which all programs fail with the same words. */
+
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { host } from '../fuzz/target.ts'
 import { configFiles, scriptFacts } from '../support/keepalived-config.ts'
-import { probesThatAnswer } from '../support/probes.ts'
+import { makeStore, probesThatAnswer } from '../support/probes.ts'
 
 export interface Texts {
   readonly config: string
@@ -69,6 +70,6 @@ export function probesOfDirector({ config, error, keepalived }: Texts, stored: M
         cut: false,
       })
     },
-    remember: async (name, text) => success(`/store/${stored.set(name, text).size}`),
+    store: makeStore(stored),
   }
 }

@@ -59,7 +59,6 @@ async function watchCluster(
   const probes: Probes = {
     ...usual,
     store: makeStore(stored),
-    remember: async (name, text) => success(`/store/${stored.set(name, text).size}`),
     readFile: (path, limit) => (path.startsWith('/proc/') ? world : usual).readFile(path, limit),
     tcp: isServed
       ? usual.tcp

@@ -1,4 +1,4 @@
-import type { Store } from '../../lib/probe/files/store.ts'
+import type { Store, StoredText } from '../../lib/probe/files/store.ts'
 import { type Outcome, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 
@@ -28,8 +28,6 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     hasReader: act,
     statistics: act,
     match: act,
-    remember: act,
-    recall: act,
     store: { write: act, read: act, list: async () => [], remove: async () => undefined },
     storesOfMonitoring: async () => [],
     thisHost: onDebian,
@@ -50,13 +48,11 @@ export function probesThatAnswer(failure: Outcome<never>): Probes {
 /** Probes that never answer, not even at the deadline. */
 export const deafProbes: Probes = {
   ...probesThat(() => new Promise(() => undefined)),
-  remember: nothingKept,
-  recall: nothingKept,
   store: probesThat(nothingKept).store,
 }
 
 /** A store in memory. */
-export function makeStore(files: Map<string, string> = new Map()): Store {
+export function makeStore(files: Map<string, string> = new Map(), savedAt: number = 0): Store {
   return {
     write: async (name, text) => {
       files.set(name, text)
@@ -67,13 +63,29 @@ export function makeStore(files: Map<string, string> = new Map()): Store {
       if (!text) return nothingKept()
       return Buffer.byteLength(text) > limit
         ? { ok: false, kind: 'malformed', text: 'too long' }
-        : success(text)
+        : success({ text, time: savedAt })
     },
     list: async prefix =>
       [...files.keys()]
         .filter(name => name.startsWith(prefix))
         .sort()
         .map(name => ({ name, bytes: Buffer.byteLength(files.get(name) ?? '') })),
+    remove: async name => void files.delete(name),
+  }
+}
+
+/** A store in memory that knows when each file was saved. */
+export function makeTimedStore(files: Map<string, StoredText>, now: () => number = Date.now): Store {
+  return {
+    write: async (name, text) => {
+      files.set(name, { text, time: now() })
+      return success(`/store/${name}`)
+    },
+    read: async name => {
+      const found: StoredText | undefined = files.get(name)
+      return found === undefined ? nothingKept() : success(found)
+    },
+    list: async () => [],
     remove: async name => void files.delete(name),
   }
 }

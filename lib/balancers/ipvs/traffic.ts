@@ -37,7 +37,7 @@ export async function followConnections(
   if (pools.length === 0) return []
   const stretches = countConnections(pools, oneIn === undefined)
   const memory = await recallTraffic('ipvs', probes, deadline)
-  const counted = await continueTraffic(memory, { source: 'connections', time, stretches }, probes)
+  const counted = await continueTraffic(memory, { source: 'connections', time, stretches })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
       key,
@@ -68,7 +68,7 @@ async function followHandshakes(
   const aged: readonly PoolEntries[] = mayLackNew ? sortEntries(services, connections, times) : pools
   const { stretches, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
   const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
-  return continueTraffic(memory, { source: 'handshakes', time, stretches, own }, probes)
+  return continueTraffic(memory, { source: 'handshakes', time, stretches, own })
 }
 
 /** Reads the list for some seconds, but only if a real server differs from its siblings, or did so in the last look. */
@@ -98,5 +98,5 @@ async function followLifetimes(
     }
   }
   if (known.size + stretches.size === 0) return new Map()
-  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), stretches }, probes)
+  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), stretches })
 }

@@ -85,7 +85,7 @@ export async function followCounters(
   }
   const stretches = new Map([...last.counts.keys()].map(key => [key, listStretches(key, taken, measure)]))
   const own: StoredReading = { run: last.run, counts: [...last.counts] }
-  return continueTraffic(memory, { source, time: last.time, stretches, own }, probes)
+  return continueTraffic(memory, { source, time: last.time, stretches, own })
 }
 
 /** The reading of the last look, or else the moment at which all counters were zero. */

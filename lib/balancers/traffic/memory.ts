@@ -1,5 +1,7 @@
 /** A host keeps its traffic from one look to the next. So each caller gets the same past, whichever user or host it is. */
+
 import type { Deadline } from '../../probe/deadline.ts'
+import { openStored, type StoredFile } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import {
   countIdle,
@@ -48,9 +50,15 @@ interface Kept {
   readonly usual?: Usual | undefined
 }
 
+interface Saved<Own> {
+  readonly time: number
+  readonly subjects: readonly (readonly [key: string, Kept])[]
+  readonly own?: Own | undefined
+}
+
 export interface Memory<Own> {
   /** undefined if the network namespace is unknown. */
-  readonly file: string | undefined
+  readonly file: StoredFile<Saved<Own>> | undefined
   /** Milliseconds since the epoch. undefined without an earlier look. */
   readonly time?: number
   readonly subjects: ReadonlyMap<string, Kept>
@@ -58,8 +66,6 @@ export interface Memory<Own> {
   readonly own?: Own | undefined
 }
 
-/** Bytes. */
-const sizeLimit: number = 8_000_000
 /** The usual values follow a change within about so many seconds. */
 const learningSeconds: number = 1_800
 /** The requests that a look needs to change them. */
@@ -73,28 +79,13 @@ export async function recallTraffic<Own = never>(
 ): Promise<Memory<Own>> {
   // Several network namespaces may share a store.
   const namespace = await probes.describeFile('/proc/self/ns/net')
-  const file: string | undefined = namespace.ok ? `traffic-${name}-${namespace.value.inode}` : undefined
-  const stored = file === undefined ? undefined : await probes.store.read(file, sizeLimit)
-  try {
-    const { time, subjects, own } = JSON.parse(stored?.ok ? stored.value : '')
-    const kept = new Map<string, Kept>(subjects)
-    // The clock may have been set back.
-    if (time <= deadline.today() && kept.values().every(isSound)) return { file, time, subjects: kept, own }
-  } catch {
-    // Without a past, the look is the first one.
-  }
-  return { file, subjects: new Map() }
-}
-
-function isSound({ stretches, usual }: Kept): boolean {
-  const numbers = stretches.flatMap(({ age, seconds, requests, failed, ms = 0 }) => [
-    age,
-    seconds,
-    requests,
-    failed,
-    ms,
-  ])
-  return [...numbers, usual?.share ?? 0, usual?.ms ?? 0].every(each => Number.isFinite(each) && each >= 0)
+  const file = namespace.ok
+    ? openStored<Saved<Own>>('traffic', `${name}-${namespace.value.inode}`, probes)
+    : undefined
+  const saved: Saved<Own> | undefined = await file?.load()
+  if (saved === undefined || !file?.isFresh(saved.time, deadline.today()))
+    return { file, subjects: new Map() }
+  return { file, time: saved.time, subjects: new Map(saved.subjects), own: saved.own }
 }
 
 /** What one look has seen. */
@@ -111,7 +102,6 @@ export interface News<Own> {
 export async function continueTraffic<Own>(
   memory: Memory<Own>,
   { source, time, stretches, own }: News<Own>,
-  probes: Probes,
 ): Promise<Map<string, Traffic>> {
   const pause: number = (time - (memory.time ?? time)) / 1000
   const all = [...stretches].map(([key, fresh]) => {
@@ -122,8 +112,7 @@ export async function continueTraffic<Own>(
     key,
     { stretches: joinCalm(each.stretches), usual: learn(each, pause) },
   ])
-  if (memory.file !== undefined)
-    await probes.store.write(memory.file, JSON.stringify({ time, subjects, own }))
+  await memory.file?.save({ time, subjects, own })
   // The judge compares the servers of a pool within the same seconds.
   const poolOf = (key: string): string | undefined => key.split('\n', 1)[0]
   const restless = new Set(all.flatMap(({ key, ...each }) => (isCalm(each) ? [] : poolOf(key))))

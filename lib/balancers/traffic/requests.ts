@@ -78,7 +78,7 @@ export async function followRequests(
   )
   const harmed = new Set([...losses.map(({ page }) => page), ...slowed.values().flatMap(each => each.pages)])
   const own: KnownPage[] = rememberPages(pages, harmed, known, time)
-  const all = await continueTraffic(memory, { source: 'log', time, stretches, own }, probes)
+  const all = await continueTraffic(memory, { source: 'log', time, stretches, own })
   const complete = (key: string, traffic: Traffic): Traffic => {
     const present = byKey.get(key)?.filter(each => time - each.time < presentSeconds * 1000) ?? []
     return {

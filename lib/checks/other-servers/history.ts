@@ -8,8 +8,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import { parseRulesFile } from '../../parsers/ipvs/rules-file.ts'
 import type { TableServer, TableService } from '../../parsers/ipvs/table.ts'
-import { noteGap } from '../../probe/gaps.ts'
-import { failure } from '../../probe/outcome.ts'
+import { openStored, type StoredFile } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
 import { selectUnused } from './use.ts'
@@ -26,29 +25,21 @@ export interface KnownServer extends TableServer {
   readonly seen: number
 }
 
-const file: string = 'ipvs-entries'
-const keptMs: number = 30 * 86_400_000
 /** A run does not write the file only to renew times that are younger. */
 const exactMs: number = 300_000
 const maxLines: number = 20_000
-const maxBytes: number = maxLines * 200
-const subject: string = 'real servers that have left the IPVS table'
 
 /**
  * Each line of the file has the time, `used` or `-`, and a rule of ipvsadm. Each user has its own file, so a run by hand
  * never replaces what the agent knows.
  */
-async function loadEntries(probes: Probes): Promise<KnownEntry[]> {
-  const stored = await probes.store.read(file, maxBytes)
-  if (!stored.ok) {
-    if (stored.kind !== 'missing') noteGap(subject, stored, probes)
-    return []
-  }
-  const lines = [...stored.value.matchAll(/^(\d{1,15}) (used|-) (.*)\n/gm)].slice(0, maxLines)
+async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
+  const text: string | undefined = await file.load()
+  if (text === undefined) return []
+  const lines = [...text.matchAll(/^(\d{1,15}) (used|-) (.*)\n/gm)].slice(0, maxLines)
   const { table } = parseRulesFile(lines.map(([, , , rule]) => rule).join('\n'))
-  if (table === undefined || lines.map(([line]) => line).join('') !== stored.value) {
-    noteGap(subject, failure('malformed', `the stored file ${file} was damaged`), probes)
-    await probes.store.remove(file)
+  if (table === undefined || lines.map(([line]) => line).join('') !== text) {
+    await file.discard()
     return []
   }
   const notes = lines.values().map(([, time, use]) => ({ seen: Number(time), isUsed: use === 'used' }))
@@ -74,8 +65,9 @@ export async function followEntries(
   { now, select = all => all, learns = true }: Following,
   probes: Probes,
 ): Promise<KnownEntry[]> {
-  const earlier: KnownEntry[] = await loadEntries(probes)
-  const isFresh = ({ seen }: { readonly seen: number }): boolean => Math.abs(now - seen) < keptMs
+  const file: StoredFile<string> = openStored('ipvsEntries', '', probes)
+  const earlier: KnownEntry[] = await loadEntries(file)
+  const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
   const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))
   const present: TableService[] = entries.filter(each => learns || known.has(keyOf(each)))
   const doubtful: TableService[] = present.filter(each => !known.get(keyOf(each))?.isUsed)
@@ -94,8 +86,7 @@ export async function followEntries(
   }
   const all: KnownEntry[] = [...known.values()].toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
   const text: string = writeEntries(all)
-  const stored = text === writeEntries(earlier) ? undefined : await probes.store.write(file, text)
-  if (stored?.ok === false) noteGap(subject, stored, probes)
+  if (text !== writeEntries(earlier)) await file.save(text)
   return all
 }
 

@@ -1,7 +1,9 @@
+import type { Gap } from '../../core/gap.ts'
 import { renderFacts } from '../../core/render.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { waitUntilIdle } from '../../probe/concurrency.ts'
+import { storeGap } from '../../probe/files/stored-file.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
@@ -17,7 +19,9 @@ import { type Context, secondsLeft } from './run-check.ts'
 import { keepSent, type SettingsWatch, watchSettings } from './settings/watch.ts'
 
 /** The results of this host. It adds its settings and the output of each check, and a director its description and its own services. So one call is enough. */
-export async function answerAll(options: ClusterOptions, own: Context): Promise<Snapshot> {
+export async function answerAll(options: ClusterOptions, caller: Context): Promise<Snapshot> {
+  const gaps: Gap[] = []
+  const own: Context = { ...caller, probes: { ...caller.probes, noteGap: gap => void gaps.push(gap) } }
   const watch: SettingsWatch = watchSettings(own)
   const context: Context = { ...own, probes: watch.probes }
   const { probes, deadline } = context
@@ -51,8 +55,17 @@ export async function answerAll(options: ClusterOptions, own: Context): Promise<
   const sections: Section[] = await watch.finish()
   await keepSent(look.layout.name, look.began, sections, own)
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
-  const sent: string = addAnswers(writeAnswer(look, reserved), all, isNrpe)
+  const sent: string = addAnswers(writeAnswer(addStoreGap(look, gaps), reserved), all, isNrpe)
   return { ...look, description: addSettings(sent, sections, isNrpe) }
+}
+
+/** The agent also saves files outside of its checks, but only the report of a check can carry a gap. */
+function addStoreGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
+  const isOfStore = ({ subject }: Gap): boolean => subject === storeGap
+  const gap: Gap | undefined = gaps.find(isOfStore)
+  const [first, ...others] = snapshot.reports
+  if (!gap || !first || snapshot.reports.some(each => each.unchecked?.some(isOfStore))) return snapshot
+  return { ...snapshot, reports: [{ ...first, unchecked: [...(first.unchecked ?? []), gap] }, ...others] }
 }
 
 /** NRPE takes no arguments. Its other commands only count if its files have the running call too. */

@@ -20,13 +20,18 @@ export async function findCluster(
   context: Pick<Context, 'probes' | 'deadline' | 'progress'>,
   { isOffline, trustsMonitoring }: Manner = {},
 ): Promise<FoundCluster> {
-  const recall: Probes['recall'] = async name => {
-    const stored = await context.probes.recall(name)
+  const read: Probes['store']['read'] = async (...asked) => {
+    const stored = await context.probes.store.read(...asked)
     return stored.ok && stored.value.isForeign && !trustsMonitoring
-      ? failure('denied', 'another user has written it')
+      ? failure('missing', 'another user has written it')
       : stored
   }
   const { site, options, named } = await readCluster(given, context.probes, context.deadline)
-  const surveying = { ...context, probes: { ...context.probes, recall }, site, options }
+  const surveying = {
+    ...context,
+    probes: { ...context.probes, store: { ...context.probes.store, read } },
+    site,
+    options,
+  }
   return (await new Survey(surveying, isOffline ? 'never' : 'at once').start(named)).finish()
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { quoteWord } from '../../core/shell-word.ts'
+import { openStored } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { compareGenerated } from '../site/options/monitored.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
@@ -18,12 +19,14 @@ export async function checkGenerated(
   const isKnown = sources.every(each => each.description) || sources.every(each => each.copy)
   const changes = isKnown && generated ? compareGenerated(generated, layout) : undefined
   if (generated === undefined || changes === undefined) return []
-  const last = await probes.recall(nameInCache(options, layout.name, generated.format))
+  const last = await openStored(
+    'objectsCommand',
+    nameInCache(options, layout.name, generated.format),
+    probes,
+  ).load()
   const named = options.site === undefined ? options.config : ['--site', resolve(options.site)]
-  // root will paste it.
-  const isSafe = last.ok && !last.value.isForeign && last.value.text.startsWith('lvs-checks objects ')
-  const command = isSafe
-    ? last.value.text
+  const command = last?.startsWith('lvs-checks objects ')
+    ? last
     : `lvs-checks objects ${generated.format} ${named.map(quoteWord).join(' ')} -o DIR`
   return [{ kind: 'outdated objects', ...changes, command }]
 }

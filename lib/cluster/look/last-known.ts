@@ -1,5 +1,14 @@
 import { resolve } from 'node:path'
 import { checksum } from '../../core/checksum.ts'
+import {
+  type KindWith,
+  nameFile,
+  openStored,
+  type Parser,
+  type StoredFile,
+  type Storing,
+} from '../../probe/files/stored-file.ts'
+import type { FileKind } from '../../probe/files/stored-files.ts'
 import type { DirectorsOptions } from '../site/options/directors-options.ts'
 
 export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
@@ -17,4 +26,28 @@ export function identifyCluster({ site, 'ssh-option': way }: ClusterKey): string
 export function nameInCache(naming: ClusterKey, subject: string, ...more: readonly unknown[]): string {
   const key = JSON.stringify([identifyCluster(naming), subject, ...more])
   return `${subject.replace(/[^\w.-]/g, '_').slice(0, 100)}-${checksum(key).toString(16)}`
+}
+
+/**
+ * The key of a file whose declared name begins with a subject. Releases have put that subject into the checksum too.
+ * @param host empty for a file of the whole cluster
+ */
+export function makeKey(
+  kind: FileKind,
+  naming: ClusterKey,
+  host: string,
+  ...more: readonly unknown[]
+): string {
+  const prefix: string = nameFile(kind, '')
+  return nameInCache(naming, host === '' ? prefix.slice(0, -1) : prefix + host, ...more).slice(prefix.length)
+}
+
+/** Opens the one file of this kind that a cluster has. */
+export function openOfCluster<Value>(
+  kind: KindWith<'wire'>,
+  [naming, ...more]: readonly [ClusterKey, ...unknown[]],
+  probes: Storing,
+  parser: Parser<Value>,
+): StoredFile<Value> {
+  return openStored(kind, makeKey(kind, naming, '', ...more), probes, parser)
 }

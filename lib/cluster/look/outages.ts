@@ -4,10 +4,10 @@ import { courseSeconds } from '../../balancers/traffic/traffic.ts'
 import { hasServer } from '../../balancers/tree.ts'
 import type { Context } from '../agent/run-check.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
-import { flag, name, readStoredList, time } from '../wire/fields.ts'
+import { flag, name, time } from '../wire/fields.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
-import { nameInCache } from './last-known.ts'
+import { openOfCluster } from './last-known.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'websites'>
 
@@ -20,17 +20,16 @@ export async function recallOutages(
   options: ClusterOptions,
   { probes, deadline }: Context,
 ): Promise<Snapshot['outages']> {
-  const file: string = nameInCache(options, 'outages', seen.layout.vips.toSorted()[0])
-  const stored = await probes.recall(file)
+  const file = openOfCluster('outages', [options, seen.layout.vips.toSorted()[0]], probes, storedSchema)
   const now: number = deadline.today()
-  const earlier = (stored.ok ? readStoredList(storedSchema, stored.value.text) : []).filter(
+  const earlier = ((await file.load()) ?? []).filter(
     each => each.time <= now && now - each.time < 2 * courseSeconds * 1000,
   )
   const present = listOutages(seen, began).map(each => ({ ...each, time: now }))
   const next = new Map(
     [...earlier, ...present].map(each => [`${each.service} ${each.pool} ${each.isOfPage}`, each]),
   )
-  if (present.length > 0) await probes.remember(file, JSON.stringify([...next.values()]))
+  if (present.length > 0) await file.save([...next.values()])
   return earlier.length === 0
     ? undefined
     : earlier.map(({ time: last, ...place }) => ({ ...place, seconds: Math.ceil((now - last) / 1000) }))

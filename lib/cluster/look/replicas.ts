@@ -8,11 +8,11 @@ import type { Replication } from '../../core/replication.ts'
 import type { Context } from '../agent/run-check.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
-import { readStoredList, time } from '../wire/fields.ts'
+import { time } from '../wire/fields.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import type { Replica } from '../wire/replication.ts'
-import { nameInCache } from './last-known.ts'
+import { openOfCluster } from './last-known.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>
@@ -29,9 +29,8 @@ export async function findReplicas(
 ): Promise<Replica[] | undefined> {
   const replicas: Replica[] = listReplicas(seen)
   if (replicas.length === 0) return undefined
-  const file: string = nameInCache(options, 'replicas', seen.layout.vips.toSorted()[0])
-  const stored = await probes.recall(file)
-  const earlier = stored.ok ? readStoredList(storedSchema, stored.value.text) : []
+  const file = openOfCluster('replicas', [options, seen.layout.vips.toSorted()[0]], probes, storedSchema)
+  const earlier = (await file.load()) ?? []
   const now: number = deadline.today()
   const present: z.infer<typeof storedSchema> = []
   const dated = replicas.map((replica): Replica => {
@@ -43,7 +42,7 @@ export async function findReplicas(
     present.push({ key, first, last: now })
     return { ...replica, seconds: Math.max(seconds, Math.floor((now - first) / 1000)) }
   })
-  if (earlier.length + present.length > 0) await probes.remember(file, JSON.stringify(present))
+  if (earlier.length + present.length > 0) await file.save(present)
   return dated
 }
 

@@ -4,7 +4,7 @@
  */
 
 import type { Deadline } from '../../probe/deadline.ts'
-import type { Outcome } from '../../probe/outcome.ts'
+import { openStored } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 import type { Sharing } from '../site/options/sharing.ts'
@@ -61,12 +61,11 @@ export function share(
   text: string,
   began: Clocks,
   probes: Probes,
-): Promise<Outcome<string>> {
-  return probes.store.write(name, `${question}\n${began.boot} ${began.uptime} ${began.time}\n${text}\n`)
+): Promise<boolean> {
+  return openStored('shared', name, probes).save(
+    `${question}\n${began.boot} ${began.uptime} ${began.time}\n${text}\n`,
+  )
 }
-
-/** Bytes. */
-const sizeLimit = 64_000_000
 
 /** Returns undefined unless the text is whole, and both clocks show that it is young enough. */
 export async function findShared(
@@ -76,9 +75,9 @@ export async function findShared(
   deadline: Deadline,
 ): Promise<SharedText | undefined> {
   if (sharing === undefined || sharing.isNew) return undefined
-  const file = await probes.store.read(name, sizeLimit)
-  if (!file.ok || !file.value.endsWith('\n')) return undefined
-  const [asked, stamp = '', text = ''] = file.value.split('\n', 3)
+  const file = await openStored('shared', name, probes).load()
+  if (!file?.endsWith('\n')) return undefined
+  const [asked, stamp = '', text = ''] = file.split('\n', 3)
   const [boot, uptime, time] = stamp.split(' ')
   const now = await readMoment(probes, deadline)
   if (asked !== question || now === undefined || boot !== now.boot) return undefined

@@ -53,7 +53,7 @@ export async function timeSlowServers(
   const memory = await recallTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
   if (memory.subjects.size + stretches.size === 0) return undefined
   const news = { source: 'own requests', time: deadline.today(), stretches } as const
-  return listByServer(await continueTraffic(memory, news, probes))
+  return listByServer(await continueTraffic(memory, news))
 }
 
 function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult[] {

@@ -1,4 +1,5 @@
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import { openStored } from '../../probe/files/stored-file.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '../site/file/directors.ts'
@@ -178,14 +179,17 @@ export class Survey {
   ): Promise<void> {
     const { probes, options, deadline, site } = this.#surveying
     const key = nameInCache(options, address, named.given.file, named.given['config-id'])
+    const file = openStored('description', key, probes)
+    const callsFile = openStored('descriptionCalls', key, probes)
     const isWithChecks = this.#urgency === 'with the checks'
     const addsPeers = this.#seeksPeers && !isPeer
     const delivered = Promise.withResolvers<string | undefined>()
     const recall = async () => {
-      const [found, calls] = await Promise.all([probes.recall(key), probes.recall(`${key}-calls`)])
-      const read = found.ok ? readDescription(found.value.text, this.#models) : undefined
-      if (found.ok && read?.ok) entry.earlier = { description: read.value, time: found.value.time }
-      entry.isAskedApart = calls.ok && calls.value.text === 'apart'
+      const [found, calls] = await Promise.all([file.load(), callsFile.load()])
+      const read = found === undefined ? undefined : readDescription(found, this.#models)
+      if (read?.ok) entry.earlier = { description: read.value, time: file.savedAt ?? 0 }
+      else if (found !== undefined) await file.discard()
+      entry.isAskedApart = calls === 'apart'
       if (addsPeers && isWithChecks) await this.#setPeers(chooseSource(entry, deadline.today()))
     }
     const findPatience = (): number => {
@@ -201,15 +205,14 @@ export class Survey {
       await recalled
       if (entry.answer !== undefined) return
       const source = chooseSource({ ...entry, answer }, deadline.today())
-      if (text !== undefined && source.age === undefined) await probes.remember(key, text)
+      if (text !== undefined && source.age === undefined) await file.save(text)
       if (addsPeers) await this.#setPeers(source)
       entry.answer ??= answer
     }
     const entry: SurveyEntry = {
       ...{ named, name, address, isPeer, isAskedApart: false, asked: ask() },
       note: async isLacking => {
-        if (isLacking !== entry.isAskedApart)
-          await probes.remember(`${key}-calls`, isLacking ? 'apart' : 'one')
+        if (isLacking !== entry.isAskedApart) await callsFile.save(isLacking ? 'apart' : 'one')
       },
       deliver: (text, failure) => {
         entry.failure ??= failure

@@ -1,6 +1,7 @@
 import { elsewhere, fix, type Hint } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
 import { type Family, listSystems } from '../../core/systems.ts'
+import { openStored } from '../../probe/files/stored-file.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
@@ -12,7 +13,7 @@ import { narrowToHost } from '../site/file/ssh-login.ts'
 import type { DirectorsOptions } from '../site/options/directors-options.ts'
 import { systemOf } from '../site/plan/agent-system.ts'
 import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
-import { type ClusterKey, nameInCache } from './last-known.ts'
+import { type ClusterKey, makeKey } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */
@@ -108,14 +109,14 @@ async function runNrpe(
     return run.ok ? success({ ...run.value, stdout: run.value.stdout.replace(fallbackNotice, '') }) : run
   }
   // NRPE 3 needs -3, but NRPE 4 refuses it. After a wrong guess, NRPE logs an error, and check_nrpe falls back to version 2.
-  const name = nameInCache(anyCluster, `nrpe-${address}`, site.nrpe.port, program.value)
-  const known = await probes.recall(name)
-  const isVersion3: boolean = known.ok && known.value.text === '3'
+  const key: string = makeKey('nrpeVersion', anyCluster, address, site.nrpe.port, program.value)
+  const file = openStored('nrpeVersion', key, probes)
+  const isVersion3: boolean = (await file.load()) === '3'
   const first = await ask(isVersion3)
   if (!first.ok || !isCutByNrpe(first.value)) return first
   const second = await ask(!isVersion3)
   if (!second.ok || !isLongerAnswer(second.value, first.value)) return first
-  await probes.remember(name, isVersion3 ? '4' : '3')
+  await file.save(isVersion3 ? '4' : '3')
   return second
 }
 

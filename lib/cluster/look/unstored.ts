@@ -1,10 +1,12 @@
 import { spellHint } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import { storeGap } from '../../probe/files/stored-file.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Snapshot } from '../wire/look.ts'
 
 /**
- * Takes a look, and adds the first write that fails. A store that the user has switched off is `missing`, which is not a fault.
+ * Takes a look, and adds the first failure of the store. Only a refused write alarms, because the next write replaces a damaged file.
  * @param isService a call by hand only gets a note, so it keeps its exit code on a read-only system
  */
 export async function watchStore(
@@ -12,20 +14,23 @@ export async function watchStore(
   isService: boolean,
   takeLook: (probes: Probes) => Promise<Snapshot>,
 ): Promise<Snapshot> {
-  const failures: Failure[] = []
-  const pass = (outcome: Outcome<string>): Outcome<string> => {
-    if (!outcome.ok && outcome.kind === 'denied') failures.push(outcome)
-    return outcome
+  const gaps: Gap[] = []
+  let refusal: Failure | undefined
+  const write: Probes['store']['write'] = async (...asked) => {
+    const written: Outcome<string> = await probes.store.write(...asked)
+    if (!written.ok && written.kind === 'denied') refusal ??= written
+    return written
   }
   const look: Snapshot = await takeLook({
     ...probes,
-    remember: (name, text) => probes.remember(name, text).then(pass),
-    store: { ...probes.store, write: (name, text) => probes.store.write(name, text).then(pass) },
+    store: { ...probes.store, write },
+    noteGap: gap => (gap.subject === storeGap ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
-  if (failures[0] === undefined) return look
-  const { text: reason, hint: actions = [] } = failures[0]
-  const text = `the monitoring host cannot store what it knows: ${reason}`
-  if (!isService)
-    return { ...look, notes: [...(look.notes ?? []), [text, spellHint(actions) ?? []].flat().join('. ')] }
-  return { ...look, lapses: [...(look.lapses ?? []), { kind: 'no store', reason, actions }] }
+  const addNote = (note: string): Snapshot => ({ ...look, notes: [...new Set(look.notes).add(note)] })
+  if (refusal === undefined) return gaps[0] === undefined ? look : addNote(gaps[0].reason)
+  const { text: reason, hint: actions = [] } = refusal
+  if (isService) return { ...look, lapses: [...(look.lapses ?? []), { kind: 'no store', reason, actions }] }
+  return addNote(
+    [`the monitoring host cannot store what it knows: ${reason}`, spellHint(actions) ?? []].flat().join('. '),
+  )
 }

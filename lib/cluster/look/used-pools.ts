@@ -2,10 +2,10 @@
 import { showsUse } from '../../balancers/tree.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterOptions } from '../site/options/options.ts'
-import { names, readStoredList } from '../wire/fields.ts'
+import { names } from '../wire/fields.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
-import { nameInCache } from './last-known.ts'
+import { openOfCluster } from './last-known.ts'
 
 /** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
 export async function recallUsedPools(
@@ -16,9 +16,8 @@ export async function recallUsedPools(
   const pools = views.flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
   if (pools.length === 0) return undefined
   const directors = layout.directors.map(({ addresses }) => addresses[0])
-  const name: string = nameInCache(options, 'pools', directors)
-  const stored = await probes.recall(name)
-  const earlier = new Set(stored.ok ? readStoredList(names, stored.value.text) : [])
+  const file = openOfCluster('usedPools', [options, directors], probes, names)
+  const earlier = new Set(await file.load())
   // A pool that has left the files starts again as a new one.
   const isComplete: boolean = layout.directors.every(director =>
     views.some(
@@ -27,6 +26,6 @@ export async function recallUsedPools(
   )
   const kept = isComplete ? earlier.intersection(new Set(pools.map(pool => pool.name))) : earlier
   const next = kept.union(new Set(pools.filter(showsUse).map(pool => pool.name)))
-  if (next.symmetricDifference(earlier).size > 0) await probes.remember(name, JSON.stringify([...next]))
+  if (next.symmetricDifference(earlier).size > 0) await file.save([...next])
   return kept.size === 0 ? undefined : [...kept]
 }

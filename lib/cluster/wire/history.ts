@@ -4,10 +4,10 @@
  */
 
 import type { State } from '../../core/state.ts'
+import { storedFiles } from '../../probe/files/stored-files.ts'
 
 /** For each history. `look` is the bytes of one look. */
-export const historyLimits = { looks: 200, bytes: 32_000_000, look: 8_000_000 }
-export const historyPrefix: string = 'history.'
+export const historyLimits = { looks: 200, bytes: 32_000_000, look: storedFiles.history.maxBytes }
 
 /** They have separate histories, because only the monitoring system knows the downtimes. */
 export type Recorder = 'check' | 'status'
@@ -42,11 +42,11 @@ export interface Period extends Heading {
 
 export function nameLook(heading: Heading, time: number): string {
   const { key, recorder, number, start, interval, state, verdict } = heading
-  return historyPrefix + [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
+  return [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
 }
 
 const pattern: RegExp =
-  /^history\.([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
+  /^([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
 
 /** The periods in the order in which they were recorded. It ignores other files. */
 export function listPeriods(files: readonly StoredLook[]): Period[] {

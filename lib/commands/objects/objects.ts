@@ -18,6 +18,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { openStored } from '../../probe/files/stored-file.ts'
 import type { Signal } from '../../probe/signal.ts'
 import type { Check } from '../../runtime/check.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
@@ -167,12 +168,11 @@ async function makeObjects(
   const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
   if (result.exitCode !== exitCodes.OK) return result
   const system = monitoringSystems.find(each => each === format)
-  if (system !== undefined)
-    await program.probes.remember(
-      nameInCache(options, site.cluster, system),
-      writeCommand(system, options, sources),
-    )
-  return append(result, advice)
+  if (system === undefined) return append(result, advice)
+  const file = openStored('objectsCommand', nameInCache(options, site.cluster, system), program.probes)
+  await file.save(writeCommand(system, options, sources))
+  const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
+  return append(result, advice + note)
 }
 
 function append(result: Result, text: string): Result {

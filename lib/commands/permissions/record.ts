@@ -1,7 +1,8 @@
 import { dirname, resolve } from 'node:path'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import { nameOnHost } from '../../probe/files/process-root.ts'
-import { failure, type Outcome } from '../../probe/outcome.ts'
+import { makeReadOnly } from '../../probe/files/stored-file.ts'
+import type { Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 
 /** Everything that checks asked of this host. */
@@ -37,7 +38,7 @@ export function recordProbes(probes: Probes, asked: Asked): Probes {
   return {
     ...probes,
     // The checks run as root here, and would leave their cache behind.
-    remember: async () => failure('denied', 'this command changes nothing'),
+    store: makeReadOnly(probes.store),
     ping: async (...rest) => noteProgram('ping', await probes.ping(...rest)),
     command: async (program, ...rest) => noteProgram(program, await probes.command(program, ...rest)),
     findProgram: async program => noteProgram(program, await probes.findProgram(program)),

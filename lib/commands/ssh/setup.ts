@@ -14,6 +14,7 @@ import { renderText } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { makeReadOnly } from '../../probe/files/stored-file.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
@@ -117,8 +118,10 @@ async function writeScript(
 export function withoutMemory(probes: Probes): Probes {
   return {
     ...probes,
-    recall: async () => failure('missing', 'only a new description counts'),
-    remember: async () => failure('denied', 'only the script changes this host'),
+    store: makeReadOnly({
+      ...probes.store,
+      read: async () => failure('missing', 'only a new description counts'),
+    }),
   }
 }
 

@@ -120,8 +120,14 @@ async function gather(options: ClusterOptions, signal: AbortSignal, asking: Aski
   if (recording === undefined || signal.aborted || !namesCluster(options)) return look
   const { recordLook } = await import('../../cluster/history.ts')
   const pause = recording.interval ?? (await findPause(options, probes))
-  await recordLook(look, options, probes, { recorder: 'status', interval: Math.max(pause, options.timeout) })
-  return look
+  const { watchStore } = await import('../../cluster/look/unstored.ts')
+  return watchStore(probes, false, async watched => {
+    await recordLook(look, options, watched, {
+      recorder: 'status',
+      interval: Math.max(pause, options.timeout),
+    })
+    return look
+  })
 }
 
 /** Seconds between the runs of the timer for the metrics. */

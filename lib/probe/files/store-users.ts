@@ -8,8 +8,9 @@ import {
   listStored,
   type Place,
   readStored,
-  type StoreReader,
+  type Store,
 } from './store.ts'
+import { makeReadOnly } from './stored-file.ts'
 
 const monitoringUsers: readonly string[] = ['nagios', 'icinga', 'naemon']
 
@@ -61,13 +62,15 @@ function listPlacesOfDoor(): Place[][] {
 }
 
 /** One for each other user of a monitoring system, for each unit for the metrics, and for the door. They are empty for all but root. */
-export function listStoresOfMonitoring(): StoreReader[] {
+export function listStoresOfMonitoring(): Store[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())
     .map(listForeignPlaces)
     .concat(listPlacesOfMetrics(), listPlacesOfDoor())
-    .map(places => ({
-      read: async (name, limit) => readStored(name, limit, places),
-      list: async prefix => listStored(prefix, places),
-    }))
+    .map(places =>
+      makeReadOnly({
+        read: async (name, limit) => readStored(name, limit, places),
+        list: async prefix => listStored(prefix, places),
+      }),
+    )
 }

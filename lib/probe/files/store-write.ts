@@ -25,9 +25,11 @@ import {
   attempt,
   enter,
   findCommonFolder,
+  findFiles,
   findOwnId,
   isValidName,
   listPlaces,
+  outsideFolder,
   type Place,
   systemFolder,
 } from './store.ts'
@@ -64,7 +66,10 @@ export function writeStored(
   for (const place of places) {
     try {
       if (!place.isCommon) makeFolder(place)
-      enter(place, path => replaceFile(path, name, text, manner))
+      enter(place, path => {
+        attempt(() => removeDrafts(path))
+        replaceFile(path, name, text, manner)
+      })
     } catch (error) {
       refusals.push({ place, error })
       continue
@@ -79,9 +84,27 @@ export function writeStored(
   return explainRefusals(refusals.filter(({ place }) => !place.isCommon))
 }
 
-export function removeStored(name: string, places: readonly Place[] = listPlaces()): void {
-  if (!isValidName(name)) return
-  for (const place of places) attempt(() => enter(place, path => unlinkSync(`${path}/${name}`)))
+export function writeOutside(name: string, text: string): Outcome<string> {
+  const path: string = `${outsideFolder}/${name}`
+  try {
+    replaceFile(outsideFolder, name, text, {})
+    return success(path)
+  } catch (error) {
+    return failure('denied', `cannot write to ${explainSystemError(path, error).text}`)
+  }
+}
+
+export function removeStored(name: string, places: readonly Place[]): Failure | undefined {
+  if (!isValidName(name)) return undefined
+  let refusal: Failure | undefined
+  for (const place of places) {
+    try {
+      enter(place, path => unlinkSync(`${path}/${name}`))
+    } catch (error) {
+      if (findFiles([place], name).length > 0) refusal ??= explainRefusals([{ place, error }])
+    }
+  }
+  return refusal
 }
 
 /** root makes the folders of the monitoring systems, so that nobody else needs the right to write here. */
@@ -117,7 +140,6 @@ function makeFolder({ folder, owner }: Place): void {
 }
 
 function replaceFile(folder: string, name: string, text: string, { group, isDurable }: Manner): void {
-  attempt(() => removeDrafts(folder))
   const draft = `${folder}/.draft-${Math.random().toString(36).slice(2)}`
   const descriptor: number = openSync(draft, 'wx', 0o600)
   try {

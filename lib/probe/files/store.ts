@@ -15,25 +15,35 @@ import {
   type Stats,
 } from 'node:fs'
 import { formatSize } from '../../core/limits.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { codeOf, explainSystemError } from '../system-error.ts'
 
-export interface StoredFile {
+export interface ListedFile {
   readonly name: string
   readonly bytes: number
 }
 
-/** The files of one user. A name has no slash, and does not begin with a dot. */
-export interface Store {
-  /** Replaces the file in one step, and returns its path. Only this user and root can read it. */
-  write(name: string, text: string): Promise<Outcome<string>>
-  /** An empty file is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
-  read(name: string, limit: number): Promise<Outcome<string>>
-  /** Sorted by name. */
-  list(prefix: string): Promise<readonly StoredFile[]>
-  remove(name: string): Promise<void>
+export interface StoredText {
+  readonly text: string
+  /** When it was saved, in milliseconds since the epoch. */
+  readonly time: number
+  /** The user of a monitoring system has written it, and this process has another one. */
+  readonly isForeign?: boolean
 }
 
-export type StoreReader = Pick<Store, 'read' | 'list'>
+/** `private` is the default. root and the monitoring system share `common`. `outside` is /var/tmp. */
+export type Area = 'private' | 'common' | 'outside'
+
+/** A Store is the disk below openStored(), which is its only caller. A name has no slash, and does not begin with a dot. */
+export interface Store {
+  /** Replaces the file in one step, and returns its path. */
+  write(name: string, text: string, area?: Area): Promise<Outcome<string>>
+  /** An empty file is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
+  read(name: string, limit: number, area?: Area): Promise<Outcome<StoredText>>
+  /** The private files, sorted by name. */
+  list(prefix: string): Promise<readonly ListedFile[]>
+  remove(name: string, area?: Area): Promise<Failure | undefined>
+}
 
 /** A folder, and the user whose files count in it. */
 export interface Place {
@@ -49,6 +59,7 @@ export interface Found {
 }
 
 export const systemFolder = '/var/cache/lvs-checks'
+export const outsideFolder: string = '/var/tmp'
 /** O_PATH, which Node does not name. It opens a folder without the right to list it. */
 const onlyPath = 0o10000000
 
@@ -64,6 +75,17 @@ export function findCommonFolder(): string {
 export function listPlaces(owner: number = findOwnId()): Place[] {
   const spare: string[] = process.env.LVS_CHECKS_CACHE ? [] : [`/var/tmp/lvs-checks-${owner}`]
   return [`${findCommonFolder()}/user-${owner}`, ...spare].map(folder => ({ folder, owner }))
+}
+
+export function findCommonPlace(owner: number): Place {
+  return { folder: findCommonFolder(), owner, isCommon: true }
+}
+
+/** The folders to which this user writes. root uses the common folder, where all users look. */
+export function listOwnPlaces(area: Area = 'private'): Place[] {
+  const owner: number = findOwnId()
+  if (area === 'outside') return [{ folder: outsideFolder, owner, isCommon: true }]
+  return area === 'common' && owner === 0 ? [findCommonPlace(0), ...listPlaces()] : listPlaces()
 }
 
 export function isValidName(name: string): boolean {
@@ -116,8 +138,8 @@ export function findFiles(places: readonly Place[], name: string): Found[] {
 }
 
 /** Follows no link, and does not wait for a FIFO. */
-export function readText(place: Place, name: string, limit: number): Outcome<string> {
-  const read = (path: string): Outcome<string> | undefined => {
+export function readText(place: Place, name: string, limit: number): Outcome<StoredText> {
+  const read = (path: string): Outcome<StoredText> | undefined => {
     const flags: number =
       constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK | constants.O_NOCTTY
     const descriptor: number = openSync(`${path}/${name}`, flags)
@@ -130,12 +152,19 @@ export function readText(place: Place, name: string, limit: number): Outcome<str
           `${place.folder}/${name} is longer than the limit of ${formatSize(limit)}`,
         )
       const bytes: Buffer = Buffer.allocUnsafe(about.size)
-      return readSync(descriptor, bytes) === about.size ? success(bytes.toString()) : undefined
+      return readSync(descriptor, bytes) === about.size
+        ? success({ text: bytes.toString(), time: about.mtimeMs })
+        : undefined
     } finally {
       closeSync(descriptor)
     }
   }
-  return attempt(() => enter(place, read)) ?? reportMissing(name)
+  try {
+    return enter(place, read) ?? reportMissing(name)
+  } catch (error) {
+    if (codeOf(error) === 'ENOENT') return reportMissing(name)
+    return failure('denied', `cannot read ${explainSystemError(`${place.folder}/${name}`, error).text}`)
+  }
 }
 
 export function reportMissing(name: string): Outcome<never> {
@@ -146,7 +175,7 @@ export function readStored(
   name: string,
   limit: number,
   places: readonly Place[] = listPlaces(),
-): Outcome<string> {
+): Outcome<StoredText> {
   const [newest] = findFiles(places, name)
   return newest === undefined ? reportMissing(name) : readText(newest.place, name, limit)
 }
@@ -154,7 +183,7 @@ export function readStored(
 /** Our own stores are far smaller. */
 const mostFiles = 100_000
 
-export function listStored(prefix: string, places: readonly Place[] = listPlaces()): StoredFile[] {
+export function listStored(prefix: string, places: readonly Place[] = listPlaces()): ListedFile[] {
   const sizes = new Map<string, number>()
   const add = (place: Place, path: string): void => {
     const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))

@@ -1,5 +1,7 @@
 /** Keeps counters of the kernel from one run to the next. Several checks read them, so a rise stays in the file for a while. */
+
 import type { Deadline } from '../deadline.ts'
+import { openStored } from '../files/stored-file.ts'
 import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 
@@ -26,8 +28,6 @@ type Stored = readonly [name: string, value: number, steps: readonly Step[]]
 
 /** A rise counts as long as errors in the log do by default. */
 const ofKernel: Place = { name: 'counters', keptMs: 900_000 }
-/** Milliseconds. After a longer pause between two runs, a rise may be old. */
-const longestPause = 3_600_000
 const mostSteps = 100
 
 /** The counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
@@ -40,25 +40,24 @@ export async function findRises(
   // Each network namespace has its own counters.
   const namespace = await probes.describeFile('/proc/self/ns/net')
   if (!namespace.ok) return new Map()
-  const file = `${prefix}-${namespace.value.inode}`
+  const file = openStored<readonly Stored[]>('counters', `${prefix}-${namespace.value.inode}`, probes)
   const counters: ReadonlyMap<string, number> = await read()
-  const found = await probes.recall(file)
+  const earlier: readonly Stored[] = (await file.load()) ?? []
   const now: number = deadline.today()
-  // The clock may have been set back.
-  const isRecent = (time: number, limit: number): boolean => now - time > -1_000 && now - time <= limit
-  const earlier = found.ok && isRecent(found.value.time, longestPause) ? found.value : { text: '', time: now }
-  const before = new Map(parseStored(earlier.text).map(each => [each[0], each]))
+  const { savedAt = now } = file
+  const before = new Map(file.isFresh(savedAt, now) ? earlier.map(each => [each[0], each]) : [])
+  const isRecent = ([, , until]: Step): boolean => file.isFresh(until, now) && now - until <= keptMs
   let next = [...counters].map(([name, value]): Stored => {
     const [, last = value, steps = []] = before.get(name) ?? []
-    const all: readonly Step[] = value > last ? [...steps, [value - last, earlier.time, now]] : steps
-    return [name, value, all.filter(([, , until]) => isRecent(until, keptMs)).slice(-mostSteps)]
+    const all: readonly Step[] = value > last ? [...steps, [value - last, savedAt, now]] : steps
+    return [name, value, all.filter(isRecent).slice(-mostSteps)]
   })
   if (next.some(([, , steps]) => steps.length > 0)) {
     const uptime = await readUptime(probes)
     const boot: number = uptime.ok ? now - uptime.value * 1000 : now
     next = next.map(([name, value, steps]) => [name, value, steps.filter(([, from]) => from > boot)])
   }
-  await probes.remember(file, JSON.stringify(next))
+  await file.save(next)
   return new Map(
     next.flatMap(([name, , steps]): [string, Rise][] => {
       const by: number = steps.reduce((sum, [each]) => sum + each, 0)
@@ -78,16 +77,4 @@ export async function findRises(
       ]
     }),
   )
-}
-
-/** Another user may have written the file. */
-function parseStored(text: string): readonly Stored[] {
-  const isStep = (step: Step): boolean => step.length === 3 && step.every(Number.isFinite)
-  try {
-    return (JSON.parse(text) as Stored[]).filter(
-      ([, value, steps]) => Number.isFinite(value) && steps.every(isStep),
-    )
-  } catch {
-    return []
-  }
 }

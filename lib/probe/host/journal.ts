@@ -17,6 +17,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
 import type { LogRequest } from './log-request.ts'
+import { askSudo } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
 /** The messages of keepalived and the kernel, oldest first. Some may be older than requested. */
@@ -238,7 +239,7 @@ async function askBySudo(
 ): Promise<Outcome<Lines>> {
   const found = await probes.findProgram('journalctl')
   const path = found.ok ? found.value : '/usr/bin/journalctl'
-  const answer = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
+  const answer = await askSudo(['-n', ...withTimeout(path, argv)], probes, deadline)
   if (answer.ok && answer.value.exitCode === 0) return readAnswer(answer.value)
   return failure('denied', journalDenied, advisePermissions())
 }

@@ -3,6 +3,7 @@ import { fix, orElse } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../deadline.ts'
+import type { Storing } from '../files/stored-file.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
@@ -20,7 +21,7 @@ import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepali
 import { isSameFile, isStartedByRoot } from './processes.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
-type Recalling = Asking & Pick<Probes, 'remember' | 'recall'>
+type Recalling = Asking & Storing
 
 /** The keepalived.conf of this host. The file may not exist. Plain JSON. */
 export interface ConfigLocation {

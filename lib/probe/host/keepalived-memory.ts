@@ -1,10 +1,11 @@
 import { resolve } from 'node:path'
+import { openStored, type StoredFile, type Storing } from '../files/stored-file.ts'
 import type { Probes } from '../probes.ts'
 import type { Manager } from './keepalived-manager.ts'
 import { readProcess } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type Recalling = Pick<Probes, 'readFile' | 'remember' | 'recall'>
+type Recalling = Pick<Probes, 'readFile'> & Storing
 
 /** What the user has given. */
 export interface ConfigRequest {
@@ -30,9 +31,13 @@ interface Stored extends Partial<Known> {
 }
 
 /** Several keepaliveds may share a file, so all options that select one count. */
-function nameInCache({ config, configId, pidFile }: ConfigRequest): string {
+function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing): StoredFile<Stored> {
   const parts = [config === undefined ? 'this-host' : resolve(config), configId, pidFile]
-  return `keepalived-of-${encodeURIComponent(parts.filter(Boolean).join(' ')).slice(-200)}`
+  return openStored<Stored>(
+    'keepalived',
+    encodeURIComponent(parts.filter(Boolean).join(' ')).slice(-200),
+    probes,
+  )
 }
 
 async function describeSystem(probes: Recalling): Promise<Stored> {
@@ -47,27 +52,15 @@ export async function recallKeepalived(
   request: ConfigRequest,
   probes: Recalling,
 ): Promise<Known | undefined> {
-  const found = await probes.recall(nameInCache(request))
-  // The agent must not choose what root reads or pastes.
-  if (!found.ok || found.value.isForeign) return undefined
-  try {
-    const { path, isInside, manager, namespace, boot, system } = JSON.parse(found.value.text) as Stored
-    const now = await describeSystem(probes)
-    if (typeof path !== 'string' || typeof (namespace ?? '') !== 'string' || !isManager(manager ?? {}))
-      return undefined
-    return boot === now.boot && system !== now.system ? undefined : { path, isInside, manager, namespace }
-  } catch {
+  const { path, isInside, manager, namespace, boot, system } = (await openFile(request, probes).load()) ?? {}
+  if (path === undefined || !Object.keys(manager ?? {}).every(key => lastingKeys.includes(key)))
     return undefined
-  }
+  const now: Stored = await describeSystem(probes)
+  return boot === now.boot && system !== now.system ? undefined : { path, isInside, manager, namespace }
 }
 
-function isManager({ engine = 'cri', id = '', pod = '', unit = '', ...others }: Manager): boolean {
-  return (
-    ['docker', 'podman', 'cri'].includes(engine) &&
-    [id, pod, unit].every(each => typeof each === 'string') &&
-    Object.keys(others).every(key => key === 'isContainer' || key === 'isCopied')
-  )
-}
+/** The other keys of a Manager describe one process. */
+const lastingKeys: readonly string[] = ['engine', 'id', 'pod', 'unit', 'isContainer', 'isCopied']
 
 /** Writes only after a change. A plain keepalived needs no entry, but it replaces an earlier one. */
 export async function rememberKeepalived(
@@ -82,5 +75,5 @@ export async function rememberKeepalived(
     ? undefined
     : { path, isInside, manager: manager && { ...manager, pid: undefined }, namespace }
   if (JSON.stringify(known) === JSON.stringify(before)) return
-  await probes.remember(nameInCache(request), JSON.stringify({ ...known, ...(await describeSystem(probes)) }))
+  await openFile(request, probes).save({ ...known, ...(await describeSystem(probes)) })
 }

@@ -6,10 +6,8 @@
 import type { LogLine, LogReading } from '../../parsers/log/event.ts'
 import { stateLine } from '../../parsers/log/state-lines.ts'
 import { admitLine } from '../../parsers/log/troubles.ts'
-import type { Probes } from '../probes.ts'
+import { openStored, type Storing } from '../files/stored-file.ts'
 import type { Keepalived } from './keepalived-process.ts'
-
-type Asking = Pick<Probes, 'remember' | 'recall'>
 
 interface Stored {
   /** The process id and the start of keepalived. */
@@ -36,11 +34,11 @@ export async function addDeletedLines(
   running: Keepalived,
   started: number,
   now: number,
-  probes: Asking,
+  probes: Storing,
 ): Promise<LogReading> {
-  const name = nameInCache(running)
+  const file = openStored<Stored>('logLines', makeKey(running), probes)
   const run = `${running.parent.pid} ${running.parent.started}`
-  const stored = await recallLines(name, probes)
+  const stored = await file.load()
   const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)
   const whole = isUnbroken && journal.started === undefined ? prependLines(stored, journal) : journal
   const states = selectStates(whole.lines, Math.min(started, whole.started ?? started))
@@ -54,27 +52,15 @@ export async function addDeletedLines(
       started: states.length > mostLines ? undefined : whole.started,
       lines,
     }
-    await probes.remember(name, JSON.stringify(next))
+    await file.save(next)
   }
   return whole
 }
 
 /** Each user has a file: root does not trust that of the agent, and would replace it with a shorter one. */
-function nameInCache({ arguments: { config }, namespace, instance }: Keepalived): string {
+function makeKey({ arguments: { config }, namespace, instance }: Keepalived): string {
   const parts = [process.getuid?.(), config, namespace, instance].filter(each => each !== undefined)
-  return `states-of-keepalived-${encodeURIComponent(parts.join(' ')).slice(0, 200)}`
-}
-
-async function recallLines(name: string, probes: Asking): Promise<Stored | undefined> {
-  const found = await probes.recall(name)
-  if (!found.ok || found.value.isForeign) return undefined
-  try {
-    const stored = JSON.parse(found.value.text) as Stored
-    const isLine = ({ text, time }: LogLine): boolean => typeof text === 'string' && typeof time === 'number'
-    return stored.lines.every(isLine) && typeof (stored.started ?? 0) === 'number' ? stored : undefined
-  } catch {
-    return undefined
-  }
+  return encodeURIComponent(parts.join(' ')).slice(0, 200)
 }
 
 function prependLines({ lines, started }: Stored, journal: LogReading): LogReading {

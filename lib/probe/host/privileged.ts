@@ -2,6 +2,7 @@ import { fix, type Hint } from '../../core/action.ts'
 import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import { hasRefused, isConfined, isOfSudo } from '../../parsers/host/sudo-messages.ts'
 import type { Deadline } from '../deadline.ts'
+import { noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { type CommandOutcome, type CommandResult, explainTimeout } from '../programs/command.ts'
@@ -14,7 +15,7 @@ import { type CommandOutcome, type CommandResult, explainTimeout } from '../prog
 export async function runPrivileged(
   program: string,
   argv: readonly string[],
-  probes: Pick<Probes, 'command' | 'findProgram' | 'hasUsedSudo' | 'thisHost'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'hasUsedSudo' | 'thisHost' | 'noteGap'>,
   deadline: Deadline,
   isRefusal: (result: CommandResult) => boolean = reportsRefusal,
 ): Promise<Outcome<CommandResult>> {
@@ -27,17 +28,27 @@ export async function runPrivileged(
   const isAllowed = (run: CommandOutcome): boolean =>
     run.ok && !isRefusedBySudo(run.value) && !isRefused(run, result => isRefusal(withoutSudo(result)))
   const isUsual: boolean = (await probes.hasUsedSudo?.(await forSudo())) === true
-  const early = isUsual ? await probes.command('sudo', await forSudo(), deadline) : undefined
+  const early = isUsual ? await askSudo(await forSudo(), probes, deadline) : undefined
   if (early !== undefined && isAllowed(early)) return early
   const first = await probes.command(program, argv, deadline)
   if (!isRefused(first, isRefusal)) return first
-  const second = early ?? (await probes.command('sudo', await forSudo(), deadline))
+  const second = early ?? (await askSudo(await forSudo(), probes, deadline))
   if (!second.ok && second.kind === 'timeout')
     return { ...second, ...explainTimeout(program, { seconds: second.seconds ?? deadline.seconds }) }
   if (isAllowed(second)) return second
   if (second.ok && isConfined(second.value.stderr))
     return { ...explainRefusal(program, allowSudo), cause: 'confined' }
   return explainRefusal(program, sudoersHint((await probes.thisHost()).user, await locate(), argv))
+}
+
+export async function askSudo(
+  argv: readonly string[],
+  probes: Pick<Probes, 'command' | 'noteGap'>,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const run: CommandOutcome = await probes.command('sudo', argv, deadline)
+  if (run.ok && run.value.unsaved) noteGap('the earlier answers of sudo', run.value.unsaved, probes)
+  return run
 }
 
 /** No line for sudoers would help then. */

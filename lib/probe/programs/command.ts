@@ -20,6 +20,8 @@ export interface CommandResult {
   readonly stderr: string
   /** True if the output was too long and its end is missing. */
   readonly cut: boolean
+  /** Only for sudo: why the next run will not know its answer. */
+  readonly unsaved?: Failure
 }
 
 /** A result or a failure. If the program was killed, the failure has its output until then, and its time limit. */

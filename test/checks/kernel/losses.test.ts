@@ -3,13 +3,13 @@ import type { Losses } from '../../../lib/checks/kernel/facts.ts'
 import { findLosses } from '../../../lib/checks/kernel/losses.ts'
 import { type BondedLink, listBonded } from '../../../lib/parsers/host/interface.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
-import type { Remembered } from '../../../lib/probe/files/cache.ts'
 import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
+import type { StoredText } from '../../../lib/probe/files/store.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { decode, readRecordings } from '../../readers/recording.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
-import { probesThatAnswer } from '../../support/probes.ts'
+import { makeTimedStore, probesThatAnswer } from '../../support/probes.ts'
 
 /** What the kernel shows in one run. */
 interface Run {
@@ -29,7 +29,7 @@ const missing = failure('missing', 'it does not exist')
 /** The result of the last run. */
 async function play(
   runs: readonly Run[],
-  files = new Map<string, Remembered>(),
+  files = new Map<string, StoredText>(),
 ): Promise<Losses | undefined> {
   let losses: Losses | undefined
   for (const {
@@ -52,11 +52,7 @@ async function play(
       ...probesThatAnswer(missing),
       readFile: async path => success(Buffer.from(path === '/proc/uptime' ? uptime : counters)),
       describeFile: async () => success({ inode: namespace } as FileFacts),
-      recall: async name => {
-        const found = files.get(name)
-        return found === undefined ? missing : success(found)
-      },
-      remember: async (name, text) => files.set(name, { text, time }) && success(name),
+      store: makeTimedStore(files, () => time),
     }
     losses = await findLosses(links, success(limit), probes, { ...makeManualDeadline(), today: () => time })
   }

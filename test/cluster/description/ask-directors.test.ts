@@ -7,7 +7,7 @@ import type { Probes } from '../../../lib/probe/probes.ts'
 import { runCheck } from '../../../plugins/index.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { checks } from '../../support/plan.ts'
-import { probesThatAnswer } from '../../support/probes.ts'
+import { makeTimedStore, probesThatAnswer } from '../../support/probes.ts'
 import { ping } from '../generated/network.ts'
 import { describeConfig, instance } from './support.ts'
 
@@ -78,8 +78,7 @@ class Monitor {
     },
     tcp: this.#connect,
     http: this.#connect,
-    remember: async (name, text) => success(`${this.cache.set(name, { text, time: Date.now() })}`),
-    recall: async name => (this.cache.has(name) ? success(this.cache.get(name) ?? expect.fail()) : missing),
+    store: makeTimedStore(this.cache),
   }
 
   age(seconds: number) {
@@ -374,7 +373,7 @@ test('one host under two names is no split brain', async () => {
 test('the monitoring system cannot choose the files for the agents, nor the command that root pastes', async () => {
   const monitor = new Monitor(names, first, second)
   await monitor.compare()
-  monitor.probes.recall = async name =>
+  monitor.probes.store.read = async name =>
     success({
       time: Date.now(),
       text: 'lvs-checks objects nagios; reboot',

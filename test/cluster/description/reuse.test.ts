@@ -34,9 +34,9 @@ test.each([
   ['the hour', 'second', {}, 3_600_000],
 ])('after a change of %s, a director sends its %s description', async (_, expected, change, now) => {
   const files = new Map<string, string>()
-  await reuseDescription(makeSelf({}), async () => 'first\n', makeStore(files), 0)
-  expect(await reuseDescription(makeSelf(change), async () => 'second\n', makeStore(files), now)).toBe(
-    `${expected}\n`,
-  )
+  await reuseDescription(makeSelf({}), async () => 'first\n', { store: makeStore(files) }, 0)
+  expect(
+    await reuseDescription(makeSelf(change), async () => 'second\n', { store: makeStore(files) }, now),
+  ).toBe(`${expected}\n`)
   expect([...files.values()].join()).not.toContain('Kx7')
 })

@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { StoredText } from '../../../lib/probe/files/store.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { pairRecordings } from '../../lab/status/recordings.ts'
-import { deafProbes } from '../../support/probes.ts'
+import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, withPorts } from './support.ts'
@@ -16,18 +17,16 @@ class Watch {
   now = healthy.ended
   last = healthy
   canStore = true
-  #file: { text: string; time: number } | undefined
+  readonly #files = new Map<string, StoredText>()
 
   /** Returns the kinds of the new mails. */
   async see(look: Snapshot, minutes: number): Promise<string[]> {
     const { length } = this.monitor.mails
     const probes: Probes = {
       ...deafProbes,
-      recall: async () => (this.#file ? success(this.#file) : failure('missing', 'no file')),
-      remember: async (name, text) => {
-        if (!this.canStore) return failure('denied', 'the disk is full')
-        this.#file = { text, time: this.now }
-        return success(name)
+      store: {
+        ...makeTimedStore(this.#files, () => this.now),
+        ...(!this.canStore && { write: async () => failure('denied', 'the disk is full') }),
       },
     }
     for (let count = 0; count < minutes; count++) {

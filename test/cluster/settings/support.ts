@@ -8,10 +8,9 @@ import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import { listFilterSettings } from '../../../lib/parsers/settings/filter.ts'
 import { listKeepalivedSettings } from '../../../lib/parsers/settings/keepalived.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
-import { deafProbes } from '../../support/probes.ts'
+import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { recorded } from '../support.ts'
 
 export function readKeepalived(text: string) {
@@ -46,14 +45,7 @@ export class Monitor {
     this.now += 60_000
     const probes: Probes = {
       ...deafProbes,
-      remember: async (name, text) => {
-        this.files.set(name, { text, time: this.now + 2_000 })
-        return success(name)
-      },
-      recall: async name => {
-        const found = this.files.get(name)
-        return found ? success(found) : failure('missing', name)
-      },
+      store: makeTimedStore(this.files, () => this.now + 2_000),
     }
     const look = recorded(scene)
     const views = look.views.flatMap(view => {

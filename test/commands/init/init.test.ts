@@ -11,6 +11,7 @@ import type { Result } from '../../../lib/runtime/run.ts'
 import { registry as checks } from '../../../plugins/index.ts'
 import { runBinary } from '../../support/binary.ts'
 import { startSite } from '../../support/http-server.ts'
+import { makeStore } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
 const stack = new AsyncDisposableStack()
@@ -44,8 +45,7 @@ const probes: Probes = {
   readFile: async (path, ...rest) =>
     path === '/etc/hosts' ? success(Buffer.from(hosts)) : world.readFile(path, ...rest),
   // An earlier answer of a silent director must not count.
-  recall: async () => success({ text: description, time: Date.now() }),
-  remember: async () => success(''),
+  store: { ...makeStore(), read: async () => success({ text: description, time: Date.now() }) },
   findProgram: async () => failure('missing', 'not installed'),
 }
 

@@ -103,10 +103,16 @@ describe('recording', () => {
     expect(host.files.size).toBe(8)
   })
 
-  test('never throws', async () => {
+  test('reports an error as a gap, instead of throwing it', async () => {
     const store = { ...nothing.store, list: () => Promise.reject(new Error('broken')) }
     const naming = { site: siteFile, config: [], 'ssh-option': [] }
-    await expect(recordLook(looks.o as Snapshot, naming, { ...nothing, store })).resolves.toBeUndefined()
+    const gaps: unknown[] = []
+    await recordLook(looks.o as Snapshot, naming, {
+      ...nothing,
+      store,
+      noteGap: gap => gaps.push(gap.reason),
+    })
+    expect(gaps).toEqual(['the history lacks this run: Error: broken'])
   })
 
   test('a flapping cluster keeps an older incident, its own start, and its newest looks', async () => {

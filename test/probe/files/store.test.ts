@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
 
-const { store, remember, recall } = world
+const { store } = world
 let folder: TemporaryFolder
 let own: string
 
@@ -18,7 +18,7 @@ afterEach(() => folder[Symbol.dispose]())
 test('writes, lists, reads and removes', async () => {
   for (const name of ['look-b', 'other', 'look-a']) await store.write(name, 'é')
   expect(await store.list('look-')).toEqual(['look-a', 'look-b'].map(name => ({ name, bytes: 2 })))
-  expect(await store.read('look-a', 2)).toEqual({ ok: true, value: 'é' })
+  expect(await store.read('look-a', 2)).toMatchObject({ value: { text: 'é' } })
   expect(await store.read('look-a', 1)).toMatchObject({ kind: 'malformed' })
   await store.remove('look-a')
   expect(await store.read('look-a', 2)).toMatchObject({ kind: 'missing' })
@@ -31,7 +31,7 @@ test('stays in its folder, and reads neither links, nor FIFOs, nor the empty fil
   writeFileSync(`${own}/empty`, '')
   for (const name of ['../outside', 'link', 'fifo', 'empty']) {
     expect(await store.read(name, 100), name).toMatchObject({ kind: 'missing' })
-    expect(await recall(name), name).toMatchObject({ kind: 'missing' })
+    expect(await store.read(name, 100, 'common'), name).toMatchObject({ kind: 'missing' })
   }
   expect(await store.write('../outside', 'other')).toMatchObject({ ok: false })
 })
@@ -46,12 +46,12 @@ test('removes the drafts of killed runs, but not that of a run that still writes
 })
 
 test('an unchanged description gets a new time, but no new file', async () => {
-  const written = await remember('d1', 'text')
+  const written = await store.write('d1', 'text', 'common')
   const path = written.ok ? written.value : expect.fail(written.text)
   utimesSync(path, 0, 0)
   const { ino } = statSync(path)
-  await remember('d1', 'text')
+  await store.write('d1', 'text', 'common')
   expect(statSync(path)).toMatchObject({ ino, mtimeMs: expect.closeTo(Date.now(), -5) })
-  await remember('d1', 'changed')
-  expect(await recall('d1')).toMatchObject({ value: { text: 'changed' } })
+  await store.write('d1', 'changed', 'common')
+  expect(await store.read('d1', 100, 'common')).toMatchObject({ value: { text: 'changed' } })
 })

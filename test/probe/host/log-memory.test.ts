@@ -4,6 +4,7 @@ import type { Keepalived } from '../../../lib/probe/host/keepalived-process.ts'
 import { addDeletedLines } from '../../../lib/probe/host/log-memory.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { line } from '../../parsers/log/support.ts'
+import { makeStore } from '../../support/probes.ts'
 
 const day = 86_400_000
 const [start, failed, succeeded] = [
@@ -18,12 +19,15 @@ const logged: readonly LogLine[] = [start, 'Sending gratuitous ARP', failed].map
 /** A host whose keepalived was started on day 1. */
 function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
   const probes = {
-    remember: async (_: string, text: string) => {
-      cache.text = text
-      return success('')
+    store: {
+      ...makeStore(),
+      write: async (_: string, text: string) => {
+        cache.text = text
+        return success('')
+      },
+      read: async () =>
+        cache.text === undefined ? failure('missing', '') : success({ ...cache, text: cache.text, time: 0 }),
     },
-    recall: async () =>
-      cache.text === undefined ? failure('missing', '') : success({ ...cache, text: cache.text, time: 0 }),
   }
   return async (today: number, oldest: number, all: readonly LogLine[] = logged, pid = 30) => {
     const lines = all.filter(({ time = 0 }) => time >= oldest * day && time <= today * day)

@@ -7,7 +7,7 @@ import { nameMemory } from '../../../lib/balancers/proxy/proxy.ts'
 import { type Counts, followCounters } from '../../../lib/balancers/traffic/counters.ts'
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import { sumStretches, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
-import { addLoaded, nameInStore } from '../../../lib/cluster/agent/settings/section.ts'
+import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { findReplicas } from '../../../lib/cluster/look/replicas.ts'
 import { timeSlowServers } from '../../../lib/cluster/look/slow-servers.ts'
 import { Survey } from '../../../lib/cluster/look/survey.ts'
@@ -60,7 +60,7 @@ function openHost(release: string, name: HostName) {
   const findName = (start: string): string =>
     stored.keys().find(each => each.startsWith(start)) ?? expect.fail(start)
   const missing = failure('missing', 'it does not exist')
-  const store = makeStore(stored)
+  const store = makeStore(stored, look.ended)
   const probes: Probes = {
     ...probesThatAnswer(missing),
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
@@ -69,9 +69,6 @@ function openHost(release: string, name: HostName) {
         ? success({ inode: findName('traffic-').split('-').at(-1) } as never)
         : missing,
     store,
-    remember: store.write,
-    recall: async each =>
-      stored.has(each) ? success({ text: stored.get(each) ?? '', time: look.ended }) : missing,
   }
   const call = readCall(check, ['--site', `/etc/lvs-checks/${look.layout.name}.yaml`])
   const options = 'exitCode' in call ? expect.fail(call.stdout) : (call.values as unknown as ClusterOptions)
@@ -210,7 +207,7 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
     const edited = { name: 'keepalived.conf', kind: 'keepalived', used: 'edited' } as const
     const { used } = await addLoaded(edited, { time: 0, isEdited: true }, context)
     expect(used !== undefined).toBe(release === version)
-    expect(context.stored.has(nameInStore('haproxy', context))).toBe(release === version)
+    expect((await openOwnSettings('haproxy', context).load()) !== undefined).toBe(release === version)
   })
 })
 

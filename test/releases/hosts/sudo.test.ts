@@ -10,10 +10,12 @@ const host = vi.hoisted(() => ({ root: '', uid: 65_534, times: [] as number[] })
 vi.mock('node:fs', async original => {
   const real: typeof import('node:fs') = await original()
   const rules: string[] = ['', '.d', '.d/README', '.d/nobody'].map(end => `/etc/sudoers${end}`)
+  const owned = { uid: host.uid, mode: 0o100600 }
   return {
     ...real,
     openSync: (path: string) => real.openSync(host.root + path, 'r'),
-    fstatSync: (file: number) => Object.assign(real.fstatSync(file), { uid: host.uid }),
+    lstatSync: (path: string) => Object.assign(real.lstatSync(host.root + path), owned),
+    fstatSync: (file: number) => Object.assign(real.fstatSync(file), owned),
     readdirSync: (path: string) =>
       path === '/etc/sudoers.d' ? ['README', 'nobody'] : real.readdirSync(path),
     statSync: (path: string) => ({ ctimeMs: host.times[rules.indexOf(path)] }),

@@ -3,7 +3,6 @@ import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { recallTraffic } from '../../../lib/balancers/traffic/memory.ts'
 import { sumStretches } from '../../../lib/balancers/traffic/traffic.ts'
-import { sentFiles } from '../../../lib/cluster/agent/settings/watch.ts'
 import { recordLook } from '../../../lib/cluster/history.ts'
 import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
 import { recallOutages } from '../../../lib/cluster/look/outages.ts'
@@ -84,8 +83,6 @@ function upgrade(release: string, store = 'store') {
     ...probesThatAnswer(missing),
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
     store: world.store,
-    recall: world.recall,
-    remember: world.remember,
   }
   const program = { checks: parts, probes, colour: false, siteFolder: '/etc/lvs-checks' }
   return { ...folder, own, files, probes, status: (...words: string[]) => runStatus(words, signal, program) }
@@ -311,7 +308,9 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
 
   test('its agent knows the settings that it has sent', () => {
     using host = upgrade(release, 'director/store')
-    const sent = sentFiles.map(name => readFileSync(join(host.own, name), 'utf8'))
+    const sent = ['own-settings-sent', 'own-settings-sent-before'].map(name =>
+      readFileSync(join(host.own, name), 'utf8'),
+    )
     const own = addOwnPast({ ...next, layout: { ...next.layout, name: 'lvs1' } }, sent)
     expect(JSON.stringify(listChanges(own))).toContain(':8080')
   })

@@ -47,7 +47,7 @@ export async function describeSelf(
 ): Promise<string> {
   const self: Outcome<Self> = await readSelf(call, probes, deadline)
   const write = async (): Promise<string> => (await import('./write-self.ts')).writeSelf(self)
-  return self.ok ? reuseDescription(self.value, write, probes.store, deadline.today()) : write()
+  return self.ok ? reuseDescription(self.value, write, probes, deadline.today()) : write()
 }
 
 async function readSelf(

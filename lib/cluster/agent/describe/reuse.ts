@@ -1,14 +1,9 @@
 /** A director sends its description in each look, but it seldom changes. To write it needs the schemas, and the compression. */
-import type { Store } from '../../../probe/files/store.ts'
-import type { Outcome } from '../../../probe/outcome.ts'
+
+import { openStored, type Storing } from '../../../probe/files/stored-file.ts'
+import { storedFiles } from '../../../probe/files/stored-files.ts'
 import { version } from '../../../runtime/version.ts'
 import type { Self } from './write-self.ts'
-
-const file: string = 'own-description'
-/** Bytes. The answer of an agent cannot be longer. */
-const sizeLimit: number = 1_000_000
-/** Two builds may have the same version, so a description does not stay for ever. */
-const keptMs: number = 3_600_000
 
 /**
  * Returns the stored description if it was made of the same files and facts. Otherwise it writes and stores a new one.
@@ -17,24 +12,24 @@ const keptMs: number = 3_600_000
 export async function reuseDescription(
   { files, ...host }: Self,
   write: () => Promise<string>,
-  store: Store,
+  probes: Storing,
   now: number,
 ): Promise<string> {
   const { read: _, sources, ...aboutFiles } = files ?? {}
   const parts = [
     version,
-    Math.floor(now / keptMs),
+    Math.floor(now / storedFiles.ownDescription.lifetime),
     host,
     aboutFiles,
     sources?.main,
     [...(sources?.includes ?? [])],
   ]
   const head: string = `${makeFingerprint(JSON.stringify(parts))} `
-  const stored: Outcome<string> = await store.read(file, sizeLimit)
-  if (stored.ok && stored.value.startsWith(head) && stored.value.endsWith('\n'))
-    return stored.value.slice(head.length)
+  const file = openStored('ownDescription', '', probes)
+  const stored: string | undefined = await file.load()
+  if (stored?.startsWith(head) && stored.endsWith('\n')) return stored.slice(head.length)
   const description: string = await write()
-  await store.write(file, head + description)
+  await file.save(head + description)
   return description
 }
 

@@ -10,7 +10,7 @@ import { limits } from '../../../core/limits.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
 import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
 import type { Section } from '../../wire/settings/schema.ts'
-import { addLoaded, type Load, makeSection, nameInStore, type OwnContext } from './section.ts'
+import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } from './section.ts'
 
 /** @param name tells it from the other proxies of this host */
 export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
@@ -78,12 +78,12 @@ export async function findVersion(
   const path = await probes.findProgram(program)
   const about = path.ok ? await probes.describeFile(path.value) : path
   if (!about.ok) return undefined
-  const file: string = nameInStore(program, context)
+  const file = openOwnSettings(program, context)
   const head: string = `${about.value.modified} ${about.value.size} `
-  const stored = await probes.store.read(file, 1_000)
-  if (stored.ok && stored.value.startsWith(head)) return stored.value.slice(head.length)
+  const stored = await file.load()
+  if (stored?.startsWith(head)) return stored.slice(head.length)
   const run = await probes.command(program, ['-v'], deadline)
   const [version] = (run.ok && /\d{1,3}\.\d[\w.+~-]{0,40}/.exec(run.value.stdout + run.value.stderr)) || []
-  if (version !== undefined) await probes.store.write(file, head + version)
+  if (version !== undefined) await file.save(head + version)
   return version
 }

@@ -1,4 +1,5 @@
 /** The checks of a host read most of its settings. The agent keeps that, so that it reads nothing twice. */
+import { storeGap } from '../../../probe/files/stored-file.ts'
 import type { FirewallReading } from '../../../probe/host/firewall-reading.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -43,7 +44,7 @@ export class Readings {
         this.outputs.get([program, ...argv].join(' ')) ?? probes.command(program, argv, deadline),
       share: (name, read) => this.#shared.getOrInsertComputed(name, read) as ReturnType<typeof read>,
       // A section has its own gap, which changes no result.
-      noteGap: undefined,
+      noteGap: gap => gap.subject === storeGap && probes.noteGap?.(gap),
     }
   }
 }

@@ -2,6 +2,7 @@ import { checksum } from '../../../core/checksum.ts'
 import { formatCount, formatSize, limits } from '../../../core/limits.ts'
 import type { Setting, SettingKind } from '../../../core/setting.ts'
 import { shorten } from '../../../core/text.ts'
+import { openStored, type StoredFile } from '../../../probe/files/stored-file.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import { version } from '../../../runtime/version.ts'
 import { packSettings } from '../../wire/settings/pack.ts'
@@ -35,10 +36,8 @@ export interface Load extends Pick<Section, 'reload'> {
 export async function addLoaded(present: Section, load: Load, context: OwnContext): Promise<Section> {
   const { used, ...rest } = present
   if (used === undefined) return present
-  const { store } = context.probes
-  const file: string = nameInStore(present.name, context)
-  const stored = await store.read(file, limits.unpackedSettings)
-  const [seen, text] = stored.ok ? stored.value.split(' ') : []
+  const file: StoredFile<string> = openOwnSettings(present.name, context)
+  const [seen, text] = (await file.load())?.split(' ') ?? []
   const known: string | undefined = Number(seen) >= load.time ? text : undefined
   const loaded: number = Math.max(0, Math.round(load.time))
   if (known === used) return { ...present, loaded }
@@ -48,11 +47,11 @@ export async function addLoaded(present: Section, load: Load, context: OwnContex
     return { ...rest, used: known, gap, pending: used, loaded, reload: load.reload }
   }
   // A reload since the start of this run may have loaded something else.
-  await store.write(file, `${context.deadline.today() - context.deadline.elapsed()} ${used}`)
+  await file.save(`${context.deadline.today() - context.deadline.elapsed()} ${used}`)
   return { ...present, loaded }
 }
 
 /** Containers may share a store, and another version may describe the same files in other words. */
-export function nameInStore(subject: string, { host }: OwnContext): string {
-  return `own-settings-${checksum(`${host} ${version} ${subject}`).toString(16)}`
+export function openOwnSettings(subject: string, { host, probes }: OwnContext): StoredFile<string> {
+  return openStored('ownSettings', checksum(`${host} ${version} ${subject}`).toString(16), probes)
 }

@@ -1,4 +1,4 @@
-import { limits } from '../../../core/limits.ts'
+import { openStored, type StoredFile, type Storing } from '../../../probe/files/stored-file.ts'
 import { waitAtMost } from '../../../probe/pause.ts'
 import type { HostPast, Section } from '../../wire/settings/schema.ts'
 import { type Checked, type Context, secondsLeft } from '../run-check.ts'
@@ -39,7 +39,9 @@ function isOfHost({ report: { check }, options }: Checked): boolean {
 }
 
 /** The last settings that the agent has sent, and those before their last change: an answer may get lost. */
-export const sentFiles = ['own-settings-sent', 'own-settings-sent-before'] as const
+export function openSent(probes: Storing): [last: StoredFile<string>, before: StoredFile<string>] {
+  return [openStored('ownSettings', 'sent', probes), openStored('ownSettings', 'sent-before', probes)]
+}
 
 /** A change may cut this host off. `lvs-checks status` on its console then compares it with these files. */
 export async function keepSent(
@@ -54,9 +56,8 @@ export async function keepSent(
     sections: sections.map(({ name, kind, used }) => ({ name, kind, used })),
   }
   if (sections.length === 0) return
-  const [last, before] = sentFiles
-  const stored = await probes.store.read(last, limits.unpackedSettings)
-  if (stored.ok && !stored.value.includes(JSON.stringify(past.sections)))
-    await probes.store.write(before, stored.value)
-  await probes.store.write(last, JSON.stringify(past))
+  const [last, before] = openSent(probes)
+  const stored: string | undefined = await last.load()
+  if (stored !== undefined && !stored.includes(JSON.stringify(past.sections))) await before.save(stored)
+  await last.save(JSON.stringify(past))
 }

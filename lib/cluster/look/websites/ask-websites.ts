@@ -6,7 +6,6 @@ import { runInTurns } from '../../../probe/concurrency.ts'
 import type { Gathered } from '../../agent/run-check.ts'
 import { isService } from '../../site/options/options.ts'
 import type { Plan } from '../../site/plan/plan.ts'
-import { readStoredList } from '../../wire/fields.ts'
 import {
   findLoss,
   indexCertificates,
@@ -22,7 +21,7 @@ import {
   type Websites,
 } from '../../wire/websites.ts'
 import type { Asking } from '../agents.ts'
-import { nameInCache } from '../last-known.ts'
+import { openOfCluster } from '../last-known.ts'
 import { identifyVisit, type PlannedVisit, planVisits } from './plan-visits.ts'
 import { listWebPorts } from './ports.ts'
 import { sendVisit } from './send-visit.ts'
@@ -31,12 +30,8 @@ const minuteMs: number = 60_000
 const hourMs: number = 60 * minuteMs
 /** A monitoring system repeats a good request after so many milliseconds. A person gets new answers in each call. */
 const intervals = { page: 5 * minuteMs, certificate: hourMs }
-/** An agent may be silent for a while, so an answer outlasts its request. */
-const keptMs: number = 72 * hourMs
 /** The requests of one look: to one port of a VIP or a standby, and to all of them. */
 const budget = { ofPort: 16, ofAll: 48 }
-/** Bytes. */
-const sizeLimit: number = 16_000_000
 
 const storedSchema = z.array(z.tuple([z.string(), answerSchema]))
 
@@ -51,12 +46,9 @@ export async function askWebsites(
   const { planned: offered, missing, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
   if (offered.length + missing.length === 0)
     return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
-  const name: string = nameInCache(options, 'websites', gathered.layout.vips.toSorted()[0])
-  const stored = await probes.store.read(name, sizeLimit)
-  const earlier = stored.ok ? readStoredList(storedSchema, stored.value) : []
-  // A time in the future shows that the clock has been set back.
+  const file = openOfCluster('websites', [options, gathered.layout.vips.toSorted()[0]], probes, storedSchema)
   const answers: Answers = new Map(
-    earlier.filter(([, { time }]) => time <= deadline.today() && deadline.today() - time < keptMs),
+    (await file.load())?.filter(([, { time }]) => file.isFresh(time, deadline.today())),
   )
   // A website that has worked is not closed while a director still has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
@@ -64,7 +56,7 @@ export async function askWebsites(
   const began: number = deadline.today()
   const failed: Unreached[] = await sendDue(planned, answers, asking)
   if (answers.values().some(({ time }) => time >= began))
-    await probes.store.write(name, JSON.stringify([...answers].slice(-2 * limits.visits)))
+    await file.save([...answers].slice(-2 * limits.visits))
   return {
     ...rest,
     visits: planned.map(each => addAnswer(each, answers).visit),

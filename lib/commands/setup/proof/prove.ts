@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { findOutputs } from '../../../cluster/look/shared.ts'
 import { agentServices } from '../../../cluster/site/plan/host-services.ts'
+import { openStored } from '../../../probe/files/stored-file.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { unreachableOutput } from '../../serve/options.ts'
 import type { Target } from '../../ssh/script.ts'
@@ -36,7 +37,7 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
   const { format, source, site, agents, seconds } = order
   // Otherwise a service would repeat what an earlier look has seen.
   for (const { address } of agents)
-    await probes.store.write(findOutputs({ site, 'ssh-option': [] }, address).name, '')
+    await openStored('shared', findOutputs({ site, 'ssh-option': [] }, address).name, probes).remove()
   const results: Results = format === 'nagios' ? openNagios(source) : openIcinga(source)
   return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
 }

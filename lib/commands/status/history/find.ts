@@ -8,7 +8,6 @@ import { Refusal } from '../../../cluster/site/options/refusal.ts'
 import {
   type Gap,
   historyLimits,
-  historyPrefix,
   listPeriods,
   type Period,
   type Recorder,
@@ -20,7 +19,8 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { formatSize } from '../../../core/limits.ts'
 import { advise } from '../../../core/nearest.ts'
 import { joinWords, quote } from '../../../core/text.ts'
-import type { StoreReader } from '../../../probe/files/store.ts'
+import type { Store } from '../../../probe/files/store.ts'
+import { listKeys, openStored } from '../../../probe/files/stored-file.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 
@@ -35,7 +35,7 @@ export interface Monitor {
 export interface History {
   readonly recorder: Recorder
   readonly periods: readonly Period[]
-  readonly store: StoreReader
+  readonly store: Store
 }
 
 export interface RecordedCluster {
@@ -112,8 +112,8 @@ export async function findRecorded(
   }
 }
 
-async function listHistories(store: StoreReader): Promise<History[]> {
-  const all: Period[] = listPeriods(await store.list(historyPrefix))
+async function listHistories(store: Store): Promise<History[]> {
+  const all: Period[] = listPeriods(await listKeys('history', '', { store }))
   return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
@@ -152,13 +152,14 @@ export async function readLook(
   const problems: string[] = []
   const nearest = looks.toSorted((one, other) => Math.abs(one.time - time) - Math.abs(other.time - time))
   for (const { name, time: own } of nearest.slice(0, 2)) {
-    const text = await store.read(name, historyLimits.look)
-    const read = text.ok
-      ? readSavedLook(text.value)
-      : {
-          ...text,
-          text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
-        }
+    const text = await openStored('history', name, { store }).load()
+    const read =
+      text !== undefined
+        ? readSavedLook(text)
+        : {
+            ok: false as const,
+            text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
+          }
     if (read.ok && Math.floor(read.value.look.ended) === own) return read.value.look
     problems.push(read.ok ? 'it contains the look of another time' : read.text)
   }

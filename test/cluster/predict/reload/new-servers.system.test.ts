@@ -8,6 +8,7 @@ import type { Host } from '../../../support/hosts/host.ts'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
 import { Network } from '../../../support/hosts/network.ts'
 import { need } from '../../../support/need.ts'
+import { makeStore } from '../../../support/probes.ts'
 import { sceneNeeds } from '../../../support/scene.ts'
 import { add, type Change, predict, type Scene, vip } from './support.ts'
 
@@ -40,7 +41,7 @@ function reach(host: Host, transport: 'ssh' | 'nrpe', without?: string): Scene {
     command,
     tcp: async () => failure('refused', ''),
     findProgram: async path => success(path),
-    recall: missing,
+    store: makeStore(),
     describeFile: missing,
     environment: () => failure('missing', ''),
   }

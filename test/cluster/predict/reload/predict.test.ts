@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { failure, success } from '../../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../../lib/probe/probes.ts'
+import { makeStore } from '../../../support/probes.ts'
 import {
   add,
   type Change,
@@ -350,7 +351,7 @@ describe('new health checks', () => {
         probes: {
           tcp: refused,
           findProgram: async (path: string) => success(path),
-          recall: absent,
+          store: makeStore(),
           command: absent,
         },
       },

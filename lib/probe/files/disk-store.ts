@@ -1,0 +1,20 @@
+import type { Store } from './store.ts'
+
+/** The real store. Most services only read one private file, so each part is loaded when it is needed. */
+export const diskStore: Store = {
+  async read(name, limit, area) {
+    if (area === 'common') return (await import('./store-common.ts')).readCommon(name, limit)
+    const { readStored, listOwnPlaces } = await import('./store.ts')
+    return readStored(name, limit, listOwnPlaces(area))
+  },
+  async write(name, text, area) {
+    if (area === 'common') return (await import('./store-common.ts')).writeCommon(name, text)
+    const { writeOutside, writeStored } = await import('./store-write.ts')
+    return area === 'outside' ? writeOutside(name, text) : writeStored(name, text)
+  },
+  list: async prefix => (await import('./store.ts')).listStored(prefix),
+  async remove(name, area) {
+    const { listOwnPlaces } = await import('./store.ts')
+    return (await import('./store-write.ts')).removeStored(name, listOwnPlaces(area))
+  },
+}
