@@ -28,7 +28,6 @@ import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
   expectOthers,
-  expectRules,
   expectScripted,
   expectServers,
   expectTable,
@@ -166,9 +165,7 @@ async function readOwnTable(
     options.table === undefined
       ? await readLiveTable(options, undefined, given, probes, deadline)
       : await readTableFile(options.table, probes)
-  if (!table.ok) return nameSource({ config, expected: success(given), table })
-  if (rules !== undefined)
-    return nameSource({ config, expected: success(expectRules(rules, table.value)), table })
+  if (!table.ok || rules !== undefined) return nameSource({ config, expected: success(given), table })
   const expected =
     options['table-only'] || table.value.saved
       ? success(await expectTable(table.value, probes, deadline))

@@ -58,5 +58,6 @@ export function aboutServers(servers: readonly ServerInService[]): About {
 
 /** `3 of 4 real servers up` */
 export function describeUp(drift: ServiceDrift): string {
-  return `${countUp(drift)} of ${count(drift.expected.servers.length, 'real server')} up`
+  const { length } = drift.expected.servers
+  return length === 0 ? 'no real servers' : `${countUp(drift)} of ${count(length, 'real server')} up`
 }

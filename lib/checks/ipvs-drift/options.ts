@@ -42,8 +42,10 @@ function serverCount(example: string): Kind<Range> {
   const isNumber = (text: string): boolean => /^\d{1,9}$/.test(text)
   return {
     ...range('', example),
+    expected: `a lower limit (${example}) or a pair of limits (2:10)`,
     parse: text => (isNumber(text) ? undefined : parseRange(text)),
-    advise: text => (isNumber(text) ? `use ${text}: for at least ${text}` : undefined),
+    advise: text =>
+      isNumber(text) ? `use ${text}: for at least ${text}, or 0:${text} for at most ${text}` : undefined,
   }
 }
 

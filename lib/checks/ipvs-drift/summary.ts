@@ -31,7 +31,8 @@ export function summarize(
   const rest = state('OK', `${same} ${config === undefined ? 'without a problem' : 'as configured'}`, {
     details: overview,
   })
-  const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
+  const up: string = servers === 0 ? '' : `, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
+  const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}${up}`
   return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
 }
 

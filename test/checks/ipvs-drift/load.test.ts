@@ -103,5 +103,12 @@ test.each(['up', 'connections', 'server-connections'])(
 )
 
 test('a plain number of real servers is refused, because it would be an upper limit', async () => {
-  expect((await runOn(counting, '--up-critical', '2')).stdout).toMatch(/UNKNOWN .*use 2: for at least 2/)
+  expect((await runOn(counting, '--up-critical', '2')).stdout).toMatch(
+    /UNKNOWN .*'2' is not a lower limit .*use 2: for at least 2, or 0:2 for at most 2/,
+  )
+})
+
+test('the summary of an empty rules file counts no real servers', async () => {
+  const { stdout } = await runOn({ ...withTable(busy), config: '# emtpy rules file for ipvsadm\n' }, '-v')
+  expect(stdout).toMatch(/no virtual servers in \S+\.conf$/m)
 })

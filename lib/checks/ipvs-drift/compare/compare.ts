@@ -181,10 +181,11 @@ function pairServers(
   // A real server that is missing while the kernel has one of the same address: it has another port.
   const byAddress = Map.groupBy(left.values(), ({ address }) => address)
   const isWaiting = isSuspended(expected, addresses)
-  const pairs = exact.map(([server, same]): ServerPair => {
-    const other = same === undefined ? byAddress.get(server.real.address)?.shift() : undefined
+  const pairs = exact.map(([written, same]): ServerPair => {
+    const other = same === undefined ? byAddress.get(written.real.address)?.shift() : undefined
     if (other !== undefined) left.delete(nameOf(other))
     const real = same ?? other
+    const server = expected.block.origin === 'rules file' ? addThresholds(written, real) : written
     const status = statusOf(server, real)
     if (isWaiting && status !== 'up' && status !== 'drained') {
       return { expected: server, found: real, status: 'suspended', differences: [] }
@@ -195,6 +196,12 @@ function pairServers(
   const isCompared = sorry !== undefined || !(isShared || isWaiting)
   const sorryDifferences = expected.sorry && isCompared ? compareSorry(expected.sorry, sorry) : []
   return { expected, found, pairs, strays: [...left.values()], sorry, sorryDifferences, twin, differences }
+}
+
+/** ipvsadm-save omits the thresholds of real servers. So those of the table are right, unless the file has its own. */
+function addThresholds(server: ExpectedServer, found: TableServer | undefined): ExpectedServer {
+  const { upper = 0, lower = 0 } = found ?? {}
+  return server.real.upper > 0 ? server : { ...server, real: { ...server.real, upper, lower } }
 }
 
 /**

@@ -5,7 +5,7 @@ import { isOfLoopback } from '../../../../core/address.ts'
 import { formatService } from '../../../../core/service.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { toModel, toVirtualServer } from '../../../../parsers/ipvs/virtual-servers.ts'
-import type { Model, Origin, RealServer, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import type { Model, Origin, VirtualServer } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readProcTable } from '../../../../probe/host/ipvs.ts'
 import { findOtherOwner } from '../../../../probe/host/ipvs-owners.ts'
@@ -25,20 +25,6 @@ export function expectServers(virtualServers: readonly VirtualServer[], origin: 
   const files: string[] =
     origin === 'rules file' ? [...new Set(virtualServers.map(({ mark }) => mark.file))] : []
   return { configId: '', conditional: false, files, global, virtualServers, errors: [], origin }
-}
-
-/** ipvsadm-save omits the thresholds of real servers. So those of the table are right, unless the file has its own. */
-export function expectRules(rules: readonly VirtualServer[], table: TableFacts): ExpectedFacts {
-  const pairs = compare(expectServers(rules, 'rules file'), table).services.flatMap(each => each.pairs)
-  const inTable = new Map(pairs.map(({ expected, found }) => [expected.real, found]))
-  const addThresholds = (real: RealServer): RealServer => {
-    const { upper = 0, lower = 0 } = inTable.get(real) ?? {}
-    return real.upper > 0 ? real : { ...real, upper, lower }
-  }
-  return expectServers(
-    rules.map(block => ({ ...block, realServers: block.realServers.map(addThresholds) })),
-    'rules file',
-  )
 }
 
 /** Each entry is expected as it is, and needs a usable real server. */
@@ -72,7 +58,7 @@ export async function expectOthers(
   const rules: Outcome<VirtualServer[]> = await readBootRules(probes)
   if (!rules.ok)
     return { ...rules, hint: [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))] }
-  if (rules.value.length > 0) return success(expectRules(rules.value, table))
+  if (rules.value.length > 0) return success(expectServers(rules.value, 'rules file'))
   const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
   const now: number = deadline.today()
   const known: KnownEntry[] = await followEntries(present, { now }, probes)
