@@ -75,12 +75,12 @@ function* addFaults(snapshot: Snapshot, dice: Dice): Generator<[fault: string, c
   )) {
     const file: string = '/etc/keepalived/keepalived.conf'
     const typo = makeProblem('unknown-keyword', 'WARNING', "unknown keyword 'smtp_conect_timeout'", {
-      values: { keyword: 'smtp_conect_timeout', file, line: 2 },
+      values: { file, line: 2 },
     })
     yield ['a typo', addProblem(snapshot, report, typo)]
     const unused = makeProblem('script-unused', 'WARNING', 'nothing tracks vrrp_script chk_old', {
       about: { trackers: ['chk_old'] },
-      values: { keyword: 'vrrp_script', file, line: 900 },
+      values: { file, line: 900 },
     })
     yield ['an unused script', addProblem(snapshot, report, unused)]
   }
