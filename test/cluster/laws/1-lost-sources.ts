@@ -5,13 +5,13 @@ import { spell } from '../../../lib/core/phrase.ts'
 import type { State } from '../../../lib/core/state.ts'
 import type { Law, Trial } from './support/law.ts'
 import { ageAnswers, listLosses } from './support/losses.ts'
-import { Output } from './support/output.ts'
+import { isAlarm, Output, readMail } from './support/output.ts'
 
 export const lostSources: Law = {
   title: '1: a lost source makes no claim stronger',
-  needs: ['"kind":"discovered"', '"failure":{"kind":"status"'],
+  needs: ['"rule":"no-route-back"', '"kind":"discovered"', '"failure":{"kind":"status"'],
   minTrials: {
-    '': [40, 3_000],
+    '': [25, 3_000],
     'silent agent': [1, 200],
     timeout: [10, 1_000],
     unreadable: [2, 400],
@@ -19,7 +19,12 @@ export const lostSources: Law = {
   },
   async *tryOn(before, { dice }) {
     const kinds = [...Map.groupBy(listLosses(before.snapshot), ({ kind }) => kind).values()]
-    for (const { kind, subject, apply } of dice.choose(kinds, 2).flatMap(same => dice.choose(same, 1))) {
+    // If all our requests work, an alarm about clients rests on one other source. So more losses are worth their time.
+    const isFragile: boolean =
+      isAlarm(before.clients) &&
+      before.snapshot.reports.every(({ check, state }) => check !== 'check_vip_service' || state === 'OK')
+    const count: number = isFragile ? 8 : before.status.state === 'OK' ? 1 : 2
+    for (const { kind, subject, apply } of dice.choose(kinds, count).flatMap(same => dice.choose(same, 1))) {
       const after = new Output(apply(), before)
       const demands = { ...compareVerdicts(before, after), ...(await comparePredictions(before, after)) }
       yield { kind, subject, demands }
@@ -32,6 +37,9 @@ export const lostSources: Law = {
 const reservation: RegExp =
   /, but |not checked|no check|nothing confirms|our own request|accepts? connections|beyond what| old\b/i
 
+/** These words admit a loss. "Our own requests work" does not: a healthy cluster without logs gets that too. */
+const admission: RegExp = /not checked|unknown|no check|no results?|not tested/i
+
 function isPlainOk(state: State, sentence: string): boolean {
   return state === 'OK' && !reservation.test(sentence)
 }
@@ -43,6 +51,8 @@ function compareVerdicts(before: Output, after: Output): Trial['demands'] {
     'Clients does not become a plain OK': holds(({ clients }) =>
       isPlainOk(clients.state, spell(clients.text)),
     ),
+    'a recovery of Clients admits the loss':
+      !isAlarm(before.clients) || after.clients.state !== 'OK' || admission.test(readMail(after.clients)),
     'Redundancy does not become a plain OK': holds(({ redundancy }) =>
       isPlainOk(redundancy.state, spell(redundancy.text)),
     ),
@@ -61,6 +71,10 @@ async function comparePredictions(before: Output, after: Output): Promise<Trial[
   }
 }
 
+function hasRequests(part: object): boolean {
+  return /"requests":[1-9]/.test(JSON.stringify(part))
+}
+
 /** Only good answers grow old, because each run repeats the bad ones. */
 function* tryOldAnswers(before: Output): Generator<Trial> {
   const { visits = [], ofServices = [] } = before.snapshot.websites ?? {}
@@ -68,8 +82,11 @@ function* tryOldAnswers(before: Output): Generator<Trial> {
   const after = new Output(ageAnswers(before.snapshot), before)
   const visited: string[] = before.snapshot.views
     .flatMap(({ programs = [] }) => programs)
-    .filter(program => /"requests":[1-9]/.test(JSON.stringify(program)))
-    .flatMap(({ websites = [] }) => websites.flatMap(({ names }) => names))
+    .flatMap(({ websites = [], pools }) => {
+      const busy: unknown[] = pools.filter(hasRequests).map(({ name }) => name)
+      return websites.filter(each => hasRequests(each) || each.routes.some(({ pool }) => busy.includes(pool)))
+    })
+    .flatMap(({ names }) => names)
   const fresh = new Set([...ofServices, ...visited])
   const claimed: number = Number(/(\d+) websites? answer/.exec(after.status.sentence)?.[1] ?? 0)
   const demands = {

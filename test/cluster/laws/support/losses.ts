@@ -1,5 +1,6 @@
 /** The ways in which a run loses a source. Each leaves the trace that the real loss does. */
 
+import type { SourceReport } from '../../../../lib/balancers/source.ts'
 import type { Traffic } from '../../../../lib/balancers/traffic/traffic.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
@@ -132,22 +133,27 @@ function* loseDescriptions(snapshot: Snapshot): Generator<Loss> {
   }
 }
 
+/** An agent sends no traffic from a log that it cannot read, or whose lines have waited in a buffer for minutes. */
 function* loseLogs(snapshot: Snapshot): Generator<Loss> {
-  const hosts: string[] = snapshot.views
-    .filter(({ programs, served }) => JSON.stringify([programs, served]).includes('"source":"log"'))
-    .map(({ host }) => host)
-  if (hosts.length === 0) return
+  const hasLog = (part: unknown = []): boolean => JSON.stringify(part).includes('"source":"log"')
+  if (!snapshot.views.some(({ programs, served }) => hasLog([programs, served]))) return
   const dropLog = (all: Traffic | Traffic[]): unknown =>
     Array.isArray(all) ? all.filter(({ source }) => source !== 'log') : all
-  const apply = (): Snapshot =>
-    hosts.reduce(
-      (changed: Snapshot, host) => addGap(changed, host, 'check_lvs_realserver', 'the access log'),
-      {
-        ...snapshot,
-        views: replaceKey(snapshot.views, 'traffic', dropLog),
-      },
-    )
-  yield { kind: 'unreadable access log', subject: hosts.join(' '), apply }
+  const lose = (kind: string, isReadable: boolean, reason: string): Loss => {
+    const sources: SourceReport[] = [{ name: 'the access log', isReadable, reason, hidesRequests: true }]
+    const views: View[] = snapshot.views.map(view => ({
+      ...view,
+      ...(hasLog(view.served) && { sources }),
+      programs: view.programs?.map(each => (hasLog(each) ? { ...each, sources } : each)),
+    }))
+    return {
+      kind,
+      subject: 'all hosts',
+      apply: () => ({ ...snapshot, views: replaceKey(views, 'traffic', dropLog) }),
+    }
+  }
+  yield lose('unreadable access log', false, 'permission denied')
+  yield lose('buffered access log', true, 'nginx keeps new lines in a buffer')
 }
 
 function* loseWebsites(snapshot: Snapshot): Generator<Loss> {
