@@ -47,7 +47,7 @@ export const check: Check = {
       judge: (look, given) => {
         const options = withMemory(given, look.memory)
         const { alarm, previous, state, certificates } = options
-        if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
+        if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
         // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
         if (options.agent && options.with.length > 0) return judgeReports(look)
         const states = new Map(state.map(each => [each.rule, each.state]))

@@ -12,7 +12,7 @@ export interface SourceReport {
   readonly reason?: string | undefined
   /** The way out, on its host. */
   readonly actions?: readonly Action[] | undefined
-  /** No other source shows the requests that this one lacks. */
+  /** Its problem may hide failed requests, so good news must name it. */
   readonly hidesRequests?: true | undefined
 }
 

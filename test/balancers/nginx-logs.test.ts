@@ -4,6 +4,7 @@ import { compileFormat, readLines } from '../../lib/balancers/nginx/logs/format.
 import { addTraffic, readPortsTraffic } from '../../lib/balancers/nginx/logs/traffic.ts'
 import { parseNginxErrors } from '../../lib/balancers/nginx/observe.ts'
 import { findEntrances, type RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
+import type { NoteSource, SourceReport } from '../../lib/balancers/source.ts'
 import { sumStretches, type Traffic } from '../../lib/balancers/traffic/traffic.ts'
 import { limits } from '../../lib/core/limits.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
@@ -24,6 +25,7 @@ interface Disk {
   readonly modified?: number
   readonly available?: number
   readonly isOpenToAll?: true
+  readonly noteSource?: NoteSource
   readonly onRead?: (bytes: number) => void
 }
 
@@ -50,7 +52,15 @@ function spell(traffic: readonly Traffic[]): string {
 async function observe(file: string, disk: Disk, errors = ''): Promise<string[]> {
   const config = readNginxConfig(parseNginxFile(file) ?? [])
   const entrances = findEntrances({ address: '192.0.2.10', port: 80 }, config)
-  const request = { proxy, config, entrances, pools: config.pools, services: [], isEdited: false }
+  const request = {
+    proxy,
+    config,
+    entrances,
+    pools: config.pools,
+    services: [],
+    isEdited: false,
+    noteSource: disk.noteSource,
+  }
   const logged = parseNginxErrors(errors)
   const seen = await addTraffic(request, ({ address }) => address, logged, makeProbes(disk), deadline)
   const subjects = [
@@ -274,4 +284,30 @@ test.each([
   const probes: Probes = makeProbes({ files: { [usualLog]: twoLines, '/tls.log': writeLine(200) } })
   const all = await readPortsTraffic({ proxy, config, ports }, async () => [], probes, deadline)
   expect(all.map(({ keys, traffic }) => `${keys}: ${spell(traffic)}`)).toEqual(expected)
+})
+
+const idle: Partial<Disk> = { modified: now - 3_600_000 }
+
+test.each<[string, Partial<Disk>, string | undefined]>([
+  ['', {}, undefined],
+  ['', idle, undefined],
+  ['', { files: { [usualLog]: '' } }, undefined],
+  ['', { files: {} }, 'failed: no file'],
+  ['', { ...idle, available: 0 }, 'failed: its disk is full'],
+  ['', { isOpenToAll: true }, 'failed: every user may write to it'],
+  ['', { files: { [usualLog]: '{}\n'.repeat(9) } }, 'failed: its lines differ from its log_format'],
+  ['gzip', {}, 'failed: nginx writes no usable log for a.example'],
+  ['buffer=16k', idle, 'readable: nginx keeps new lines in a buffer'],
+  ['buffer=16k flush=2m', idle, 'readable: nginx keeps new lines in a buffer'],
+  ['buffer=16k flush=2m', {}, undefined],
+  ['buffer=16k flush=5s', idle, undefined],
+])('the agent reports why a log shows nothing (%#)', async (options, disk, expected) => {
+  const sources: SourceReport[] = []
+  await observe(inHttp(`access_log ${usualLog} combined ${options};`), {
+    files: { [usualLog]: twoLines },
+    ...disk,
+    noteSource: each => sources.push(each),
+  })
+  const bad: SourceReport | undefined = sources.find(({ reason }) => reason)
+  expect(bad && `${bad.isReadable ? 'readable' : 'failed'}: ${bad.reason}`).toBe(expected)
 })

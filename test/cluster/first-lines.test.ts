@@ -53,8 +53,11 @@ test('each first line begins with the clients or with what is CRITICAL, and name
     const { causes, cluster } = diagnose(look)
     const { host, peer, place } = causes[0]?.cause ?? {}
     const isUnfelt = causes[0]?.state === 'CRITICAL' && causes[0].harms.length === 0
-    if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (clients are|\w+ still)/)
-    else expect(status[0], name).toMatch(/^shop is [A-Z]+: (?:(?:some )?clients |.* accepts? connections\. )/)
+    if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (our own|clients are|\w+ still)/)
+    else
+      expect(status[0], name).toMatch(
+        /^shop is [A-Z]+: (?:(?:some )?clients |our own requests |.* accepts? connections\. )/,
+      )
     if (place !== 'director' && place !== 'real server') continue
     const hosts = [host, peer, 'both directors', ...(cluster.isOneHost ? [''] : [])].filter(
       each => each !== undefined,

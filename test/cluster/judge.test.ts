@@ -199,7 +199,7 @@ test('services that fail in the same way are one sentence, and others are not', 
 test('agents that do not answer are one sentence, and not "down"', () => {
   expect(diagnose(withReports(healthy, silent('r1'), silent('r2')))).toMatchObject({
     state: 'UNKNOWN',
-    sentence: 'clients are served by d1. NRPE gets no results from r1 and r2: connection refused',
+    sentence: 'our own requests work via d1. NRPE gets no results from r1 and r2: connection refused',
   })
 })
 
@@ -208,7 +208,7 @@ describe('check_lvs_cluster', () => {
 
   test('has the clients and the cause in the first line, and the fix if it has room', async () => {
     expect((await judge(check, { argv, facts: recorded('keepalived-stopped') })).text).toMatch(
-      /^keepalived on d1 .*\. Clients are still served by d2\. Fix it on d1: systemctl start keepalived$/,
+      /^keepalived on d1 .*\. Our own requests still work via d2\. Fix it on d1: systemctl start keepalived$/,
     )
     expect(await judge(check, { argv, facts: recorded('keepalived-killed') })).toMatchObject({
       state: 'CRITICAL',

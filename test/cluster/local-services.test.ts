@@ -196,7 +196,7 @@ describe('a standby', () => {
   test('a certificate that expires soon does not keep it from serving', () => {
     const soon = { rule: 'certificate-expires', symptom: 'expires in 9 days', doesHurt: false } as const
     expect(diagnose({ answers: ['well', soon] }).sentence).toMatch(
-      /^clients are served by d1\. The standby d2 still answers/,
+      /^our own requests work via d1\. The standby d2 still answers/,
     )
   })
 

@@ -33,7 +33,7 @@ need(
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
     // These agents lack the command for the log, but the page gets all other results.
     expect(readFileSync(page, 'utf8')).toMatch(
-      /Clients are served.*lvs1<\/span><b>MASTER.*1999 agents not asked/s,
+      /Our own requests work.*lvs1<\/span><b>MASTER.*1999 agents not asked/s,
     )
     expect(megabytes).toBeLessThan(400)
     // Eight through each VIP, and one to each real server that answers. `npm run bench` measures the time.

@@ -1,10 +1,12 @@
 /** What the cluster reports about real clients. Each test gives traffic to the MASTER of a recorded pair. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/balancers/program.ts'
 import type { Stretch, Traffic } from '../../lib/balancers/traffic/traffic.ts'
 import type { Pool, Server } from '../../lib/balancers/tree.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { dead, makePool } from '../balancers/trees.ts'
@@ -116,7 +118,7 @@ describe('one server that fails', () => {
 
   test('is not a fault of traffic once the balancer has removed it', () => {
     expect(show(lookWith([pool('shop', [well, { ...broken, ...dead() }])]))).toMatch(
-      /WARNING: clients are served/,
+      /WARNING: our own requests work/,
     )
   })
 })
@@ -288,4 +290,68 @@ test.each<[string, Partial<Traffic>]>([
   expect(ask(lookWith([pool('shop', [{ traffic }])]), '--about', 'clients').line).toMatch(
     /^Our own requests work/,
   )
+})
+
+describe('good news', () => {
+  const tell = (snapshot: Snapshot): string => ask(snapshot, '--about', 'clients').line
+  const change = (more: Partial<Traffic>) => ({ traffic: well.traffic.map(each => ({ ...each, ...more })) })
+  const withProgram = (snapshot: Snapshot, host: string, more: object): Snapshot => ({
+    ...snapshot,
+    views: snapshot.views.map(view =>
+      view.host === host ? { ...view, programs: view.programs?.map(each => ({ ...each, ...more })) } : view,
+    ),
+  })
+
+  test.each<[string, Partial<Server>[], boolean]>([
+    ['many clients', [well, well], true],
+    ['no source', [{}, {}], false],
+    ['a server without a source', [well, {}], false],
+    ['a few requests', [seen(8, 0)], false],
+    ['old requests', [seen(195, 0, { age: 120 })], false],
+    ['scanners', [change({ rejected: { code: 404, share: 0.99 } })], false],
+    [
+      'our own requests of ten minutes',
+      [change({ source: 'counters', stretches: [{ age: 0, seconds: 600, requests: 100, failed: 0 }] })],
+      false,
+    ],
+  ])('with %s', (_, servers, isServed) => {
+    expect(tell(lookWith([pool('shop', servers)]))).toMatch(
+      isServed ? /^Clients are served by d1/ : /^Our own requests work via d1/,
+    )
+  })
+
+  test('does not rest on requests from before a reload', () => {
+    const stretches = [
+      { age: 0, seconds: 4, requests: 0, failed: 0 },
+      { age: 4, seconds: 56, requests: 99, failed: 0 },
+    ]
+    const tellAfter = (seconds: number): string =>
+      tell(withProgram(lookWith([pool('shop', [change({ stretches })])]), 'd1', { load: { id: 1, seconds } }))
+    expect(tellAfter(3)).toMatch(/^Our own/)
+    expect(tellAfter(30)).toMatch(/^Clients are served/)
+  })
+
+  test('names a log that fails, but only on the director with the clients', () => {
+    const sources = [{ name: 'the log', isReadable: false, reason: 'it is gone', hidesRequests: true }]
+    const tellFor = (host: string): string =>
+      tell(withProgram(lookWith([pool('shop', [well])]), host, { sources }))
+    expect(tellFor('d1')).toMatch(/^Our own.*not checked: the log on d1/)
+    expect(tellFor('d2')).toMatch(/^Clients are served[^(]*$/)
+  })
+})
+
+test('a website only has the traffic of a pool that no other one uses', () => {
+  const status = makeStatus(
+    lookWith([pool('shared', [well]), pool('own', [well]), pool('bad', [well, broken])]),
+  )
+  const { websites, servers } = JSON.parse(renderStatusJson(status)).evidence
+  expect(websites).toMatchObject([
+    { name: 'own.example.com', entries: [{ source: 'real clients', result: 'works' }] },
+    { name: 'bad.example.com', entries: [{ source: 'real clients', result: 'fails' }] },
+  ])
+  expect(servers.at(-1).entries).toMatchObject([
+    { source: 'health check', result: 'works', covers: { director: 'd1' } },
+    { source: 'real clients', result: 'fails', counts: { failed: 191 } },
+    { source: 'health check', result: 'works', covers: { director: 'd2' } },
+  ])
 })

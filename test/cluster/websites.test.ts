@@ -54,6 +54,8 @@ async function start(names: readonly string[] = [shop, blog]) {
     isEdited: undefined as true | undefined,
     hasProxy: true,
     minutes: 0,
+    reloads: 0,
+    refusesTls: false,
     /** Those of the last look. */
     requests: [] as string[],
     targets: new Set<string>(),
@@ -67,7 +69,10 @@ async function start(names: readonly string[] = [shop, blog]) {
     const server = createServer(
       {
         SNICallback: (name, done) =>
-          done(null, contexts.getOrInsertComputed(lives()[name] ?? usual, makeContext)),
+          done(
+            own.refusesTls ? new Error() : null,
+            contexts.getOrInsertComputed(lives()[name] ?? usual, makeContext),
+          ),
       },
       ({ headers, url, socket }, answer) => {
         own.requests.push(`${headers.host}${url}`)
@@ -132,6 +137,7 @@ async function start(names: readonly string[] = [shop, blog]) {
               websites: websites?.filter(each => view.host !== 'd1' || each.names[0] !== own.lacking),
               pools,
               isEdited: own.isEdited,
+              load: { id: own.reloads, seconds: 1 },
             },
           ]
         : [],
@@ -287,6 +293,47 @@ test('after a 4xx the request rests for an hour, but a renewed certificate is se
   own.minutes = 61
   await own.look()
   expect(own.requests).toEqual([`${shop}/`])
+})
+
+test.each<[number, string, object, boolean]>([
+  [401, 'by hand', {}, false],
+  [403, 'after a reload', { reloads: 1 }, true],
+  [429, 'after five minutes', { minutes: 5 }, true],
+])('after %i, only the handshake is repeated %s', async (status, _, change, isService) => {
+  const own = Object.assign(await start([shop]), { statuses: { [`${shop}/`]: status } })
+  await own.look(isService)
+  Object.assign(own, change, { atVip: { [shop]: expired } })
+  expect([statesOf(await own.look(isService)), own.requests]).toEqual(['CRITICAL,OK', []])
+})
+
+test('a handshake that fails after a 4xx alarms until it works again', async () => {
+  const own = Object.assign(await start([shop]), { statuses: { [`${shop}/`]: 404 } })
+  await own.look()
+  own.refusesTls = true
+  expect(statesOf(await own.look())).toBe('CRITICAL,OK')
+  own.refusesTls = false
+  expect([statesOf(await own.look(true)), own.requests]).toEqual(['OK,OK', []])
+})
+
+test.each<object>([{ reloads: 1 }, { minutes: 11 }])(
+  'with %j, a 4xx has expired, but is not repeated',
+  async change => {
+    const own = Object.assign(await start(), { statuses: { [`${shop}/`]: 401 } })
+    expect(ask(await own.look(true)).line).toContain('2 websites answer')
+    const look: Snapshot = await Object.assign(own, change).look(true)
+    expect([statesOf(look), own.requests]).toEqual(['OK,OK', [`${blog}/`]])
+    expect(ask(look).line).toContain('1 website answers (1 is not checked)')
+    expect(ask(look, '--about', 'clients').line).toContain(`(not checked: ${shop})`)
+  },
+)
+
+test('after a reload, the websites beyond the budget are not checked until their turn', async () => {
+  const own = await start(Array.from({ length: 20 }, (_, at) => `w${at}.example.com`))
+  await own.look(true)
+  await own.look(true)
+  own.reloads = 1
+  expect(ask(await own.look(true)).line).toContain('16 websites answer (4 are not checked)')
+  expect(ask(await own.look(true)).line).toContain('20 websites answer')
 })
 
 test.each<[string, object, string, number]>([

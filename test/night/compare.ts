@@ -117,7 +117,7 @@ function listProblemRules(
 function listRecoveryRules({ info }: Notification, { sender, incident, remaining }: ExpectedMail): Rule[] {
   if (sender !== 'news') return [[info.startsWith('LVS CLUSTER OK - '), 'does not start with OK']]
   const [over = '', rest = ''] = info
-    .replace(/Clients are served by \w+/, '')
+    .replace(/(?:Clients are served by|Our own requests work via) \w+/, '')
     .split(/Not over yet|more is broken/)
   return [
     ...incident.map((each): Rule => [names(over, each), `does not report the end on ${nameOf(each)}`]),

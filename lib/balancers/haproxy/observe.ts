@@ -22,7 +22,7 @@ import type {
 } from '../proxy/proxy.ts'
 import { explainUnloaded } from '../proxy/reload.ts'
 import { failRoleless } from '../proxy/roles.ts'
-import { reportSource } from '../source.ts'
+import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/traffic.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, type Reported } from './apply-states.ts'
@@ -34,7 +34,6 @@ import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 /** Each busy proxy has a queue for a moment. */
 const secondLookMs: number = 1_500
 
-const statisticsName: string = 'the statistics of HAProxy'
 const offerStatistics: Hint = [
   fix('Give HAProxy a stats socket, and reload it. See', 'lvs-checks docs back-ends'),
 ]
@@ -51,7 +50,7 @@ export async function observeHaproxy(
       deadline,
     )
   const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
-  request.noteSource?.(reportSource(statisticsName, problem))
+  request.noteSource?.(reportStatistics(problem))
   if (first === undefined) {
     if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)
     const [pools, traffic] = await Promise.all([
@@ -91,7 +90,7 @@ export async function readPortsTraffic(
   const read = async (): Promise<HaproxyState | undefined> =>
     (await readStatistics(config, probes, deadline)).state
   const { state: first, problem } = await readStatistics(config, probes, deadline)
-  noteSource?.(reportSource(statisticsName, problem))
+  noteSource?.(reportStatistics(problem))
   const all = await (first
     ? followStatistics(request, first, read, probes, deadline)
     : followLogAlone(request, probes, deadline))
@@ -140,6 +139,14 @@ function applyStatistics(
   })
 }
 
+/** A missing socket and a missing permission have remarks of their own. */
+function reportStatistics(problem: Failure | undefined): SourceReport {
+  return {
+    ...reportSource('the statistics of HAProxy', problem),
+    hidesRequests: problem?.kind === 'closed' || undefined,
+  }
+}
+
 /** A page on a port comes last, because HAProxy logs each request for it. Another address may lead to the other director. */
 async function readStatistics(
   { statistics }: ProxyConfig,
@@ -155,14 +162,17 @@ async function readStatistics(
     ...statistics.filter(({ address }) => isOfLoopback(parseEndpoint(address)?.host ?? '')),
   ]
   let refusal: Failure | undefined
-  let reason: string = 'its configuration has no stats socket'
+  let problem: Failure = failure('missing', 'its configuration has no stats socket', offerStatistics)
   for (const place of places.slice(0, 4)) {
     const text = await probes.statistics(place, withinSeconds(1.5, deadline))
     const state = text.ok ? parseStatistics(text.value) : undefined
     if (state !== undefined) return { state }
-    reason = `${place.address}: ${text.ok ? 'the answer has an unknown format' : text.text}`
+    const reason: string = text.ok ? 'the answer has an unknown format' : text.text
+    problem = failure('closed', `${place.address}: ${reason}`, [
+      fix('Reload HAProxy, so that it opens its socket again'),
+    ])
     if (!text.ok && text.kind === 'denied')
       refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
   }
-  return { refusal, problem: refusal ?? failure('missing', reason, offerStatistics) }
+  return { refusal, problem: refusal ?? problem }
 }

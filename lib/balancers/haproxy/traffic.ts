@@ -230,7 +230,8 @@ async function readRequests(
   }
   const denial: Failure | undefined = messages.length === 0 ? await findDenial(probes) : undefined
   // Without a line, an idle log looks like one that goes to another host.
-  if (requests.length > 0 || denial) noteSource?.(reportSource(logName, denial))
+  if (requests.length > 0 || denial)
+    noteSource?.({ ...reportSource(logName, denial), hidesRequests: denial && true })
   return { byPool: Map.groupBy(requests, ({ keys }) => keys[0]), since }
 }
 

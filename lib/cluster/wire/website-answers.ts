@@ -4,6 +4,9 @@ import type { Visit, WebsiteAnswer } from './websites.ts'
 
 const dayMs: number = 86_400_000
 
+/** A monitoring system repeats a good request after so many milliseconds. A person gets new answers in each call. */
+export const intervals = { page: 300_000, certificate: 3_600_000 } as const
+
 /**
  * The days before its end at which a certificate alarms. Issuers renew one when a third of its time is left, and some
  * certificates only last for hours.

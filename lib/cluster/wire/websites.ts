@@ -22,6 +22,10 @@ export const answerSchema = z.object({
   isProven: flag,
   /** When it has last answered with 4xx. */
   rejected: time.optional(),
+  /** That of its visit, when the answer came. */
+  generation: text.optional(),
+  /** The status is from this earlier request. Since then, only the TLS handshake was repeated. */
+  page: z.object({ time, generation: text.optional() }).optional(),
 })
 export type WebsiteAnswer = TypeOf<typeof answerSchema>
 
@@ -40,6 +44,8 @@ const visit = z.object({
   kind: z.enum(['listed', 'discovered', 'doubtful']),
   /** Its pool or its service is down, and has an alarm of its own. So it is not sent. */
   isPaused: flag,
+  /** Names the director that answers, and the load of its proxy. It changes with each failover and reload. */
+  generation: text.optional(),
   answer: answerSchema.optional(),
 })
 export type Visit = TypeOf<typeof visit>

@@ -81,7 +81,9 @@ function compareHosts(views: Views): string[] {
   }
   const rows = picture?.services.flatMap(({ servers }) => servers) ?? []
   const isBlamed = (name: string) => causes.some(({ hosts }) => hosts.includes(name))
-  const [, serving = ''] = /^Clients are served by ([^.]+)/.exec(spell(views.check('clients').text)) ?? []
+  const [, serving = ''] =
+    /^(?:Clients are served by|Our own requests work via) ([^.]+)/.exec(spell(views.check('clients').text)) ??
+    []
   const standing = /^(.*) stands? by/.exec(views.board.verdicts.reserve.text)?.[1] ?? ''
   const ofAll = [...directors, ...realServers].flatMap(({ name: host }) =>
     same(`the causes on ${host}`, {

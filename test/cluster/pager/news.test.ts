@@ -13,12 +13,12 @@ const starting = (...beginnings: readonly string[]) =>
   beginnings.map(each => expect.toSatisfy((mail: string) => mail.startsWith(each), each))
 
 describe('clients', () => {
-  test('a numbered service only reports that clients are served when its own alarm ends', () => {
+  test('a numbered service only reports an end when its own alarm ends', () => {
     const tell = (states: string) =>
       ask(healthy, '--about', 'clients', '--alarm', '2', '--previous', `HARD,0,${states},`).line
     // Nagios and Icinga also pass these states before the first check of the main service.
     expect(tell('OK,OK,OK')).toBe('No news: the main service has no alarm')
-    expect(tell('OK,CRITICAL,OK')).toBe('Clients are served')
+    expect(tell('OK,CRITICAL,OK')).toBe('This alarm has ended, and the main service has none')
   })
 
   test('two outages that overlap each have their alarm and their end, whichever ends first', () => {
@@ -39,7 +39,7 @@ describe('clients', () => {
           `RECOVERY 2: Clients get answers from 192.0.2.10:${ends} again. Not over yet: Clients get no answer from 192.0.2.10:${lasts}`,
         ),
       )
-      expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Clients are served by d1. '))
+      expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Our own requests work via d1. '))
     }
   })
 
@@ -249,11 +249,11 @@ describe('redundancy', () => {
     expect(monitor.settle(withReports(healthy, oldBackup))).toHaveLength(1)
     monitor.acknowledge()
     expect(monitor.settle(withReports(recorded('standby-killed'), oldBackup))).toEqual(
-      starting('PROBLEM 2 WARNING: Clients are served by d1. keepalived on d2 was killed'),
+      starting('PROBLEM 2 WARNING: Our own requests work via d1. keepalived on d2 was killed'),
     )
     expect(monitor.settle(withReports(healthy, oldBackup))).toEqual(
       starting(
-        'RECOVERY 2: Clients are served by d1. A fault of d2 has ended, but more is broken. On d2, the backup',
+        'RECOVERY 2: Our own requests work via d1. A fault of d2 has ended, but more is broken. On d2, the backup',
       ),
     )
   })
@@ -265,7 +265,7 @@ describe('redundancy', () => {
     monitor.settle(facts)
     monitor.words = ['--planned', 'd1']
     expect(monitor.settle(facts)).toEqual(
-      starting('RECOVERY 2: Clients are served by d2. d1 is in maintenance, but'),
+      starting('RECOVERY 2: Our own requests work via d2. d1 is in maintenance, but'),
     )
   })
 
@@ -317,7 +317,7 @@ describe('redundancy', () => {
     monitor.settle(facts)
     monitor.words = ['--planned', 'r1']
     expect(monitor.settle(facts)).toEqual(
-      starting('RECOVERY 2: Clients are served by d1. r1 is in maintenance'),
+      starting('RECOVERY 2: Our own requests work via d1. r1 is in maintenance'),
     )
   })
 

@@ -33,8 +33,8 @@ describe('each scene of the lab', () => {
         expect(rest.join().replaceAll('\\_', ''), name).not.toMatch(/[`~$&|'"<>;\\]/)
         expect(`LVS CLUSTER ${state} - ${line}`.slice(0, 160), name).toMatch(
           state === 'OK'
-            ? / - (?:Clients are served|Nothing is broken beyond)/
-            : / - (?:Some c|C)lients .*?\. \S+/,
+            ? / - (?:Our own requests work|Nothing is broken beyond)/
+            : / - (?:Some clients|Clients|Our own requests) .*?\. \S+/,
         )
         for (const other of rest)
           expect(line, name).not.toContain(other.replace(/^ *(?:hint: |\\_ \[\w+\] )/, ''))
@@ -176,7 +176,7 @@ describe('planned work', () => {
       '--planned',
       'd1',
     )
-    expect(`${state} ${line}`).toMatch(/^WARNING Clients are served by d2. On r1, nothing listens[^(]*$/)
+    expect(`${state} ${line}`).toMatch(/^WARNING Our own requests work via d2. On r1, nothing listens[^(]*$/)
   })
 
   test('the same fault is planned on one host, but not on the other', () => {
@@ -185,7 +185,7 @@ describe('planned work', () => {
     )
     const { causes, planned, explain } = diagnose({ ...withReports(healthy, ...old), planned: ['d1'] })
     expect([causes, planned].map(all => all.map(each => explain(each).sentence))).toEqual([
-      ['on d2, the backup is old. Clients are still served by d1'],
+      ['on d2, the backup is old. Our own requests still work via d1'],
       ['on d1, the backup is old'],
     ])
   })
@@ -205,7 +205,7 @@ describe('planned work', () => {
         '--downtimes',
         '1,2,0 d1,d2,r1',
       )
-      expect(`${state} ${line}`).toMatch(/^WARNING Clients are served by d2. On d2, VRRP has crashed\. /)
+      expect(`${state} ${line}`).toMatch(/^WARNING Our own requests work via d2. On d2, VRRP has crashed/)
     },
   )
 
@@ -237,7 +237,7 @@ describe('planned work', () => {
       '--planned',
       'd1',
     )
-    expect(line).toMatch(/^Clients are served by d2. On d2, VI_WEB flaps\. /)
+    expect(line).toMatch(/^Our own requests work via d2. On d2, VI_WEB flaps\. /)
     expect(rest.join()).toContain('Planned: d1 at 192.0.2.2 is down')
   })
 

@@ -21,11 +21,11 @@ function listVerdicts(facts: Snapshot): string[] {
 
 describe('the two verdicts', () => {
   test.each([
-    ['reload', 'OK: Clients are served', 'OK: Reserve is ready'],
-    ['host-gone', 'OK: Clients are served', 'WARNING: No reserve'],
-    ['standby-vrrp-stopped', 'OK: Clients are served', 'WARNING: No reserve'],
-    ['unicast-copied', 'OK: Clients are served', 'WARNING: No reserve'],
-    ['service-stopped', 'OK: Clients are served', 'WARNING: Reserve needs attention'],
+    ['reload', 'OK: Our own requests work', 'OK: Reserve is ready'],
+    ['host-gone', 'OK: Our own requests work', 'WARNING: No reserve'],
+    ['standby-vrrp-stopped', 'OK: Our own requests work', 'WARNING: No reserve'],
+    ['unicast-copied', 'OK: Our own requests work', 'WARNING: No reserve'],
+    ['service-stopped', 'OK: Our own requests work', 'WARNING: Reserve needs attention'],
     ['config-unreadable', 'neutral: Some clients are not tested', 'UNKNOWN: Reserve: unknown'],
     ['no-master', 'CRITICAL: Clients are not served', 'neutral: No reserve'],
     ['wrong-page', 'CRITICAL: Some requests fail', 'neutral: Standby is running'],

@@ -56,7 +56,7 @@ export function saysUp(name: string): RegExp {
 }
 
 export const saysNoBackEnd = /has no (working )?back.?end|all back.?ends (are down|fail|refuse)/i
-export const saysAllIsWell = /Clients are served|Nothing is broken/
+export const saysAllIsWell = /Clients are served|Our own requests work|Nothing is broken/
 export const saysCritical = /^shop is CRITICAL/
 export const saysProxyStopped =
   /(haproxy|nginx)\S* (on d\d )?(is not running|does not run|is (dead|stopped))/i

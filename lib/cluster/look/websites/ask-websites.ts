@@ -9,6 +9,7 @@ import type { Plan } from '../../site/plan/plan.ts'
 import {
   findLoss,
   indexCertificates,
+  intervals,
   isExpiring,
   lacksCertificate,
   ratePage,
@@ -26,10 +27,7 @@ import { identifyVisit, type PlannedVisit, planVisits } from './plan-visits.ts'
 import { listWebPorts } from './ports.ts'
 import { sendVisit } from './send-visit.ts'
 
-const minuteMs: number = 60_000
-const hourMs: number = 60 * minuteMs
-/** A monitoring system repeats a good request after so many milliseconds. A person gets new answers in each call. */
-const intervals = { page: 5 * minuteMs, certificate: hourMs }
+const hourMs: number = 3_600_000
 /** The requests of one look: to one port of a VIP or a standby, and to all of them. */
 const budget = { ofPort: 16, ofAll: 48 }
 
@@ -87,7 +85,7 @@ async function sendDue(
       lacksCertificate(visit, findAtVip(visit)))
   const due: PlannedVisit[] = all
     .filter(each => isBad(each) || isDue(each.visit, now, isService(asking.options)))
-    .flatMap(each => spareRejected(each, now))
+    .flatMap(each => spareRefused(each, now))
     .toSorted((one, other) => (one.visit.answer?.time ?? 0) - (other.visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
   const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
@@ -111,31 +109,42 @@ async function sendDue(
 }
 
 function isDue(visit: Visit, now: number, isRepeated: boolean): boolean {
-  const { answer, kind, path } = visit
-  if (answer === undefined || kind === 'listed') return true
-  if (ratePage(visit) === 'unproven') return now - answer.time >= hourMs
-  return !isRepeated || now - answer.time >= intervals[path === undefined ? 'certificate' : 'page']
+  const { answer, kind, path, generation } = visit
+  if (answer === undefined || kind === 'listed' || !isRepeated || answer.generation !== generation)
+    return true
+  const interval: number = intervals[path === undefined ? 'certificate' : 'page']
+  return now - answer.time >= interval || now - (answer.page ?? answer).time >= hourMs
 }
 
-/** Repeated 4xx may get the monitoring host banned. For an hour, only a certificate that alarms is fetched. */
-function spareRejected(planned: PlannedVisit, now: number): PlannedVisit | [] {
-  const { answer, kind } = planned.visit
-  if (kind === 'listed' || answer?.rejected === undefined || now - answer.rejected >= hourMs) return planned
-  return isExpiring(answer, now) || findLoss(planned.visit) ? { ...planned, url: undefined } : []
+/** A refused request may get the monitoring host banned, so it rests for an hour. Only a TLS handshake that has worked is repeated. */
+function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
+  const { visit, usesTls } = planned
+  const { answer, kind } = visit
+  if (kind === 'listed' || answer === undefined) return planned
+  const refused = ratePage(visit) === 'unproven' ? (answer.page ?? answer).time : answer.rejected
+  if (refused === undefined || now - refused >= hourMs) return planned
+  // Without a status, the server may have refused the handshake itself.
+  const isNeeded: boolean =
+    answer.status !== undefined || isExpiring(answer, now) || findLoss(visit) !== undefined
+  return usesTls && isNeeded ? { ...planned, url: undefined } : []
 }
 
 function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): WebsiteAnswer {
-  const { path, answer: earlier } = visit
+  const { path, generation, answer: earlier } = visit
   const { status = 0, time, certificate } = sent
-  const past = {
+  const common = {
+    generation,
     named: certificate && !certificate.isForeign ? time : earlier?.named,
     trusted: certificate && !certificate.problem ? time : earlier?.trusted,
   }
-  if (url === undefined && path !== undefined && earlier !== undefined)
-    return { ...earlier, ...past, time, certificate: certificate ?? earlier.certificate }
+  if (url === undefined && path !== undefined && earlier !== undefined) {
+    const page = earlier.page ?? { time: earlier.rejected ?? earlier.time, generation: earlier.generation }
+    const { failure } = earlier.rejected === undefined ? earlier : sent
+    return { ...earlier, ...common, time, certificate, failure, page }
+  }
   return {
     ...sent,
-    ...past,
+    ...common,
     isProven: ratePage({ ...visit, answer: sent }) !== 'unproven' || earlier?.isProven,
     rejected: status >= 400 && status < 500 ? time : undefined,
   }

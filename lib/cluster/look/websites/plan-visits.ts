@@ -197,18 +197,18 @@ function planStandbys(offer: Offer): PlannedVisit[] {
   const isPaused = (website.protocol === 'tls' && port.lostPools.has(findPool(website, '/'))) || undefined
   return port.standbys
     .filter(({ obstacle, names }) => obstacle === undefined && (isListed || names.has(name)))
-    .map(({ name: standby, address }) => ({
-      ...makeVisit(offer, { standby, kind: 'doubtful', isPaused }),
+    .map(({ name: standby, address, generation }) => ({
+      ...makeVisit(offer, { standby, generation, kind: 'doubtful', isPaused }),
       address,
     }))
 }
 
 function makeVisit(
-  { name, port: { service, vip, port }, website }: Offer,
+  { name, port: { service, vip, port, generation }, website }: Offer,
   own: Omit<Visit, 'service' | 'vip' | 'port' | 'name'>,
 ): PlannedVisit {
   return {
-    visit: { service, vip, port, name, ...own },
+    visit: { service, vip, port, name, generation, ...own },
     address: vip,
     url: undefined,
     usesTls: website.protocol !== 'http',

@@ -34,6 +34,8 @@ export interface WebPort {
   /** The same for the requests to these pools. */
   readonly lostPools: ReadonlySet<string | undefined>
   readonly standbys: readonly Standby[]
+  /** See Visit. */
+  readonly generation: string | undefined
 }
 
 export interface OfferedWebsite
@@ -48,6 +50,7 @@ export interface UsualRequest extends Pick<Access, 'protocol' | 'usesProxyHeader
 export interface Standby {
   readonly name: string
   readonly address: string
+  readonly generation: string
   /** Why no request can reach its proxy. */
   readonly obstacle: string | undefined
   /** The names of its websites. A prediction reports those that it lacks. */
@@ -93,6 +96,7 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
       holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
     return {
       ...{ service, vip, port, websites, usual },
+      generation: holder && nameGeneration(holder, service),
       missing: listMissing(websites, others, service),
       namePatterns: proxy?.namePatterns ?? [],
       isCertain: holder !== undefined && proxy === findProxy(holder, service) && !proxy?.isEdited,
@@ -110,6 +114,10 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
 
 function findProxy({ programs = [] }: View, service: string): SentProgram | undefined {
   return programs.find(({ services, websites = [] }) => websites.length > 0 && services.includes(service))
+}
+
+function nameGeneration(view: View, service: string): string {
+  return `${view.host} ${findProxy(view, service)?.load?.id ?? 0}`
 }
 
 function listOffered(proxy: SentProgram | undefined, service: string): OfferedWebsite[] {
@@ -180,6 +188,7 @@ function describeStandby(
   return {
     name: host.name,
     address: host.address,
+    generation: nameGeneration(view, service),
     obstacle: socket === 'VIP only' ? 'its proxy listens only on the VIP' : filtered,
     names: new Set(listOffered(findProxy(view, service), service).flatMap(({ names }) => names)),
   }

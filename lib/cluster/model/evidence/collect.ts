@@ -1,50 +1,87 @@
 /** Collects the evidence of a snapshot. */
 
-import {
-  chooseTraffic,
-  fewestFailures,
-  ownRequests,
-  sumPresent,
-  type Traffic,
-  usualLimit,
-} from '../../../balancers/traffic/traffic.ts'
 import { findLinks } from '../../rules/rule-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
-import type { Parts, Service, Vip } from '../parts.ts'
-import { listActiveTrees, listSeen } from '../traffic.ts'
+import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
+import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
+import {
+  listServiceTraffic,
+  listWebsiteTraffic,
+  makeUnknown,
+  measureSilence,
+  type TrafficContext,
+} from './clients.ts'
 import type { Coverage, Entry, Evidence, Reason } from './evidence.ts'
-import { listHostSources } from './sources.ts'
+import { type HostSource, type KeyedEntry, type Records, toResult } from './evidence.ts'
+import { listPoolEntries, listServerEntries } from './servers.ts'
+import { indexFailures, listHostSources } from './sources.ts'
+import { listVisitEntries } from './visits.ts'
 
 export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
   const reports = Map.groupBy(
     snapshot.reports.filter(({ check }) => check === 'check_vip_service'),
     report => parts.index.serviceOf(report)?.key,
   )
-  const services = new Map<string, Entry[]>()
-  const websites = new Map<string, Entry[]>()
   const time: number = snapshot.ended
-  for (const service of parts.services)
-    services.set(service.key, listRequests(service, reports.get(service.key) ?? [], parts, time))
-  for (const tree of listActiveTrees(parts)) {
-    for (const { services: keys, traffic } of listSeen(tree))
-      for (const key of new Set(keys)) services.get(key)?.push(readTraffic(traffic, tree.director, time))
-    for (const { names, traffic } of tree.websites) {
-      const best: Traffic | undefined = chooseTraffic(traffic)
-      if (best === undefined) continue
-      for (const name of names) websites.getOrInsert(name, []).push(readTraffic(best, tree.director, time))
-    }
+  const findHolder = (vip: string | undefined): string | undefined => findOnlyHolder(parts.findVip(vip))
+  const sources: HostSource[] = listHostSources(snapshot, parts)
+  const listFailures = indexFailures(sources, parts)
+  const active: OwnTree[] = listActiveTrees(parts)
+  const readTrees = (
+    trees: readonly OwnTree[],
+    list: (tree: OwnTree, context: TrafficContext) => KeyedEntry[],
+  ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
+  // After a failover, only the former director has seen the clients.
+  const hasStopped: boolean = measureSilence(parts.trees.flatMap(listSeen).map(each => each.traffic)) > 0
+  const readService = (service: Service): KeyedEntry[] => {
+    const { key, vip } = service
+    const place = { director: findHolder(vip), time }
+    const isOff: boolean = findLimits(snapshot.trafficSettings, [key]) === undefined
+    return [
+      ...listRequests(service, reports.get(key) ?? [], parts, time),
+      ...listFailures(service).map(failure => ({
+        ...makeUnknown(isOff ? 'no result' : 'source failed', place),
+        failure,
+      })),
+      ...(hasStopped ? [makeUnknown('clients stopped', place)] : []),
+    ].map(entry => ({ key, entry }))
   }
+  const services: Records = toRecords([
+    ...parts.services.flatMap(readService),
+    ...readTrees(active, listServiceTraffic),
+    ...readTrees(active, listPoolEntries),
+  ])
+  const websites: Records = toRecords([
+    ...listVisitEntries(snapshot, findHolder),
+    ...readTrees(active, listWebsiteTraffic),
+  ])
+  const byKey = new Map(parts.services.map(each => [each.key, each]))
   return {
-    sources: listHostSources(snapshot, parts),
+    sources,
+    websites,
     ofService: key => services.get(key) ?? [],
     ofWebsite: name => websites.get(name) ?? [],
     ofVip: address => [readPing(parts.findVip(address), time)],
+    listServers: () =>
+      toRecords(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),
   }
 }
 
-function toResult(works: boolean | undefined, reason: Reason): Pick<Entry, 'result' | 'reason'> {
-  return works === undefined ? { result: 'unknown', reason } : { result: works ? 'works' : 'fails' }
+function toRecords(all: readonly KeyedEntry[]): Records {
+  const records = new Map<string, Entry[]>()
+  for (const { key, entry } of all) records.getOrInsert(key, []).push(entry)
+  return records
+}
+
+function makeContext(
+  { director, balancer }: OwnTree,
+  { websites, ended }: Snapshot,
+  parts: Parts,
+): TrafficContext {
+  const program = parts.findDirector(director)?.programs.find(({ name }) => name === balancer.name)
+  const visits = websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000)
+  return { director, time: ended, loadAge: program?.load?.seconds, visits: visits?.length ?? 0 }
 }
 
 function findOnlyHolder({ holders }: Vip): string | undefined {
@@ -85,16 +122,4 @@ function listRequests(service: Service, reports: readonly Report[], parts: Parts
       makeEntry({ path: 'direct', director: host, layer }, !problem),
     ),
   ]
-}
-
-function readTraffic(traffic: Traffic, director: string, time: number): Entry {
-  const { requests, failed, seconds, age } = sumPresent(traffic)
-  const fails: boolean = failed >= fewestFailures && failed / requests >= usualLimit
-  return {
-    source: 'real clients',
-    time: time - age * 1000,
-    covers: { path: 'VIP', director, layer: traffic.source === 'connections' ? 'connection' : 'answer' },
-    counts: { requests, failed, seconds },
-    ...toResult(requests > ownRequests ? !fails : undefined, 'no visitors'),
-  }
 }

@@ -5,7 +5,16 @@ import type { SourceReport } from '../../../balancers/source.ts'
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
 
 /** A Reason says why a source shows nothing. */
-export type Reason = 'not asked' | 'no result' | 'needs no answer' | 'no visitors' | 'expired'
+export type Reason =
+  | 'not asked'
+  | 'no result'
+  | 'needs no answer'
+  | 'never worked' // the website may refuse the monitoring host on purpose
+  | 'no visitors' // too few in the last seconds to tell them from our own requests
+  | 'clients stopped' // their work may be done, but a fault in front of the logs looks the same
+  | 'some fail' // too few for a proof, or only with 4xx
+  | 'source failed'
+  | 'expired' // it is too old, or from before a reload or a failover
 
 /** Coverage limits what an entry proves. */
 export interface Coverage {
@@ -14,6 +23,10 @@ export interface Coverage {
   /** The director that has handled the requests, if that is known. */
   readonly director?: string | undefined
   readonly layer: 'ping' | 'connection' | 'certificate' | 'answer'
+  /** The path of our request to a website. */
+  readonly page?: string | undefined
+  /** The name of a pool, or the key of a virtual server. */
+  readonly pool?: string | undefined
 }
 
 /** An Entry is what one source has shown about one subject. An old entry has the result `unknown`, so no reader compares times. */
@@ -21,6 +34,10 @@ export interface Entry {
   readonly source: EvidenceSource
   readonly result: 'works' | 'fails' | 'unknown'
   readonly reason?: Reason | undefined
+  /** What the source has reported, such as `status 401`. */
+  readonly detail?: string | undefined
+  /** The source of a host that has failed. */
+  readonly failure?: HostSource
   /** Milliseconds since the epoch. */
   readonly time: number
   readonly covers: Coverage
@@ -43,4 +60,25 @@ export interface Evidence {
   readonly ofService: (key: string) => readonly Entry[]
   readonly ofWebsite: (name: string) => readonly Entry[]
   readonly ofVip: (address: string) => readonly Entry[]
+  readonly websites: Records
+  /** The real servers and back ends, as each director sees them. */
+  readonly listServers: () => Records
+}
+
+/** Records are the entries of some subjects, by their names. */
+export type Records = ReadonlyMap<string, readonly Entry[]>
+
+export interface KeyedEntry {
+  readonly key: string
+  readonly entry: Entry
+}
+
+export function toResult(works: boolean | undefined, reason: Reason): Pick<Entry, 'result' | 'reason'> {
+  return works === undefined ? { result: 'unknown', reason } : { result: works ? 'works' : 'fails' }
+}
+
+/** True if real clients may get errors that no alarm shows. Connections do not count, because scanners leave failed ones. */
+export function isSuspicious({ source, result, reason, covers }: Entry): boolean {
+  const isCalm: boolean = result === 'works' || reason === 'no visitors' || reason === 'no result'
+  return source === 'real clients' && covers.layer === 'answer' && !isCalm
 }

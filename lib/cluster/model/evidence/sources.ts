@@ -1,10 +1,15 @@
 /** Lists the lasting sources of all hosts. */
 
 import type { SourceReport } from '../../../balancers/source.ts'
+import { listServing } from '../../../balancers/tree.ts'
 import type { Report, View } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
-import type { Parts } from '../parts.ts'
+import type { Parts, Service } from '../parts.ts'
 import type { HostSource } from './evidence.ts'
+
+const agentName: string = 'the agent'
+/** One service needs no more entries to show that its sources fail. */
+const maxFailures: number = 10
 
 export function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts): HostSource[] {
   const views = new Map(snapshot.views.map(each => [each.host, each]))
@@ -16,13 +21,32 @@ export function listHostSources(snapshot: Snapshot, { directors, realServers }: 
     const ofTable: Report[] = reports.filter(({ check }) => check === 'check_ipvs_drift')
     const sent: SourceReport[] = [view, ...(view?.programs ?? [])].flatMap(each => each?.sources ?? [])
     return [
-      ...(agent.or(undefined) === undefined ? [] : [readChecks('the agent', agent.or(false), reports)]),
+      ...(agent.or(undefined) === undefined ? [] : [readChecks(agentName, agent.or(false), reports)]),
       ...(view && ofTable.length > 0
         ? [readChecks('the IPVS table', view.table !== undefined, ofTable)]
         : []),
       ...sent,
     ].map(each => ({ host, ...each }))
   })
+}
+
+/** Returns the search for the sources that would show the clients of a service, but fail. */
+export function indexFailures(
+  sources: readonly HostSource[],
+  { directors, findVip }: Parts,
+): (service: Service) => HostSource[] {
+  const failed = sources.filter(each => each.hidesRequests || (each.name === agentName && !each.isReadable))
+  const byHost = Map.groupBy(failed, ({ host }) => host)
+  return ({ vip, pools }) => {
+    if (failed.length === 0) return []
+    const { holders } = findVip(vip)
+    const hosts = new Set([
+      ...(holders.length > 0 ? holders : directors.map(({ name }) => name)),
+      // Only with IPVS, the logs of the servers count.
+      ...pools.flatMap(pool => (pool.name === '' ? listServing(pool).map(({ name }) => name) : [])),
+    ])
+    return [...hosts].flatMap(host => byHost.get(host) ?? []).slice(0, maxFailures)
+  }
 }
 
 function readChecks(name: string, isReadable: boolean, reports: readonly Report[]): Omit<HostSource, 'host'> {

@@ -1,27 +1,20 @@
 import { fix, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
-import type { ClusterOptions } from '../../site/options/options.ts'
 import type { Previous } from '../../wire/memory.ts'
 import { makeRobust } from './mail.ts'
 
 /** While a numbered service and its main service are OK. It promises nothing: a service is also OK before its first check. */
 export const noNews: string = 'No news: the main service has no alarm'
-const recoveries = {
-  clients: 'Clients are served',
-  redundancy: 'This alarm has ended, and the main service has none',
-}
+/** A numbered service has no evidence of its own, so it claims nothing about clients. */
+const recovery: string = 'This alarm has ended, and the main service has none'
 
 /** The verdict for `--alarm`: what the main service has left for the one with this number. It needs no model of the cluster. */
-export function judgeNumbered(
-  number: number,
-  { states, memory, receipt }: Previous,
-  { about }: ClusterOptions,
-): Finding {
+export function judgeNumbered(number: number, { states, memory, receipt }: Previous): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined)
     return state(notice.state, makeRobust(notice.text), { explanation: notice.lines?.map(makeRobust) })
   const isOk: boolean = states[number - 1] === 'OK'
-  if (states[0] === 'OK') return state('OK', isOk ? noNews : recoveries[about ?? 'clients'])
+  if (states[0] === 'OK') return state('OK', isOk ? noNews : recovery)
   if (memory === undefined && receipt !== undefined)
     return state(
       'UNKNOWN',

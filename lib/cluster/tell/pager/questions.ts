@@ -5,12 +5,14 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault, Harm, Target } from '../../model/fault.ts'
 import { isDoubt, listAsked } from '../../model/group/harms.ts'
 import { isOfWebsite } from '../../model/problem.ts'
+import { findClaim } from '../../model/weigh/claim.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels, toLevels } from '../../wire/levels.ts'
 import type { Summary } from '../summary.ts'
 import { describeAsked, describeHarms, describeServed, listTargets, type Who } from '../words/clients.ts'
 import { beginSentence } from '../words/first-line.ts'
+import { listHiddenTraffic } from '../words/gaps.ts'
 import { type Cause, dropEmpty, isFault, type LevelsByCause, rank, selectKeys } from './causes.ts'
 import type { Present } from './news.ts'
 
@@ -57,7 +59,11 @@ export function askAboutClients(summary: Summary): PagerAnswer {
     describeWho: (some, notified) => describeWho(some, cluster, notified),
     allClear:
       describeAsked(cluster) +
-      mentionGaps(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
+      mentionGaps([
+        ...(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
+        ...findClaim(cluster).uncheckedWebsites,
+        ...listHiddenTraffic(cluster).map(({ subject }) => subject),
+      ]),
     describeEnd(keys, who) {
       const parts = [...new Set(keys.flatMap(key => key.split(forPart)[1] ?? []))]
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])

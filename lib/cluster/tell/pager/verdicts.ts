@@ -4,7 +4,6 @@ import { hasServer } from '../../../balancers/tree.ts'
 import { joinAbout } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
-import { hasDoubtfulTraffic } from '../../diagnose/traffic-doubts.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Harm } from '../../model/fault.ts'
 import { listAsked } from '../../model/group/harms.ts'
@@ -12,10 +11,11 @@ import { findRole } from '../../model/hosts.ts'
 import type { Branch, Service } from '../../model/parts.ts'
 import { lacksPool } from '../../model/problem.ts'
 import { listMissingWebsites } from '../../model/trees.ts'
+import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Summary } from '../summary.ts'
-import { isMeasured, onlyConnects } from '../words/clients.ts'
+import { isMeasured } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
 import { type Cause, explainCause } from './causes.ts'
@@ -38,6 +38,13 @@ export interface Verdicts {
   readonly causes: readonly Cause[]
 }
 
+const titles: Readonly<Record<Claim['strength'], string>> = {
+  'not tested': 'Clients are not tested',
+  connections: 'Connections are accepted',
+  'own requests': 'Our own requests work',
+  served: 'Clients are served',
+}
+
 export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
   const aboutClients = askAboutClients(summary)
   const aboutReserve = askAboutRedundancy(summary, new Map())
@@ -57,15 +64,10 @@ function judgeClients(answer: PagerAnswer, summary: Summary): Verdict {
   const asked = listAsked(cluster)
   const text = answer.describeWho(alarms)[0].text
   if (state === 'OK') {
-    if (hasDoubtfulTraffic(cluster))
-      return { state, isQualified: true, title: 'Our own requests work', text: answer.allClear }
-    const isQualified = asked.length === 0 || listUnproven(cluster).length > 0
-    const untested = asked.length === 0 ? 'Clients are not tested' : 'Some clients are not tested'
-    const title = isQualified
-      ? untested
-      : onlyConnects(cluster)
-        ? 'Connections are accepted'
-        : 'Clients are served'
+    const untested = listUnproven(cluster)
+    const { strength, isQualified } = findClaim(cluster, untested)
+    const title: string =
+      untested.length > 0 && strength !== 'not tested' ? 'Some clients are not tested' : titles[strength]
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {

@@ -5,14 +5,14 @@ import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import { hasDoubtfulTraffic } from '../../diagnose/traffic-doubts.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Harm, Target } from '../../model/fault.ts'
-import { isLeftOver, listAsked } from '../../model/group/harms.ts'
+import { isLeftOver } from '../../model/group/harms.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
 import { listHolders } from '../../model/vips.ts'
+import { findClaim } from '../../model/weigh/claim.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { keyForClients } from '../../site/plan/address-index.ts'
 import { beginSentence } from './first-line.ts'
@@ -122,16 +122,18 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
   const brief: string | undefined = describeBrief(cluster)
   if (brief !== undefined) return brief
   const still: string = isSurprising ? 'still ' : ''
-  if (listAsked(cluster).length === 0) return 'No check shows a problem for clients'
+  const { strength, inDowntime } = findClaim(cluster)
+  if (strength === 'not tested') return 'No check shows a problem for clients'
   const active = listHolders(cluster)
-  if (onlyConnects(cluster))
+  if (strength === 'connections')
     return active.length === 0
       ? `The VIPs ${still}accept connections`
       : `${withVerb(active, `${still}accepts`, `${still}accept`, 3)} connections`
-  if (hasDoubtfulTraffic(cluster)) return `Our own requests ${still}work`
-  const down: string[] = listInDowntime(cluster)
-  const rest: string = down.length === 0 ? '' : `, except those of ${joinWords(down, 2)}`
-  return `Clients are ${still}served${active.length === 0 ? '' : ` by ${joinWords(active, 3)}`}${rest}`
+  const directors: string = joinWords(active, 3)
+  const down: string = joinWords(inDowntime, 2)
+  return strength === 'served'
+    ? `Clients are ${still}served${directors && ` by ${directors}`}${down && `, except those of ${down}`}`
+    : `Our own requests ${still}work${directors && ` via ${directors}`}${down && `, except those to ${down}`}`
 }
 
 /** For the harm that does not notify yet. */
@@ -140,19 +142,6 @@ export function describeBrief({ brief = [] }: Cluster): string | undefined {
     (one, other) => Number(other.place === 'service') - Number(one.place === 'service'),
   )
   return first && `${beginSentence(spell(first.text))}, but that only notifies if it lasts`
-}
-
-/** The websites, or else the pools, that are down on purpose. */
-export function listInDowntime({ problems }: Cluster): string[] {
-  const names = problems.flatMap(({ about, values }) =>
-    values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],
-  )
-  return [...new Set(names)]
-}
-
-/** No check has got more than a connection. */
-export function onlyConnects(cluster: Cluster): boolean {
-  return listAsked(cluster).every(each => each.onlyConnects)
 }
 
 /** The evidence for describeServed(). */

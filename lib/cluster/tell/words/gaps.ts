@@ -13,12 +13,17 @@ import { suggestQuestion, whyUnasked } from '../../site/plan/questions.ts'
 import type { Origin } from '../../wire/look.ts'
 
 /** Each subject once, with its hosts. */
-function listUnchecked({ gaps, isOneHost, services }: Cluster): Gap[] {
+function listUnchecked(cluster: Cluster): Gap[] {
+  const { gaps, isOneHost, services } = cluster
   const ofChecks: Gap[] = groupAlike(gaps, ({ subject }) => subject).map(same => {
     const hosts = isOneHost ? '' : ` for ${joinWords([...new Set(same.map(({ host }) => host))], 3)}`
     return { ...same[0], subject: same[0].subject + hosts }
   })
-  return [...ofChecks, ...listReplicaGaps(services.flatMap(({ replicas }) => replicas))]
+  return [
+    ...ofChecks,
+    ...listHiddenTraffic(cluster),
+    ...listReplicaGaps(services.flatMap(({ replicas }) => replicas)),
+  ]
 }
 
 /** The end of a sentence that says that all is well: ` (not checked: traffic control for r1)`. */
@@ -46,6 +51,18 @@ export function describeUnchecked(cluster: Cluster): string[] {
     ...describeUnreadFilters(cluster),
     ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
   ]
+}
+
+/** Lists the logs and statistics that fail to show the present clients. */
+export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
+  const failures = services
+    .flatMap(({ key }) => evidence.ofService(key))
+    .flatMap(({ reason, failure }) => (reason === 'source failed' && failure?.hidesRequests ? failure : []))
+  return groupAlike([...new Set(failures)], each => `${each.name} ${each.reason}`).map(same => {
+    const [{ name, reason = '', actions = [] }] = same
+    const hosts: string[] = same.map(({ host }) => host)
+    return { subject: `${name} on ${joinWords(hosts, 3)}`, reason, actions }
+  })
 }
 
 function describeUnreadFilters({ directors, realServers }: Cluster): string[] {

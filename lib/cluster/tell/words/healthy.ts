@@ -4,7 +4,8 @@ import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
-import { describeUnconfirmed, listInDowntime, listTargets, onlyConnects } from './clients.ts'
+import { type Claim, findClaim } from '../../model/weigh/claim.ts'
+import { describeUnconfirmed, listTargets } from './clients.ts'
 import { mentionUnchecked } from './gaps.ts'
 import { describeReservation } from './local-services.ts'
 import { describeLack } from './unchecked-services.ts'
@@ -29,6 +30,7 @@ function describeAgreement({ directors, vips, services }: Cluster): string {
 
 function describeRunning(cluster: Cluster): string {
   const { directors, vips, services, isOneHost, results } = cluster
+  const claim: Claim = findClaim(cluster)
   const active = listHolders(cluster)
   const isStandby =
     isOneHost && active.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
@@ -39,12 +41,12 @@ function describeRunning(cluster: Cluster): string {
     ...(active.length === 0
       ? []
       : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
-    ...(isOneHost ? describeOwnServices(cluster) : describeAnswers(asked, cluster)),
-    ...[countAnswering(cluster) ?? []].flat(),
+    ...(isOneHost ? describeOwnServices(cluster) : describeAnswers(asked, cluster, claim)),
+    ...[countAnswering(cluster, claim) ?? []].flat(),
   ]
   const rest = none === undefined || isOneHost ? '' : `, but no request was sent to ${listTargets(none)}`
   const doubt = unconfirmed === undefined ? '' : `. ${describeUnconfirmed(unconfirmed)}`
-  const down: string[] = listInDowntime(cluster)
+  const down: readonly string[] = claim.inDowntime
   const planned = down.length === 0 ? '' : `, but ${withVerb(down, 'is', 'are', 2)} down as planned`
   return (joinClauses(parts) || `${count(results.length, 'check')} found no problem`) + rest + planned + doubt
 }
@@ -53,7 +55,7 @@ function joinClauses(parts: readonly string[]): string {
   return parts.length < 3 ? parts.join(', and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`
 }
 
-function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] {
+function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength }: Claim): string[] {
   const { directors, realServers, index } = cluster
   if (asked.length === 0) return []
   const used = new Set(asked.flatMap(({ servers }) => servers.map(({ address }) => index.nameOf(address))))
@@ -70,9 +72,10 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster): string[] 
     backEnds.size > 0 ? count(backEnds.size, 'back end') : [],
   ].flat()
   const behind = directors.length > 0 && hosts.length > 0 ? ` on ${hosts.join(' and ')}` : ''
-  const verb: string = onlyConnects(cluster)
-    ? plural(asked.length, 'accepts connections', 'accept connections')
-    : plural(asked.length, 'runs', 'run')
+  const verb: string =
+    strength === 'connections'
+      ? plural(asked.length, 'accepts connections', 'accept connections')
+      : plural(asked.length, 'runs', 'run')
   return [`${count(asked.length, 'service')} ${verb}${behind}`]
 }
 

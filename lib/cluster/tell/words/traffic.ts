@@ -1,4 +1,5 @@
 /** What a verdict about clients rests on. */
+
 import {
   ownRequests,
   type Stretch,
@@ -7,14 +8,15 @@ import {
   usualLimit,
 } from '../../../balancers/traffic/traffic.ts'
 import { describeWindow } from '../../../balancers/traffic/words.ts'
-import { listServing, type Server } from '../../../balancers/tree.ts'
+import { nameWebsites } from '../../../balancers/tree.ts'
 import { formatCount } from '../../../core/limits.ts'
 import { joinWords, plural } from '../../../core/text.ts'
-import { findSilence, type Silence } from '../../diagnose/traffic-doubts.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { listUnseenServers, measureSilence } from '../../model/evidence/clients.ts'
 import { listAsked } from '../../model/group/harms.ts'
-import type { OwnTree, Service } from '../../model/parts.ts'
-import { listActiveTrees, listSeen, type Seen } from '../../model/traffic.ts'
+import type { Parts, Service } from '../../model/parts.ts'
+import { listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
+import { onlyRedirects } from '../../model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
 /** `2,340 requests in the last minute, 2 failed`. At most one line. */
@@ -28,12 +30,17 @@ export function describeBasis(cluster: Cluster): string[] {
     ofAnswers.every(({ traffic }) => traffic.source === 'counters') && requests.failed === 0
   const hasClients: boolean = requests.requests > (isOwn ? ownRequests : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
-  // Such a port only redirects.
-  const lacksPool = ({ websites, pools }: Service): boolean =>
-    hasClients && websites.length > 0 && pools.length === 0
-  const unseen: Service[] = listAsked(cluster).filter(each => !covered.has(each.key) && !lacksPool(each))
+  const unseen: Service[] = listAsked(cluster).filter(
+    each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
+  )
   const lone: number = ofAnswers.reduce((all, { traffic }) => all + (traffic.lone ?? 0), 0)
-  const servers: string[] = [...new Set(listActiveTrees(cluster).flatMap(listUnseenServers))]
+  const servers: string[] = [
+    ...new Set(
+      listActiveTrees(cluster).flatMap(({ pools }) =>
+        pools.flatMap(listUnseenServers).map(({ name }) => name),
+      ),
+    ),
+  ]
   const silence: Silence | undefined = findSilence(cluster)
   const sentences = [
     silence ? describeSilence(silence) : [],
@@ -51,15 +58,25 @@ export function describeBasis(cluster: Cluster): string[] {
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }
 
-/** The real servers without an agent or a log, beside others that have both. */
-function listUnseenServers({ pools }: OwnTree): string[] {
-  const showsAnswers = ({ traffic = [] }: Server): boolean =>
-    traffic.some(({ source }) => source === 'log' || source === 'counters')
-  return pools.flatMap(pool =>
-    pool.traffic === undefined && pool.servers.some(showsAnswers)
-      ? listServing(pool).flatMap(each => (showsAnswers(each) ? [] : each.name))
-      : [],
+/** Clients have stopped coming. Their work may be done, but a fault in front of the logs looks the same. */
+interface Silence {
+  readonly seconds: number
+  /** The websites. Empty for the whole cluster. */
+  readonly names: readonly string[]
+}
+
+/** After a failover, only the former director has seen the clients. So all trees count. */
+function findSilence(parts: Parts): Silence | undefined {
+  const ofAll: number = measureSilence(parts.trees.flatMap(listSeen).map(({ traffic }) => traffic))
+  if (ofAll > 0) return { seconds: ofAll, names: [] }
+  const silent = listActiveTrees(parts).flatMap(({ pools, websites }) =>
+    pools.flatMap((pool): Silence | [] => {
+      const seconds: number = measureSilence(listPoolTraffic(pool))
+      return seconds === 0 ? [] : { seconds, names: nameWebsites(websites, new Set([pool.name])) }
+    }),
   )
+  const names: string[] = [...new Set(silent.flatMap(each => each.names))]
+  return names.length === 0 ? undefined : { seconds: Math.min(...silent.map(each => each.seconds)), names }
 }
 
 function describeSilence({ seconds, names }: Silence): string {

@@ -7,9 +7,9 @@ import { shortenKey } from '../../../core/service.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeFailure, nameVisit } from '../../model/evaluate/websites.ts'
+import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import { findLoss, ratePage } from '../../wire/website-answers.ts'
 import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
-import { listInDowntime } from './clients.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
 
@@ -29,31 +29,29 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
 
 const mostRemarks: number = 5
 
-/** The paths of a website without a name count as one more. */
-function collectNames(visits: readonly Visit[]): Set<string> {
-  return new Set(visits.map(({ name }) => name))
-}
-
 /** undefined if all answers are from this look. */
 function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): string | undefined {
   const oldest: number = visits.reduce(
-    (time, each) => Math.min(time, (!each.isPaused && each.answer?.time) || time),
+    (time, each) => Math.min(time, (!each.isPaused && (each.answer?.page ?? each.answer)?.time) || time),
     began,
   )
   return oldest < began ? `the oldest answer is ${describeAge((ended - oldest) / 1000)} old` : undefined
 }
 
-/** `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`. undefined if none does. */
-export function countAnswering(cluster: Cluster): string | undefined {
-  const { visits = [], ofServices = [], unreached = [] } = cluster.websites ?? {}
-  const closed = new Set(unreached.flatMap(({ service, standby }) => (standby === undefined ? service : [])))
-  const active: Visit[] = visits.filter(each => !each.standby && !each.isPaused && ratePage(each) !== 'bad')
-  const good: Visit[] = active.filter(each => ratePage(each) === 'good' && !closed.has(each.service))
-  if (good.length === 0) return undefined
-  const answering = collectNames(good)
-    .union(new Set(ofServices))
-    .difference(new Set(listInDowntime(cluster)))
-  const { size: open } = collectNames(active).difference(collectNames(good))
+/** `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`. undefined without websites. */
+export function countAnswering(
+  cluster: Cluster,
+  { uncheckedWebsites, inDowntime }: Claim,
+): string | undefined {
+  const { visits = [], ofServices = [] } = cluster.websites ?? {}
+  const excluded = new Set([...uncheckedWebsites, ...inDowntime])
+  const good: Visit[] = visits.filter(
+    each => !each.standby && !each.isPaused && ratePage(each) === 'good' && !excluded.has(each.name),
+  )
+  const open: number = uncheckedWebsites.length
+  if (good.length === 0)
+    return open === 0 ? undefined : `${count(open, 'website')} ${plural(open, 'is', 'are')} not checked`
+  const answering = new Set([...good.map(({ name }) => name), ...ofServices]).difference(excluded)
   const doubts: string = [
     open > 0 && `${open} ${plural(open, 'is', 'are')} not checked`,
     describeOldest(good, cluster),
@@ -77,6 +75,10 @@ export function describeWebsites(cluster: Cluster): string[] {
   const foreign: Visit[] = active.filter(
     each => !each.standby && each.name !== each.vip && each.answer?.certificate?.isForeign && !findLoss(each),
   )
+  const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
+  const resting: Visit[] = active.filter(
+    each => each.answer?.rejected !== undefined && each.kind !== 'listed' && unchecked.has(each.name),
+  )
   const list = (some: readonly Visit[]): string => joinWords([...new Set(some.map(nameVisit))], 3)
   const oldest: string | undefined = describeOldest(active, cluster)
   const progress: string[] = [
@@ -98,6 +100,12 @@ export function describeWebsites(cluster: Cluster): string[] {
         own[0].standby === undefined
           ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). Add a url under websites in the site file`
           : `not checked: the certificate of ${list(own)} on ${own[0].standby}: ${describeFailure(own[0])}`,
+      ),
+    ...groupAlike(resting, describeFailure)
+      .slice(0, mostRemarks)
+      .map(
+        own =>
+          `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. Add a url under websites in the site file`,
       ),
     ...(foreign.length === 0
       ? []

@@ -1,4 +1,6 @@
 import type { StayReason } from '../../../cluster/diagnose/stay/reason.ts'
+import type { Cluster } from '../../../cluster/model/cluster.ts'
+import type { Entry } from '../../../cluster/model/evidence/evidence.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
 import { aboutOf, hostsOf, type Problem } from '../../../cluster/model/problem.ts'
 import { publishDifference } from '../../../cluster/model/settings/words.ts'
@@ -57,9 +59,21 @@ function describeStatus(status: Status): object {
     planned: planned.map(describeCause),
     remarks,
     traffic: measureCluster(cluster),
+    evidence: publishEvidence(cluster),
     picture,
     timeline,
     facts: look,
+  }
+}
+
+function publishEvidence({ evidence, services, vips }: Cluster): object {
+  const publish = ([name, entries]: readonly [string, readonly Entry[]]) => ({ name, entries })
+  return {
+    sources: evidence.sources,
+    vips: vips.map(({ address }) => publish([address, evidence.ofVip(address)])),
+    services: services.map(({ key }) => publish([key, evidence.ofService(key)])),
+    websites: [...evidence.websites].map(publish),
+    servers: [...evidence.listServers()].map(publish),
   }
 }
 

@@ -208,9 +208,9 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
   })
 
   test.each([
-    ['healthy', 'Clients are served 0', 'Reserve is ready 0', 'nothing is broken 0'],
-    ['stopped', 'Clients are served 0', 'No reserve 1', 'd1 keepalived-not-running 2'],
-    ['planned', 'Clients are served 0', 'In maintenance -1', 'd1 in maintenance -1'],
+    ['healthy', 'Our own requests work 0', 'Reserve is ready 0', 'nothing is broken 0'],
+    ['stopped', 'Our own requests work 0', 'No reserve 1', 'd1 keepalived-not-running 2'],
+    ['planned', 'Our own requests work 0', 'In maintenance -1', 'd1 in maintenance -1'],
     ['outage', 'Clients are not served 2', 'No reserve -1', expect.stringMatching(/ 2$/)],
     ['stale', 'No current data 3', 'No current data 3', undefined],
   ])('the top of the dashboard in the scene %s', async (name, clients, reserve, cause) => {

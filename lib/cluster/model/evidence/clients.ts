@@ -1,0 +1,168 @@
+/** Turns the traffic of real clients into entries. */
+
+import {
+  chooseTraffic,
+  countIdle,
+  fewestFailures,
+  freshSeconds,
+  longestLookSeconds,
+  ownRequests,
+  presentSeconds,
+  type Stretch,
+  shareOf,
+  sumPresent,
+  sumStretches,
+  type Traffic,
+  usualLimit,
+} from '../../../balancers/traffic/traffic.ts'
+import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../../balancers/tree.ts'
+import type { OwnTree } from '../parts.ts'
+import { listPoolTraffic, listSeen } from '../traffic.ts'
+import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'
+
+/** A TrafficContext is what the entries of one tree have in common. */
+export interface TrafficContext {
+  readonly director: string
+  readonly time: number
+  /** Seconds since the proxy has loaded its configuration. */
+  readonly loadAge?: number | undefined
+  /** Our requests to websites in the last minute. Counters contain them too. */
+  readonly visits: number
+}
+
+/** Seconds. A log may wait in a buffer for some. */
+const minSilence: number = 6
+/** The usual rate would have brought so many requests. */
+const minMissing: number = 2 * ownRequests
+/** Seconds. Counters do not show when within a longer time the clients of a website have come. */
+const maxWebsiteWindow: number = 100
+
+export function readTraffic(
+  traffic: Traffic,
+  context: TrafficContext,
+  maxWindow: number = longestLookSeconds,
+): Entry {
+  const { requests, failed, seconds } = sumPresent(traffic)
+  const layer = traffic.source === 'connections' ? 'connection' : 'answer'
+  return {
+    source: 'real clients',
+    time: context.time - sumBusy(traffic).age * 1000,
+    covers: { path: 'VIP', director: context.director, layer },
+    counts: { requests, failed, seconds },
+    ...rateTraffic(traffic, context, maxWindow),
+  }
+}
+
+function rateTraffic(
+  traffic: Traffic,
+  context: TrafficContext,
+  maxWindow: number,
+): Pick<Entry, 'result' | 'reason'> {
+  const { source, rejected, stretches } = traffic
+  const present: Stretch = sumPresent(traffic)
+  if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
+  if (present.requests > ownRequests && isFailing(present)) return { result: 'fails' }
+  if (
+    isFailing(present) ||
+    isFailing(sumPresent(traffic, freshSeconds)) ||
+    (rejected?.isWide && rejected.share > 0.5)
+  )
+    return { result: 'unknown', reason: 'some fail' }
+  if (measureSilence([traffic]) > 0) return { result: 'unknown', reason: 'clients stopped' }
+  const succeeded: number = present.requests * (1 - (rejected?.share ?? 0)) - present.failed
+  // Several services and people may ask within a minute.
+  const ownPerMinute: number = source === 'counters' ? 3 * ownRequests + context.visits : ownRequests
+  const { age } = sumBusy(traffic)
+  const isRecent: boolean = age <= freshSeconds && Number(stretches[countIdle(traffic)]?.seconds) <= maxWindow
+  if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
+    return { result: 'unknown', reason: 'no visitors' }
+  return age > (context.loadAge ?? age) ? { result: 'unknown', reason: 'expired' } : { result: 'works' }
+}
+
+function isFailing(stretch: Stretch): boolean {
+  return stretch.failed >= fewestFailures && shareOf(stretch) >= usualLimit
+}
+
+/** Sums the last minute, up to its last requests. */
+function sumBusy(traffic: Traffic): Stretch {
+  return sumPresent({ stretches: traffic.stretches.slice(countIdle(traffic)) })
+}
+
+/** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
+export function measureSilence(all: readonly Traffic[]): number {
+  const busy = all.filter(each => each.source !== 'connections' && sumPresent(each).requests > ownRequests)
+  const { age, requests, seconds } = sumStretches(busy.map(sumBusy))
+  return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
+}
+
+/** The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry. */
+export function listServiceTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
+  const seen = listSeen(tree)
+  const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
+  const listSuspicious = (all: readonly Traffic[] = []): Entry[] =>
+    all
+      .flatMap(each => (sums.has(each) ? [] : readTraffic(each, context)))
+      .filter(isSuspicious)
+      .map(each => ({ ...each, result: 'unknown', reason: each.reason ?? 'some fail', counts: undefined }))
+  const listUnseen = (pool: Pool): Entry[] =>
+    listUnseenServers(pool).length === 0 ? [] : [makeUnknown('no result', context)]
+  const assign = (keys: readonly string[], entries: readonly Entry[]): KeyedEntry[] =>
+    [...new Set(keys)].flatMap(key => entries.map(entry => ({ key, entry })))
+  return [
+    ...seen.flatMap(each => assign(each.services, [readTraffic(each.traffic, context)])),
+    ...tree.websites.flatMap(each => assign(each.services, listSuspicious(each.traffic))),
+    ...tree.pools.flatMap(each =>
+      assign(each.services, [...listSuspicious(listPoolTraffic(each)), ...listUnseen(each)]),
+    ),
+  ]
+}
+
+export function makeUnknown(
+  reason: Entry['reason'],
+  { director, time }: { readonly director: string | undefined; readonly time: number },
+): Entry {
+  return {
+    source: 'real clients',
+    result: 'unknown',
+    reason,
+    time,
+    covers: { path: 'VIP', director, layer: 'answer' },
+  }
+}
+
+/** Lists the real servers without an agent or a log, beside others that have both. */
+export function listUnseenServers(pool: Pool): Server[] {
+  const showsAnswers = ({ traffic = [] }: Server): boolean =>
+    traffic.some(({ source }) => source === 'log' || source === 'counters')
+  return pool.traffic === undefined && pool.servers.some(showsAnswers)
+    ? listServing(pool).filter(each => !showsAnswers(each))
+    : []
+}
+
+/** A website only gets traffic that cannot belong to another one. Its worst part decides. */
+export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
+  const byName = Map.groupBy(tree.websites, ({ names }) => names[0])
+  const uses = Map.groupBy([...byName.values()].flatMap(listPoolNames), name => name)
+  const pools = new Map(tree.pools.map(each => [each.name, each]))
+  const findTraffic = (blocks: readonly Website[]): Traffic[] => {
+    const names: string[] = listPoolNames(blocks)
+    // The redirects of port 80 succeed although the website fails.
+    const serving = blocks.filter(each => names.length === 0 || listPoolNames([each]).length > 0)
+    const isOnlyUser: boolean = names.every(name => uses.get(name)?.length === 1)
+    const choices: Traffic[][] = [
+      serving.flatMap(each => chooseTraffic(each.traffic) ?? []),
+      isOnlyUser ? names.flatMap(name => pools.get(name) ?? []).flatMap(listPoolTraffic) : [],
+      byName.size === 1 ? [chooseTraffic(tree.traffic) ?? []].flat() : [],
+    ]
+    return choices.find(({ length }) => length > 0) ?? []
+  }
+  return [...byName].flatMap(([name, blocks]) => {
+    if (name === undefined) return []
+    const entries: Entry[] = findTraffic(blocks)
+      .filter(({ source }) => source !== 'connections')
+      .map(each => readTraffic(each, context, maxWebsiteWindow))
+    const entry: Entry | undefined =
+      entries.find(isSuspicious) ?? entries.find(({ result }) => result === 'works') ?? entries[0]
+    return entry ? [...new Set(blocks.flatMap(({ names }) => names))].map(key => ({ key, entry })) : []
+  })
+}

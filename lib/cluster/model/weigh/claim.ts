@@ -1,0 +1,81 @@
+/** Decides how strong the good news may be. Each step up needs more fresh evidence, so a lost source never makes it stronger. */
+
+import type { Cluster } from '../cluster.ts'
+import { type Entry, isSuspicious } from '../evidence/evidence.ts'
+import type { Target } from '../fault.ts'
+import { isLeftOver, listAsked } from '../group/harms.ts'
+import type { Service } from '../parts.ts'
+
+/** The weakest comes first. */
+export const strengths = ['not tested', 'connections', 'own requests', 'served'] as const
+
+/** A Claim is the most that any output may say while no alarm is about clients. */
+export interface Claim {
+  readonly strength: (typeof strengths)[number]
+  /** Something speaks against the good news, or a part is not tested. */
+  readonly isQualified: boolean
+  /** The websites for which neither our requests nor real clients have a fresh result. */
+  readonly uncheckedWebsites: readonly string[]
+  /** The websites, or else the pools, that are down on purpose. */
+  readonly inDowntime: readonly string[]
+}
+
+/** @param untested the services and VIPs with a hop that lacks evidence */
+export function findClaim(cluster: Cluster, untested: readonly Target[] = []): Claim {
+  const { evidence, brief } = cluster
+  const services: Service[] = cluster.services.filter(each => !isLeftOver(each))
+  const ofServices: Entry[] = services.flatMap(({ key }) => evidence.ofService(key))
+  const all: Entry[] = [...ofServices, ...[...evidence.websites.values()].flat()]
+  const inDowntime: string[] = listInDowntime(cluster)
+  const uncheckedWebsites: string[] = [...evidence.websites].flatMap(([name, entries]) =>
+    isUnchecked(entries) && !inDowntime.includes(name) ? name : [],
+  )
+  const hasDoubt: boolean = brief !== undefined || ofServices.some(isSuspicious)
+  const findStrength = (): Claim['strength'] => {
+    if (listAsked(cluster).length === 0) return 'not tested'
+    if (!shows(all, 'our request', 'answer'))
+      return shows(all, 'our request', 'connection') ? 'connections' : 'not tested'
+    const isSeen: boolean =
+      shows(ofServices, 'real clients', 'answer') &&
+      services.every(each => onlyRedirects(each) || showsAllClients(evidence.ofService(each.key)))
+    return isSeen && !hasDoubt && uncheckedWebsites.length === 0 ? 'served' : 'own requests'
+  }
+  const strength: Claim['strength'] = findStrength()
+  const isQualified: boolean = hasDoubt || strength === 'not tested' || untested.length > 0
+  return { strength, isQualified, uncheckedWebsites, inDowntime }
+}
+
+function shows(entries: readonly Entry[], source: Entry['source'], layer: Entry['covers']['layer']): boolean {
+  return entries.some(
+    each =>
+      each.source === source &&
+      each.result === 'works' &&
+      each.covers.path === 'VIP' &&
+      each.covers.layer === layer,
+  )
+}
+
+function showsAllClients(entries: readonly Entry[]): boolean {
+  return (
+    shows(entries, 'real clients', 'answer') &&
+    !entries.some(each => each.source === 'real clients' && each.reason === 'no result')
+  )
+}
+
+export function onlyRedirects({ websites, pools }: Service): boolean {
+  return websites.length > 0 && pools.length === 0
+}
+
+/** A website that is skipped on purpose has a remark of its own. */
+function isUnchecked(entries: readonly Entry[]): boolean {
+  const isMissing = ({ source, result, reason, covers }: Entry): boolean =>
+    source === 'our request' && covers.path === 'VIP' && result === 'unknown' && reason !== 'not asked'
+  return entries.some(isMissing) && !shows(entries, 'real clients', 'answer')
+}
+
+function listInDowntime({ problems }: Cluster): string[] {
+  const names = problems.flatMap(({ about, values }) =>
+    values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],
+  )
+  return [...new Set(names)]
+}
