@@ -8,7 +8,6 @@ import { noteGap } from '../probe/gaps.ts'
 import { failure } from '../probe/outcome.ts'
 import type { Probes } from '../probe/probes.ts'
 import { isAftermath } from './diagnose/aftermath.ts'
-import { findFaults } from './diagnose/diagnose.ts'
 import { nameInCache } from './look/last-known.ts'
 import { makeCluster } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
@@ -81,7 +80,7 @@ export async function recordLook(
  */
 function summarize(look: Snapshot): Pick<Heading, 'state' | 'verdict'> {
   const cluster = makeCluster(look)
-  const faults = findFaults(cluster)
+  const { faults } = cluster
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
   const essence = [
     faults

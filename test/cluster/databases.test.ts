@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { targetsOfModel } from '../../lib/checks/lvs-realserver/expected/targets.ts'
-import { findFaults } from '../../lib/cluster/diagnose/diagnose.ts'
 import { assumeHealthyHosts, type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure, predictFailures } from '../../lib/cluster/predict/failures.ts'
 import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
@@ -35,7 +34,7 @@ async function gather(directors: readonly Director[], site = ''): Promise<Cluste
   )
 }
 
-const listCauses = (cluster: Cluster) => findFaults(cluster).map(({ cause }) => cause.rule)
+const listCauses = (cluster: Cluster) => cluster.faults.map(({ cause }) => cause.rule)
 const listHarms = ({ concerns }: Prediction) =>
   concerns.filter(({ state }) => state === 'CRITICAL' || state === 'WARNING')
 

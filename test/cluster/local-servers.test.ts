@@ -1,7 +1,6 @@
 /** Directors that are real servers too. lvs1 has the address 192.0.2.1, and lvs2 has 192.0.2.2. */
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../lib/checks/keepalived-config/pair/gather/compare.ts'
-import { findFaults } from '../../lib/cluster/diagnose/diagnose.ts'
 import { narrowModel } from '../../lib/cluster/look/choose-source.ts'
 import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { predictFailure, predictFailures } from '../../lib/cluster/predict/failures.ts'
@@ -67,7 +66,7 @@ describe('both directors are in both files', () => {
   test('they may use different firewall marks', async () => {
     const marked = (last: number): string => configOf(last, [lvs1, lvs2], '', `fwmark ${last}`)
     const cluster = await gather(marked, [{ role: 'BACKUP' }, { role: 'MASTER' }])
-    expect(findFaults(cluster)).toEqual([])
+    expect(cluster.faults).toEqual([])
     expect(cluster.services.map(({ key }) => key)).toEqual(['FWM 2'])
     expect(predictFailures(cluster).map(stateOf)).not.toContain('CRITICAL')
     expect(listRemaining(predictFailure(cluster, [{ host: 'lvs2' }]))).toEqual([[lvs1]])
@@ -91,7 +90,7 @@ describe.each<[string, (last: number) => string, string[]]>([
 ])('each director is %s', (_, makeConfig, remaining) => {
   test('the files agree, and a failover is safe', async () => {
     const cluster = await gather(makeConfig)
-    expect(findFaults(cluster)).toEqual([])
+    expect(cluster.faults).toEqual([])
     const prediction = predictFailure(cluster, [{ host: 'lvs1' }])
     expect(listRules(prediction)).toEqual([])
     expect(listRemaining(prediction)).toEqual([remaining])

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
-import { toReport } from '../../lib/cluster/model/evaluate/statements.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
@@ -192,7 +191,14 @@ test.each([
   }
   const reports = [
     ...look.reports,
-    toReport(look.layout.realServers.at(-1)?.name ?? '', 'check_lvs_realserver', problem),
+    {
+      host: look.layout.realServers.at(-1)?.name ?? '',
+      check: 'check_lvs_realserver',
+      target: '',
+      state: problem.state,
+      problems: [problem],
+      metrics: [],
+    },
   ]
   expect(new Views({ ...look, reports }).cluster.problems.find(each => each.rule === rule)?.state).toBe(state)
 })

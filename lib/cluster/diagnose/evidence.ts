@@ -1,34 +1,16 @@
-/** A guess only counts while nothing is proven, and a question only while nothing has answered it. */
+/** A silent host may show a sign of life elsewhere. */
 
 import { locateDefect } from '../../balancers/defect.ts'
 import { isUsable } from '../../balancers/tree.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
-import { traceOrigins } from '../model/group/trace.ts'
-import { isUnanswered } from '../model/out-of-reach.ts'
+import { isUnanswered } from '../model/normalize/out-of-reach.ts'
 import type { Service } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { listProxyTrees } from '../model/trees.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { CutOff, SignOfLife } from './details.ts'
 import { listUsed } from './health-checks.ts'
-
-/** Removes the guesses about VIPs whose failures all have a proven cause. */
-export function withoutNeedlessGuesses(cluster: Cluster): Cluster {
-  const { guesses, proofs = [] } = Object.groupBy(cluster.problems, ({ rule }) =>
-    hasTrait(rule, 'guess') ? 'guesses' : 'proofs',
-  )
-  if (guesses === undefined) return cluster
-  const origins = traceOrigins({ ...cluster, problems: proofs })
-  const isOpen = (symptom: Problem): boolean =>
-    origins.get(symptom)?.isCertain !== true || origins.get(symptom)?.causes.has(symptom) === true
-  const symptoms = Map.groupBy(proofs, ({ host, shows }) => `${shows} ${host}`)
-  // A packet filter often drops ping, so ping only counts if no service fails.
-  const needsGuess = (vip: string): boolean =>
-    (symptoms.get(`service ${vip}`) ?? symptoms.get(`VIP ${vip}`))?.some(isOpen) === true
-  const needless = new Set(guesses.filter(({ vips = [] }) => ![...vips].some(needsGuess)))
-  return { ...cluster, problems: cluster.problems.filter(each => !needless.has(each)) }
-}
 
 /** So many hosts are silent for a common reason. */
 const mostSilent = 20

@@ -1,46 +1,42 @@
 import type { Gap } from '../../core/gap.ts'
 import type { Measured } from '../../core/prometheus.ts'
 import type { State } from '../../core/state.ts'
+import { worst } from '../../core/state.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { toSiteKey } from '../site/file/service-key.ts'
-import { AddressIndex } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
-import { isOfFollower } from './evaluate/leaders.ts'
-import { collectEvidence } from './evidence/collect.ts'
+import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
-import { listHosts } from './hosts.ts'
-import { findLeaderships } from './leaderships.ts'
+import type { Facts } from './facts.ts'
+import { type Grouped, groupByCause } from './group/group.ts'
+import { normalize } from './normalize/normalize.ts'
 import type { Parts, Service } from './parts.ts'
-import { correctLook, listProblems } from './passes.ts'
 import type { Problem } from './problem.ts'
-import { makeServices } from './services.ts'
 import { ClusterSettings } from './settings/settings.ts'
 import { addFollowers, makeSituation } from './situation.ts'
-import { indexVips } from './vips.ts'
+import { findChosenState, weigh } from './weigh/weigh.ts'
 
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
   extends Parts,
+    Grouped,
     Pick<
       Snapshot,
       'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'isStarved' | 'age' | 'websites'
     >,
     Required<
-      Pick<
-        Snapshot,
-        'planned' | 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'spells' | 'grace'
-      >
+      Pick<Snapshot, 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'spells' | 'grace'>
     > {
   /** Why nothing was checked. */
   readonly failure: Snapshot['problem']
   readonly evidence: Evidence
-  /** In the order of the configuration. An answer of a service has removed those that it refutes. */
-  readonly problems: readonly Problem[]
+  /** The problems before they were grouped. */
+  readonly weighed: readonly Problem[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Problem[]
   /** A service of the monitoring system asks, so the spells decide about lost servers, and about the traces of incidents. */
@@ -68,22 +64,23 @@ const usualGrace: number = 300
 
 /** @param states from --state */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
-  const snapshot: Snapshot = correctLook(taken, makeParts)
+  const facts: Facts = normalize(taken)
+  const { snapshot, roles: _roles, findings: _findings, ...parts } = facts
   const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = snapshot
-  const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = snapshot
-  const parts = makeParts(snapshot)
+  const { preferences = [], accepted = [], naming = [], notes = [] } = snapshot
   const chosen = new Map([
     ...(snapshot.states ?? []).map(each => [each.rule, each.state] as const),
     ...states,
   ])
   const vouched = new Set<string | undefined>(snapshot.failoverTested)
-  const problems = listProblems(snapshot, parts, chosen)
+  const evaluated: Problem[] = evaluate(facts)
+  const weighed: Problem[] = weigh(evaluated, facts, chosen)
   const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
     list(snapshot, chosen.get('certificate-expires')),
   )
   return {
     ...parts,
-    ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
+    ...{ began, ended, skipped, isOnlyConfiguration, isLate, preferences, accepted, naming, notes },
     age,
     isStarved: snapshot.isStarved,
     spells: snapshot.spells ?? [],
@@ -91,9 +88,9 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
     websites: snapshot.websites,
     unusedPools: snapshot.unusedPools ?? [],
     failure: snapshot.problem,
-    evidence: collectEvidence(snapshot, parts),
-    problems,
-    results: reports.map(each => (isUsual(each, parts) ? { ...each, state: 'OK' } : each)),
+    weighed,
+    ...groupByCause(weighed, parts),
+    results: rateResults(facts, evaluated),
     certificates,
     settings: new ClusterSettings(snapshot, parts, certificates),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
@@ -109,29 +106,16 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
   }
 }
 
-function makeParts(snapshot: Snapshot): Parts {
-  const { layout } = snapshot
-  const findVip = indexVips(snapshot)
-  const { directors, realServers } = listHosts(snapshot, findVip)
-  const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
-  const leaderships = findLeaderships(snapshot, directors)
-  const finders = { directors, realServers, findDirector, findVip, leaderships }
-  const { services, trees } = makeServices(snapshot, finders)
-  return {
-    ...finders,
-    name: layout.name,
-    isOneHost: layout.isOneHost === true,
-    trees,
-    vips: layout.vips.map(findVip),
-    services,
-    instances: layout.instances ?? [],
-    index: new AddressIndex({ ...layout, services }),
-  }
-}
-
-/** The check only reports that its host is a follower. */
-function isUsual({ host, problems }: Report, parts: Parts): boolean {
-  return problems.length > 0 && problems.every(each => isOfFollower(each, host, parts))
+/** A result has the state of its check, unless the cluster has interpreted one of its findings in another way. */
+function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[]): Report[] {
+  const reported = Map.groupBy(findings, ({ report }) => report)
+  const interpreted = Map.groupBy(evaluated, ({ report }) => report)
+  const rate = (problems: readonly Problem[] = []): State =>
+    worst(['OK', ...problems.map(each => findChosenState(each) ?? each.state)])
+  return snapshot.reports.map(report => {
+    const state: State = rate(interpreted.get(report))
+    return state === rate(reported.get(report)) ? report : { ...report, state }
+  })
 }
 
 /** Seconds. Two looks in a row prove so many. */
@@ -143,8 +127,9 @@ export function waitForLasting(cluster: Cluster): Cluster {
   const isBrief = ({ rule, values: { lasted = shortestForMail } }: Problem): boolean =>
     hasTrait(rule, 'of traffic') && lasted < shortestForMail
   const brief: Problem[] = cluster.problems.filter(isBrief)
-  const problems = cluster.problems.flatMap(each => (isBrief(each) ? (each.replaces ?? []) : each))
-  return brief.length === 0 ? cluster : { ...cluster, problems, brief }
+  if (brief.length === 0) return cluster
+  const lasting: Problem[] = cluster.weighed.filter(each => !isBrief(each))
+  return { ...cluster, ...groupByCause(lasting, cluster), brief }
 }
 
 /** Predictions need that. A look at one host has no configuration. */

@@ -20,6 +20,8 @@ export interface Fault {
   /** The statements that clients feel. */
   readonly hurting: readonly Problem[]
   readonly hurtsUsers: boolean
+  /** Clients are hurt, but its cause need not be the reason. */
+  readonly isUnproven: boolean
   /** It follows from planned work, and clients do not feel it. */
   readonly isPlanned: boolean
   readonly harms: readonly Harm[]

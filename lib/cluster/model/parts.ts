@@ -38,6 +38,8 @@ export interface Parts {
   readonly name: string
   /** Only one host was checked. */
   readonly isOneHost: boolean
+  /** The names of the hosts, websites and pools in maintenance. */
+  readonly planned: readonly string[]
   readonly directors: readonly Director[]
   readonly realServers: readonly RealServer[]
   /** One for each balancer on each director, if its agent has shown it. */

@@ -5,11 +5,13 @@ import type { Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import type { KnownValues } from '../../core/values.ts'
 import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
+import { findLinks } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
+import type { TrafficFinding } from './evaluate/traffic/findings.ts'
 import type { Parts, Service } from './parts.ts'
 
-/** Something that is wrong, or that would be after an event. Faults, weaknesses and the concerns of predictions are all this record. */
+/** A Concern is something that would be wrong after an event. */
 export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   /** A stable id: `service-down`, `vip-would-stay`. */
   readonly rule: RuleId | ConcernId
@@ -28,7 +30,7 @@ export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   readonly isByDesign?: true
 }
 
-/** A problem that a check has found, with its place in the cluster. */
+/** A Problem is something that is wrong now, with its place in the cluster. */
 export interface Problem
   extends Concern<Phrase, KnownValues>,
     Subjects<Service>,
@@ -39,8 +41,12 @@ export interface Problem
   readonly clients: Impact
   readonly values: KnownValues
   readonly place: Place
-  /** Of traffic: the problems of our own requests that it shows better. */
-  readonly replaces?: readonly Problem[]
+  /** The result of the single check that has found it. Absent if a rule of the cluster has. */
+  readonly report?: Report | undefined
+  /** The rule of that check, if the cluster knows a more exact one. `--state` accepts both. */
+  readonly reportedRule?: RuleId
+  /** The requests of real clients that show it. */
+  readonly traffic?: TrafficFinding
 }
 
 /** In the order in which an operator looks for a fault. */
@@ -89,4 +95,14 @@ export function isOfWebsite({ check, about }: Problem): boolean {
 /** A standby has no server in a pool that works on the director with the clients. */
 export function lacksPool({ rule, values }: Problem): boolean {
   return rule === 'no-back-end' && values.role === 'standby'
+}
+
+/** Returns the problem under another rule of its check, with the links of that rule. */
+export function withRule(problem: Problem, rule: RuleId, variant?: string): Problem {
+  const { shows, breaks, explains } = findLinks(problem.check, { rule, variant })
+  return { ...problem, rule, variant, shows, breaks, explains }
+}
+
+export function shareService({ services }: Problem, other: Problem): boolean {
+  return services !== undefined && other.services?.isDisjointFrom(services) === false
 }

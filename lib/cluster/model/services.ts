@@ -1,6 +1,9 @@
 import type { RequestResult } from '../../core/observed.ts'
+import { gatewaysOf } from '../../simulation/ipvs/gateways.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
+import type { Report } from '../wire/answer.ts'
+import type { VirtualService } from '../wire/layout.ts'
 import type { DirectAnswer, Snapshot } from '../wire/look.ts'
 import type { Replica } from '../wire/replication.ts'
 import { isFollowerOf } from './leaderships.ts'
@@ -10,22 +13,17 @@ import { indexBranches, listTrees, readConfigured } from './trees.ts'
 type Finders = Pick<Parts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
 export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 'services' | 'trees'> {
-  const { layout, reports, direct = [] } = snapshot
+  const { layout, direct = [] } = snapshot
   const index = new AddressIndex(layout)
-  const requests = Map.groupBy(
-    reports.filter(({ check }) => check === 'check_vip_service'),
-    report => index.serviceOf(report)?.key,
-  )
-  const listResults = (key: string): RequestResult[] =>
-    requests.get(key)?.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }]) ?? []
-  const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(key))
+  const requests = groupRequests(snapshot, index)
+  const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(requests.get(key)))
   const trees: OwnTree[] = listTrees(snapshot, { ...finders, index, findDirect })
   const listBranches = indexBranches(trees, finders.findDirector)
   const answers = Map.groupBy(direct, ({ key }) => key)
   const replicas = Map.groupBy(snapshot.replicas ?? [], ({ service }) => service)
   const services = layout.services.map(configured => {
     const own = requests.get(configured.key) ?? []
-    const results: RequestResult[] = listResults(configured.key)
+    const results: RequestResult[] = listResults(own)
     const branches: Branch[] = listBranches(configured.key, finders.findVip(configured.vip))
     const { websites, pools } = branches[0] ?? readConfigured(configured, findDirect(configured.key), index)
     const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
@@ -42,7 +40,7 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 
       pools,
       findDirect: findDirect(configured.key),
       test: asked.length > 0 ? 'asked' : own.length > 0 ? 'unconfirmed' : 'none',
-      answers: new Observation(judgeRequests(asked)),
+      answers: observeAnswers(own),
       answersOn: host => findAnswerOn(host, service, finders),
       direct: answers.get(configured.key)?.filter(each => !isRefusal(each)) ?? [],
       replicas: replicas.get(configured.key)?.filter(isStandby) ?? [],
@@ -54,9 +52,22 @@ export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 
   return { services, trees }
 }
 
-function judgeRequests(asked: readonly RequestResult[]): boolean | undefined {
-  if (asked.some(({ answers }) => answers === false)) return false
-  return (asked.length > 0 && asked.every(({ answers }) => answers)) || undefined
+/** Returns the results of check_vip_service, by the keys of their services. */
+export function groupRequests({ reports }: Snapshot, index: AddressIndex): Map<string | undefined, Report[]> {
+  return Map.groupBy(
+    reports.filter(({ check }) => check === 'check_vip_service'),
+    report => index.serviceOf(report)?.key,
+  )
+}
+
+function listResults(reports: readonly Report[] = []): RequestResult[] {
+  return reports.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }])
+}
+
+export function observeAnswers(reports: readonly Report[] | undefined): Observation {
+  const asked: RequestResult[] = listResults(reports).filter(({ isUnconfirmed }) => !isUnconfirmed)
+  if (asked.some(({ answers }) => answers === false)) return new Observation(false)
+  return new Observation((asked.length > 0 && asked.every(({ answers }) => answers)) || undefined)
 }
 
 function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
@@ -87,4 +98,18 @@ function findAnswerOn(host: string, service: Service, { findDirector, findVip }:
     return isOwn || (isOfService && !service.answers.or(true)) ? false : undefined
   }
   return new Observation(judge())
+}
+
+/** For each service with NAT: the VIPs that can be the gateway of its real servers. */
+export function listGateways<Own extends VirtualService>({
+  directors,
+  services,
+}: Pick<Parts, 'directors'> & { readonly services: readonly Own[] }): Map<Own, readonly string[]> {
+  const known = directors.map(({ model }) => gatewaysOf(model))
+  return new Map(
+    services.flatMap(service => {
+      const own = new Set(known.flatMap(each => each.get(service.key) ?? []))
+      return own.size === 0 ? [] : [[service, [...own]]]
+    }),
+  )
 }

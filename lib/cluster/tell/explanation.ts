@@ -7,7 +7,6 @@ import { inquire, listCutOff } from '../diagnose/settings/suspects.ts'
 import { findStay } from '../diagnose/stay/stay.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
-import { isGuess } from '../model/group/group-faults.ts'
 import type { Problem } from '../model/problem.ts'
 import { lowerFirst } from '../predict/words.ts'
 import { isMistakeInFile } from '../rules/rule-index.ts'
@@ -81,7 +80,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     text === who?.text ? [] : text,
   )
   const ofRule: NonEmpty<string> = describeCause(
-    inquiry?.weak ? { ...fault, uncertain: new Set() } : fault,
+    inquiry?.weak ? { ...fault, isUnproven: false } : fault,
     cluster,
     stay,
   )
@@ -90,7 +89,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     : ofRule
   const effects: string[] = [
     ...(result && isNews(result) ? [`As a result, ${result.text}`] : []),
-    ...(guess && (isNews(guess) || !isGuess(fault))
+    ...(guess && (isNews(guess) || !fault.isUnproven)
       ? [`This may ${result ? 'also ' : ''}be why ${guess.text}`]
       : []),
   ]

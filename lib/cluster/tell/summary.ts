@@ -3,7 +3,6 @@ import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
 import type { Details } from '../diagnose/details.ts'
-import { findFaults } from '../diagnose/diagnose.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
 import { isUnexplained } from '../model/group/group-faults.ts'
@@ -47,7 +46,7 @@ const maxInquiries: number = 10
 
 /** @param foresees also play each single failure, if the cluster is at rest */
 export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
-  const faults = findFaults(cluster)
+  const { faults } = cluster
   const { causes = [], planned = [] } = Object.groupBy(faults, each =>
     each.isPlanned ? 'planned' : 'causes',
   )

@@ -2,13 +2,9 @@
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type FailingTracker, joinObserved, type Observed, type RequestResult } from '../../core/observed.ts'
 import type { Report, SentProblem } from './answer.ts'
-import type { Snapshot } from './look.ts'
 
-/** The look, as this version would have taken it. */
-export function upgradeLook(look: Snapshot): Snapshot {
-  const upgrade = (report: Report): Report =>
-    report.observed === undefined ? { ...report, observed: inferFacts(report) } : report
-  return { ...look, reports: look.reports.map(upgrade) }
+export function upgradeReport(report: Report): Report {
+  return report.observed === undefined ? { ...report, observed: inferFacts(report) } : report
 }
 
 function inferFacts(report: Report): Observed {

@@ -2,7 +2,6 @@
 
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
-import { isGuess } from '../../model/group/group-faults.ts'
 import { hostsOf, type Problem } from '../../model/problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
@@ -109,7 +108,7 @@ function showsOnlySymptom(fault: Fault): boolean {
   const { rule, shows, place, values } = fault.cause
   if (hasTrait(rule, 'silent host') && place !== 'VIP') return false
   if (shows === 'keepalived' || shows === 'way' || values.program !== undefined) return false
-  return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || isGuess(fault)
+  return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || fault.isUnproven
 }
 
 function listEarlier(hosts: readonly string[], good: GoodLook, cluster: Cluster): Suspect[] {

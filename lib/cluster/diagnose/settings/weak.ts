@@ -2,7 +2,6 @@
 
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
-import { isGuess } from '../../model/group/group-faults.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
 import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
@@ -39,7 +38,7 @@ export function findAlibi(
   const working = alike.find(
     ({ place, host }) => place === 'real server' && failing.size > 0 && !failing.has(host),
   )
-  if (working !== undefined && isGuess(fault)) return { is: 'the same', on: working.host }
+  if (working !== undefined && fault.isUnproven) return { is: 'the same', on: working.host }
   // A failover brings other settings into play.
   if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
     return undefined
@@ -62,7 +61,7 @@ export function findAlibi(
       !isBeside(each, way),
   )
   const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
-  return (hasNewDemand || (isGuess(fault) && isOlder)) && alike.every(isSame)
+  return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
     ? { is: 'unchanged' }
     : undefined
 }
@@ -72,7 +71,7 @@ function isLikelier(change: OnHosts<SectionDifference>, fault: Fault, way: Way):
   const { kind, name, before = '', hosts } = change
   const { rule, check, values, host } = fault.cause
   if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
-  if (isMistakeInFile(check, rule)) return isGuess(fault) && way.isAnswered
+  if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (
     hasTrait(values.reason ?? rule, 'no socket') &&

@@ -1,16 +1,19 @@
 /** Routers and clients send the packets for a VIP to the director that has announced it last, even if it has lost the VIP since. */
+
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, fix, repeatFor } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import { describeAge } from '../../../core/days.ts'
+import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
-import type { Report } from '../../wire/answer.ts'
 import type { Snapshot, VipNeighbour } from '../../wire/look.ts'
-import type { Director, Parts, Vip } from '../parts.ts'
+import type { Facts } from '../facts.ts'
+import { toProblem } from '../normalize/findings.ts'
+import type { Director, Vip } from '../parts.ts'
+import type { Problem } from '../problem.ts'
 import { isUnheard } from './moved-addresses.ts'
 
 /** Seconds for which a router of Cisco keeps an ARP entry. */
@@ -18,33 +21,36 @@ const longestEntry = 4 * 3_600
 /** Seconds. In an ordinary failover, both directors change their roles within this time. */
 const handOver = 5
 
-export function judgeAnnouncements(snapshot: Snapshot, parts: Parts): Report[] {
+export function judgeAnnouncements(facts: Facts): Problem[] {
+  const { snapshot } = facts
   const { neighbours, views } = snapshot
   if (neighbours === undefined) return []
   const findHolder = ({ holders, isCertain }: Vip): string | undefined =>
     isCertain && holders.length === 1 ? holders[0] : undefined
   const stale = neighbours.filter(
-    ({ vip, holder }) => holder !== undefined && holder === findHolder(parts.findVip(vip)),
+    ({ vip, holder }) => holder !== undefined && holder === findHolder(facts.findVip(vip)),
   )
   // No ARP entry leads to a routed VIP.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
-  const unseen = parts.vips.filter(
+  const unseen = facts.vips.filter(
     each => !seen.has(each.address) && findHolder(each) && isUnheard(each.address, snapshot),
   )
-  return parts.directors.flatMap(holder => [
-    ...reportStale(
-      stale.filter(each => each.holder === holder.name),
-      holder,
-    ),
-    ...guessSplit(
-      unseen.filter(each => findHolder(each) === holder.name),
-      holder,
-      snapshot,
-    ),
-  ])
+  return facts.directors.flatMap(holder =>
+    [
+      ...reportStale(
+        stale.filter(each => each.holder === holder.name),
+        holder,
+      ),
+      ...guessSplit(
+        unseen.filter(each => findHolder(each) === holder.name),
+        holder,
+        snapshot,
+      ),
+    ].map(each => toProblem(holder.name, each, facts)),
+  )
 }
 
-function reportStale(entries: readonly VipNeighbour[], holder: Director): Report[] {
+function reportStale(entries: readonly VipNeighbour[], holder: Director): Finding[] {
   if (entries.length === 0) return []
   const vips: string[] = [...new Set(entries.map(({ vip }) => vip))]
   const formers: string = joinWords([...new Set(entries.flatMap(({ director }) => director ?? []))])
@@ -55,11 +61,11 @@ function reportStale(entries: readonly VipNeighbour[], holder: Director): Report
     values: { former: formers, oldMac: entries[0]?.mac },
     actions: adviseAnnouncement(vips, holder),
   })
-  return [toOwnReport(holder.name, finding)]
+  return [finding]
 }
 
 /** Another director has left the MASTER role long after the holder has taken it, so both were MASTER. */
-function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot): Report[] {
+function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot): Finding[] {
   const splits = vips.flatMap(({ address, instances }) => {
     const since: number | undefined = instances.get(holder.name)?.past?.master?.since
     const age: number = since === undefined ? 0 : (began + holder.clock.ahead - since) / 1000
@@ -80,7 +86,7 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
     values: { former: first.other, seconds: first.seconds },
     actions: adviseAnnouncement(addresses, holder),
   })
-  return [toOwnReport(holder.name, finding)]
+  return [finding]
 }
 
 /** The other VIPs of their instances have moved with them, even if the monitoring host has no entry for these. */

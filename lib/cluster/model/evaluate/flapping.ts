@@ -12,6 +12,7 @@ import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { foreignKinds } from '../../../parsers/log/role-history.ts'
 import type { Instance, Upset } from '../../wire/answer.ts'
+import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
@@ -31,24 +32,23 @@ const troublesOf = new Map([
   ['crash', 'log-errors:unclean-end'],
 ])
 
-/**
- * Each director reports that its roles come and go, but the cause is in only one of their logs. This makes one statement of
- * them, on the director with the most frequent cause.
- */
-export function joinFlapping(problems: readonly Problem[], parts: Parts): readonly Problem[] {
-  const flapping = problems.filter(({ rule, values }) => rule === 'flapping' && values.window !== undefined)
+/** Each director reports that its roles come and go, but the cause is in only one of their logs. The problem belongs to that director. */
+export function judgeFlapping(facts: Facts): Problem[] {
+  const flapping = facts.findings.filter(
+    ({ rule, values }) => rule === 'flapping' && values.window !== undefined,
+  )
   const [busiest] = flapping.toSorted(
     (one, other) => Number(other.values.changes) - Number(one.values.changes),
   )
-  if (busiest === undefined || parts.isOneHost) return problems
+  if (busiest === undefined || facts.isOneHost) return []
   const name = String(busiest.values.instance)
-  const partners = findPartners(busiest.host, name, parts)
+  const partners = findPartners(busiest.host, name, facts)
   const causes = countCauses(listRoots(partners), ({ host, text }) => `${host} ${text}`)
   const [main] = causes
-  if (main === undefined) return problems
+  if (main === undefined) return []
   // Other instances may have other causes.
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
-  const areAllKnown = parts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
+  const areAllKnown = facts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
   const senders = areAllKnown ? [...partners.keys()] : []
   const rest = causes.slice(1).map(each => spell(describe(each, senders, each.host)))
   // With the placeholder, the sentence needs no `on lvs1,` before it.
@@ -62,10 +62,11 @@ export function joinFlapping(problems: readonly Problem[], parts: Parts): readon
     ...joined.map(each => each.about),
     isLink ? { interfaces: named } : isTracker ? { trackers: named } : {},
   ])
-  const device = parts.instances.find(each => each.name === name)?.interfaces?.[0]
+  const device = facts.instances.find(each => each.name === name)?.interfaces?.[0]
   const advice = adviseOnCause(main, device)
   const problem: Problem = {
     ...busiest,
+    report: undefined,
     host: main.host,
     state: worst(joined.map(({ state }) => state)),
     text,
@@ -81,7 +82,7 @@ export function joinFlapping(problems: readonly Problem[], parts: Parts): readon
     actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
     explains: (busiest.explains ?? []).concat(troublesOf.get(main.kind) ?? []),
   }
-  return problems.flatMap(each => (each === busiest ? problem : joined.includes(each) ? [] : each))
+  return [problem]
 }
 
 const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))

@@ -5,26 +5,14 @@ import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
-import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
-import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
-import type { Report } from '../../wire/answer.ts'
-import type { Parts, Service } from '../parts.ts'
+import { toProblem } from '../normalize/findings.ts'
+import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-
-/** For each service with NAT: the VIPs that can be the gateway of its real servers. */
-export function listGateways({ directors, services }: Parts): Map<Service, readonly string[]> {
-  const known = directors.map(({ model }) => gatewaysOf(model))
-  return new Map(
-    services.flatMap(service => {
-      const own = new Set(known.flatMap(each => each.get(service.key) ?? []))
-      return own.size === 0 ? [] : [[service, [...own]]]
-    }),
-  )
-}
+import { listGateways } from '../services.ts'
 
 /** Reports the gateways that are not on the director with the VIP. A service that answers needs none, as with SNAT. */
-export function judgeGateways(parts: Parts): Report[] {
+export function judgeGateways(parts: Parts): Problem[] {
   const { findVip, directors } = parts
   const apart = [...listGateways(parts)].flatMap(([service, gateways]) => {
     const [holder, second] = findVip(service.vip).holders
@@ -54,15 +42,13 @@ export function judgeGateways(parts: Parts): Report[] {
       values: { gateway: gateway.address, holders: others },
       actions: others === '' ? readLog : [join, ...readLog],
     })
-    return toOwnReport(holder, finding)
+    return toProblem(holder, finding, parts)
   })
 }
 
 /** A real server takes a failed health check for a client. But its answer to a director needs no gateway. */
-export function isAnswerToDirector({ rule, values }: Problem, { directors }: Parts): boolean {
+export function isAnswerToDirector({ values }: Problem, { directors }: Parts): boolean {
   return (
-    rule === 'gateway' &&
-    values.gateway === undefined &&
-    directors.some(({ addresses }) => addresses.includes(`${values.client}`))
+    values.gateway === undefined && directors.some(({ addresses }) => addresses.includes(`${values.client}`))
   )
 }

@@ -1,20 +1,20 @@
 /** The problems of VIPs that follow the leader of a database. */
 
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { type Phrase, placeholder, say, spell } from '../../../core/phrase.ts'
+import type { About } from '../../../core/finding.ts'
+import { type Phrase, placeholder, say } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
-import { clusterRules } from '../../rules/cluster.ts'
-import type { Report, SentProblem } from '../../wire/answer.ts'
+import { report } from '../../rules/cluster.ts'
+import { toProblem } from '../normalize/findings.ts'
 import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'
-import { toReport } from './statements.ts'
+import type { Problem } from '../problem.ts'
 
 /** The failure of a leader script is the usual state of a follower, unless the script has timed out. */
 export function isOfFollower(
-  { rule, about: { trackers = [] } = {} }: Pick<SentProblem, 'rule' | 'about'>,
-  host: string,
+  { rule, host, about: { trackers = [] } }: Problem,
   { leaderships, isOneHost, findDirector }: Parts,
 ): boolean {
-  if (rule !== 'script-failed' && (rule !== 'no-takeover' || isOneHost)) return false
+  if (rule === 'no-takeover' && isOneHost) return false
   const isExpected = (name: string): boolean =>
     leaderships.some(({ script }) => script === name) &&
     findDirector(host)?.failing.some(each => each.name === name && each.hasTimedOut) !== true
@@ -22,11 +22,11 @@ export function isOfFollower(
 }
 
 /** Only the whole cluster shows a wrong number of leaders. */
-export function judgeLeaderships({ leaderships, isOneHost }: Parts): Report[] {
-  return isOneHost ? [] : leaderships.flatMap(judgeLeadership)
+export function judgeLeaderships(parts: Parts): Problem[] {
+  return parts.isOneHost ? [] : parts.leaderships.flatMap(each => judgeLeadership(each, parts))
 }
 
-function judgeLeadership({ script, members }: Leadership): Report | [] {
+function judgeLeadership({ script, members }: Leadership, parts: Parts): Problem | [] {
   const list = (test: (member: LeaderCandidate) => boolean): string[] =>
     members.filter(test).map(({ host }) => host)
   const leaders: string[] = list(({ role }) => role === 'leader')
@@ -37,31 +37,28 @@ function judgeLeadership({ script, members }: Leadership): Report | [] {
   const instances = [...new Set(members.flatMap(each => each.instances))]
   const held = joinWords(vips, 3) || 'the role MASTER'
   const askDatabase = elsewhere(look('Ask the database which host is its leader'))
-  const report = (rule: LeaderRule, host: string, phrase: Phrase, action: Action): Report => {
-    const { state, clients } = clusterRules[rule]
-    const about = { vips, instances, trackers: [script] }
-    const data = { about, clients, values: {}, actions: [action], mentions: [] }
-    return toReport(host, 'check_lvs_cluster', { rule, state, text: spell(phrase), phrase, ...data })
-  }
+  const about: About = { vips, instances, trackers: [script] }
+  const reportOn = (rule: LeaderRule, host: string, text: Phrase, action: Action): Problem =>
+    toProblem(host, report(rule, text, { about, actions: [action] }), parts)
   const name = (hosts: readonly string[], own: string): Phrase => {
     const others = hosts.filter(each => each !== own)
     return say`${placeholder('host', own)}${others.length === 0 ? '' : `${others.length === 1 ? ' and' : ','} ${joinWords(others, 3)}`}`
   }
   if (leaders[0] !== undefined && leaders.length > 1) {
     const text = say`${name(leaders, leaders[0])} pass the leader script ${script}, but only one may`
-    return report('two-leaders', leaders[0], text, askDatabase)
+    return reportOn('two-leaders', leaders[0], text, askDatabase)
   }
   if (failing[0] !== undefined && failing.length === members.length) {
     const host = holder ?? failing[0]
     const text = say`no director is the leader: the script ${script} fails on ${name(failing, host)}`
-    return report('no-leader', host, text, askDatabase)
+    return reportOn('no-leader', host, text, askDatabase)
   }
   if (wrong === undefined) return []
   const text = say`${name([], wrong)} holds ${held}, but ${leaders[0] === undefined ? 'fails' : `only ${leaders[0]} passes`} the leader script ${script}`
   const advice = elsewhere(
     fix(`Give ${script} weight 0 on all directors, so that only the leader can be MASTER`),
   )
-  return report('vip-not-on-leader', wrong, text, leaders.length === 0 ? askDatabase : advice)
+  return reportOn('vip-not-on-leader', wrong, text, leaders.length === 0 ? askDatabase : advice)
 }
 
 type LeaderRule = 'no-leader' | 'two-leaders' | 'vip-not-on-leader'

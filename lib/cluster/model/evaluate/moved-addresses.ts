@@ -2,36 +2,40 @@ import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
-import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
 import { findLinks, hasTrait } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
 import { listSightings, type Sighting } from '../../wire/floating.ts'
 import type { FloatingAddress } from '../../wire/layout.ts'
 import type { Snapshot } from '../../wire/look.ts'
-import type { Parts, Vip } from '../parts.ts'
+import type { Facts } from '../facts.ts'
+import { toProblem } from '../normalize/findings.ts'
+import type { Vip } from '../parts.ts'
+import type { Problem } from '../problem.ts'
 import { orderViews } from '../vips.ts'
 import { checkAdverts } from './vip-ownership.ts'
 
 /** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
-export function judgeMovedAddresses(facts: Snapshot, { findVip }: Parts): Report[] {
-  const { layout, views } = facts
+export function judgeMovedAddresses(facts: Facts): Problem[] {
+  const { layout, views } = facts.snapshot
   if (layout.isOneHost) return []
   const { floating = [] } = layout
-  const misplaced = floating.flatMap(each => judgeFloating(each, findVip(each.address), orderViews(facts)))
-  const explained = new Set(misplaced.flatMap(({ problems }) => problems[0]?.about?.vips ?? []))
+  const misplaced = floating.flatMap(each => judgeFloating(each, facts))
+  const explained = new Set(misplaced.flatMap(({ about }) => about.vips ?? []))
   const moved = new Set([
     ...floating.map(({ address }) => address),
     ...views.flatMap(({ routed = [] }) => routed),
   ])
   const lost = layout.vips
     .filter(vip => moved.has(vip) && !explained.has(vip))
-    .flatMap(vip => judgeRoute(findVip(vip), facts))
+    .flatMap(vip => judgeRoute(facts.findVip(vip), facts))
   return [...misplaced, ...lost]
 }
 
-function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: readonly View[]): Report[] {
+function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { address, bound } = floating
+  const { isCertain } = facts.findVip(address)
+  const views: View[] = orderViews(facts.snapshot)
   const sightings = listSightings(floating, views)
   const select = (test: (each: Sighting) => boolean) => sightings.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
@@ -46,7 +50,7 @@ function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: rea
     host: string,
     text: Phrase,
     more: Parameters<typeof report<'floating-misplaced'>>[2],
-  ): Report[] => [toOwnReport(host, report('floating-misplaced', text, { about, values, ...more }))]
+  ): Problem[] => [toProblem(host, report('floating-misplaced', text, { about, values, ...more }), facts)]
   const rerun = elsewhere(
     fix(`Run the notify script by hand on ${master ?? 'the MASTER'}, and read its errors`),
   )
@@ -111,8 +115,9 @@ function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: rea
   })
 }
 
-/** No check sees the routers. But if nothing arrives at a sound director, they are what is left. */
-function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Snapshot): Report[] {
+/** No check sees the routers. But if nothing arrives at the director, they are what is left. */
+function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Problem[] {
+  const { reports, views } = facts.snapshot
   const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
   const services = reports.filter(({ host, check }) => host === vip && check === 'check_vip_service')
@@ -123,18 +128,15 @@ function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }
   const isListening =
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
   const isElsewhere = isEverywhere && isListening && services.every(isRefused)
-  const isSuspect = ({ state, clients }: SentProblem) =>
-    state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
-  const isSound = !reports.some(({ host, problems }) => host === holder && problems.some(isSuspect))
   // A packet filter that only drops ping is common.
-  if (services.length === 0 || !(isUnheard(vip, { reports }) || isElsewhere) || !isSound) return []
+  if (services.length === 0 || !(isUnheard(vip, { reports }) || isElsewhere)) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
   const actions = [
     fix(`Point the route of ${vip} to ${holder}, in the router or in the cloud`),
     look('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
   ].map(elsewhere)
-  return [toOwnReport(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }))]
+  return [toProblem(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }), facts)]
 }
 
 function findOutage({ check, problems }: Report): SentProblem | undefined {

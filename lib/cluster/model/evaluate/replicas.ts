@@ -5,7 +5,6 @@ import type { Gap } from '../../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { describeReplication, isBroken } from '../../../core/replication.ts'
-import type { State } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import type { Replica } from '../../wire/replication.ts'
@@ -14,32 +13,25 @@ import type { Problem } from '../problem.ts'
 
 const rule = 'replica-outdated'
 
-/** @param states from --state */
-export function addReplicas(
-  problems: readonly Problem[],
-  parts: Parts,
-  states: ReadonlyMap<string, State>,
-): readonly Problem[] {
-  const known: Replica[] = parts.services.flatMap(({ replicas }) =>
-    replicas.filter(each => each.state !== 'unknown'),
-  )
-  if (known.length === 0) return problems
-  const state: State = states.get(rule) ?? clusterRules[rule].state
-  const names = new Set(known.map(({ name }) => name))
-  // A request through a VIP only meets such a replica by chance, and cannot name it.
-  const isKnown = ({ replicas, pools }: Service): boolean =>
-    replicas.some(each => known.includes(each)) ||
-    pools.some(({ servers }) => servers.some(({ name }) => names.has(name)))
-  const isReplaced = (each: Problem): boolean =>
-    each.rule === 'replication-stopped' && each.services?.values().some(isKnown) === true
-  const broken = groupAlike(state === 'OK' ? [] : known.filter(isBroken), ({ name }) => name)
-  return [
-    ...problems.filter(each => !isReplaced(each)),
-    ...broken.map(same => reportReplica(same, state, parts)),
-  ]
+export function judgeReplicas(parts: Parts): Problem[] {
+  const broken: Replica[] = listKnown(parts).filter(isBroken)
+  return groupAlike(broken, ({ name }) => name).map(same => reportReplica(same, parts))
 }
 
-function reportReplica(same: NonEmpty<Replica>, state: State, { index }: Parts): Problem {
+function listKnown({ services }: Parts): Replica[] {
+  return services.flatMap(({ replicas }) => replicas.filter(({ state }) => state !== 'unknown'))
+}
+
+/** The cluster has asked the replicas of this service by their names. */
+export function hasKnownReplicas({ replicas, pools }: Service, parts: Parts): boolean {
+  const names = new Set(listKnown(parts).map(({ name }) => name))
+  return (
+    replicas.some(({ state }) => state !== 'unknown') ||
+    pools.some(({ servers }) => servers.some(({ name }) => names.has(name)))
+  )
+}
+
+function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
   const [replica] = same
   const { name, protocol, isOnDirector, seconds } = replica
   const services: Service[] = same.flatMap(({ service }) => index.findServices(service))
@@ -48,7 +40,7 @@ function reportReplica(same: NonEmpty<Replica>, state: State, { index }: Parts):
   const words: string = describeReplication(replica)
   return {
     rule,
-    state,
+    state: clusterRules[rule].state,
     text: isOnDirector
       ? say`the database on the standby ${thisHost} ${words}`
       : `the replica ${name} ${words}`,

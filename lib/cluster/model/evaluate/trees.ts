@@ -1,4 +1,5 @@
-/** Judges each tree once, with what only the whole cluster knows. */
+/** Judges each pool and each tunnel once, with what only the whole cluster knows. */
+
 import {
   hasServer,
   listPoolNames,
@@ -10,49 +11,53 @@ import {
 } from '../../../balancers/tree.ts'
 import type { Circumstances } from '../../../checks/lvs-realserver/proxy/judge/circumstances.ts'
 import { judgeLeaders, judgePools } from '../../../checks/lvs-realserver/proxy/judge/pools.ts'
-import { type Finding, group, override } from '../../../core/finding.ts'
-import { toOwnReport } from '../../agent/summarize.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { Report } from '../../wire/answer.ts'
+import { judgeUnpacking } from '../../../checks/lvs-realserver/tunnel/unpacking.ts'
+import { type Finding, group, override, statementsOf, worstFirst } from '../../../core/finding.ts'
 import type { PageRequest } from '../../wire/layout.ts'
 import type { Snapshot } from '../../wire/look.ts'
+import type { Facts } from '../facts.ts'
+import { toProblem } from '../normalize/findings.ts'
+import { indexTunnels } from '../normalize/tunnels.ts'
 import type { OwnTree, Parts } from '../parts.ts'
-import { groupByService, listProxyTrees } from '../trees.ts'
+import type { Problem } from '../problem.ts'
+import { groupByService } from '../trees.ts'
 import { hasUnseenHolder } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
 
-/** An agent has judged its pools alone. That only counts if its answer had no room for the tree. */
-export function judgeTrees(snapshot: Snapshot, parts: Parts): Report[] {
-  const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
-  const others = snapshot.reports.map(report =>
-    withTree.has(report.host)
-      ? { ...report, problems: report.problems.filter(({ rule }) => !hasTrait(rule, 'of back end')) }
-      : report,
-  )
-  const own = parts.trees.flatMap(tree => {
+export function judgeTrees(facts: Facts): Problem[] {
+  return facts.trees.flatMap(tree => {
     const { director, balancer } = tree
-    const lost: Finding[] = balancer.proxy ? [] : judgeLostEntries(director, snapshot, parts)
+    const lost: Finding[] = balancer.proxy ? [] : judgeLostEntries(director, facts)
     return [
-      ...reportAs('check_lvs_realserver', director, judgeTree(tree, snapshot, parts), snapshot),
-      ...reportAs('check_ipvs_drift', director, lost, snapshot),
+      ...reportAs('check_lvs_realserver', director, judgeTree(tree, facts.snapshot, facts), facts),
+      ...reportAs('check_ipvs_drift', director, lost, facts),
     ]
   })
-  return [...others, ...own]
 }
 
-/** The findings get the states that the user has set for this check. */
-function reportAs(
-  check: string,
-  host: string,
-  findings: readonly Finding[],
-  { reports }: Snapshot,
-): Report[] {
+export function judgeTunnels(facts: Facts): Problem[] {
+  return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports }]) => {
+    const findings: Finding[] = sent.flatMap(each => judgeUnpacking(each, devices, ports))
+    return reportAs('check_lvs_realserver', host, findings, facts)
+  })
+}
+
+/** A broken agent must not keep the judge busy. */
+const maxProblems: number = 50
+
+/** The cluster judges in place of this check, so the options of its call apply. They may turn advice into a problem. */
+function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
   if (findings.length === 0) return []
-  const given = reports.flatMap(each =>
+  const given = facts.snapshot.reports.flatMap(each =>
     each.host === host && each.check === check ? (each.states ?? []) : [],
   )
-  const states = new Map(given.map(({ rule, state }) => [rule, state]))
-  return [{ ...toOwnReport(host, override(group('', findings), states)), check }]
+  const result: Finding = override(
+    group('', findings),
+    new Map(given.map(({ rule, state }) => [rule, state])),
+  )
+  return worstFirst(statementsOf(result).filter(({ state }) => state !== 'OK'))
+    .slice(0, maxProblems)
+    .map(each => toProblem(host, each, facts, check))
 }
 
 function judgeTree(tree: OwnTree, snapshot: Snapshot, parts: Parts): Finding[] {

@@ -1,10 +1,13 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
+import type { RuleId } from '../../../core/rule.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
+import type { Facts } from '../facts.ts'
 import type { Parts, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { withRule } from '../problem.ts'
 
 const check = 'check_vip_conflict'
 
@@ -12,55 +15,52 @@ export const checkAdverts: Action = elsewhere(
   look('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
 )
 
-/**
- * What only the whole cluster shows. Each director hears who answers for a VIP, but it cannot tell the other director from
- * a stranger. Their agents know which of them has the VIP.
- */
-export function addOwnership(problems: readonly Problem[], parts: Parts): Problem[] {
-  const { findVip, isOneHost } = parts
-  const directors = parts.directors.map(({ name, manager }) => ({ host: name, manager }))
-  const hasManager = directors.some(({ manager }) => manager !== undefined)
-  const isOwnOnly = isOneHost && hasManager
-  const showStatus = fitToDirectors(directors, (names, isAll) =>
-    runAfter(`On ${isAll && !isOwnOnly ? 'each director' : names},`, daemon.status, 'look'),
+/** Each director hears who answers for a VIP. But only their agents together know which of them has it. */
+export function judgeOwnership(facts: Facts): Problem[] {
+  const doubled: Vip[] = facts.vips.filter(each => each.floating === undefined && isDoubled(each))
+  return [...reportDoubled(doubled), ...reportOrphans(facts)]
+}
+
+export function isDoubled({ instances, holders }: Vip): boolean {
+  return instances.size > 0 && holders.length > 1
+}
+
+/** check_vip_conflict cannot tell the other director from a stranger. */
+export function interpretSecondHolder(finding: Problem, { findVip }: Parts): Problem {
+  const { rule: reportedRule, servers, values, actions } = finding
+  const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
+  if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
+  const rule: RuleId =
+    servers !== undefined || values.isRealServer ? 'realserver-answers' : 'address-conflict'
+  // Unless the kernel has disabled the VIP, the second action is for two directors.
+  return {
+    ...withRule(finding, rule, finding.variant),
+    reportedRule,
+    actions: values.dadFailed ? actions : actions.slice(0, 1),
+  }
+}
+
+/** check_vip_conflict does not know how the other directors run keepalived. */
+export function interpretUnanswered(finding: Problem, parts: Parts): Problem {
+  return hasManager(parts) ? { ...finding, actions: adviseStatus(parts) } : finding
+}
+
+function hasManager({ directors }: Parts): boolean {
+  return directors.some(({ manager }) => manager !== undefined)
+}
+
+function adviseStatus(parts: Parts): Hint {
+  const isOwnOnly: boolean = parts.isOneHost && hasManager(parts)
+  return fitToDirectors(
+    parts.directors.map(({ name, manager }) => ({ host: name, manager })),
+    (names, isAll) => runAfter(`On ${isAll && !isOwnOnly ? 'each director' : names},`, daemon.status, 'look'),
   )
-  const doubled = parts.vips.filter(
-    ({ floating, holders, instances }) => floating === undefined && instances.size > 0 && holders.length > 1,
-  )
-  const isDoubled = ({ vips: own = new Set() }: Problem) =>
-    [...own].some(vip => findVip(vip).instances.size > 0 && findVip(vip).holders.length > 1)
-  const isDuplicate = ({ rule }: Problem) => rule === 'split-brain' || rule === 'duplicate-on-holder'
-  const kept = problems.flatMap((each): Problem | Problem[] => {
-    if (each.rule === 'address-conflict' && isAboutHolder(each, problems, findVip)) return []
-    // check_vip_conflict does not know how the other directors run keepalived.
-    if (each.rule === 'vip-unanswered' && hasManager) return { ...each, actions: showStatus }
-    if (!isDuplicate(each)) return each
-    if (isDoubled(each)) return []
-    const [vip = ''] = each.vips ?? []
-    const [holder] = findVip(vip).holders
-    if (!findVip(vip).isCertain || holder === undefined) return each
-    const rule =
-      each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
-    // The holder describes it best: to the others, it is one of two unknown hosts.
-    const isToldBetter = problems.some(
-      other => other.host === holder && isDuplicate(other) && other.vips?.has(vip),
-    )
-    if (each.host !== holder && isToldBetter) return []
-    // Unless the kernel has disabled the VIP, the second action is for two directors.
-    const actions = each.values.dadFailed ? each.actions : each.actions.slice(0, 1)
-    return { ...each, rule, ...findLinks(check, { rule }), actions }
-  })
-  return [...kept, ...reportDoubled(doubled), ...reportOrphans(problems, findVip, showStatus)]
 }
 
 /** A BACKUP may not know the MASTER on a second network. If the MASTER hears no other host, it is the unknown one itself. */
-function isAboutHolder(
-  { host, vips = new Set() }: Problem,
-  problems: readonly Problem[],
-  findVip: Parts['findVip'],
-): boolean {
+export function isAboutHolder({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
   const isContent = (name: string) =>
-    name !== host && !problems.some(other => other.host === name && other.check === check)
+    name !== host && !findings.some(other => other.host === name && other.check === check)
   return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))
 }
 
@@ -74,9 +74,10 @@ function reportDoubled(vips: readonly Vip[]): Problem[] {
 }
 
 /** For directors that cannot send ARP requests. */
-function reportOrphans(problems: readonly Problem[], findVip: Parts['findVip'], actions: Hint): Problem[] {
-  if (problems.some(({ rule }) => rule === 'vip-unanswered')) return []
-  const failing = problems.flatMap(({ place, state, vips = [] }) =>
+function reportOrphans(facts: Facts): Problem[] {
+  const { findings, findVip } = facts
+  if (findings.some(({ rule }) => rule === 'vip-unanswered')) return []
+  const failing = findings.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
   const orphans = [...new Set(failing)].filter(
@@ -84,7 +85,13 @@ function reportOrphans(problems: readonly Problem[], findVip: Parts['findVip'], 
   )
   if (orphans.length === 0) return []
   return [
-    report('vip-unanswered', `no director has ${joinWords(orphans, 2)}`, actions, orphans[0] ?? '', orphans),
+    report(
+      'vip-unanswered',
+      `no director has ${joinWords(orphans, 2)}`,
+      adviseStatus(facts),
+      orphans[0] ?? '',
+      orphans,
+    ),
   ]
 }
 

@@ -7,7 +7,6 @@ import { describeDays } from '../../../core/days.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
-import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Snapshot } from '../../wire/look.ts'
@@ -21,6 +20,7 @@ import {
 } from '../../wire/website-answers.ts'
 import type { Visit, WebsiteAnswer } from '../../wire/websites.ts'
 import { dayMs } from '../certificates.ts'
+import type { Facts } from '../facts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
@@ -30,16 +30,11 @@ type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 /** A broken agent must not keep the judge busy. */
 const mostProblems: number = 50
 
-/** @param states from --state */
-export function addWebsites(
-  problems: readonly Problem[],
-  snapshot: Snapshot,
-  parts: Parts,
-  states: ReadonlyMap<string, State>,
-): readonly Problem[] {
-  if (snapshot.websites === undefined) return problems
+export function judgeWebsites(facts: Facts): Problem[] {
+  const { snapshot } = facts
+  if (snapshot.websites === undefined) return []
   const visits: Visit[] = snapshot.websites.visits.filter(({ isPaused }) => !isPaused)
-  const isPlanned = indexDowntimes(snapshot, parts)
+  const isPlanned = indexDowntimes(snapshot, facts)
   const findAtVip = indexCertificates(visits)
   const group = (some: readonly Visit[], identify: (visit: Visit) => unknown): Group[] =>
     groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, mostProblems)
@@ -50,26 +45,22 @@ export function addWebsites(
     visit.answer !== undefined &&
     isExpiring(visit.answer, visit.answer.time) &&
     !(snapshot.websites?.ignoresExpiring && !hasExpired(visit)) &&
-    !isReported(visit, problems, snapshot, parts)
+    !isReported(visit, facts)
   const isUnready = (visit: Visit): boolean =>
     lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
   const report = (groups: readonly Group[], write: (own: Group) => Problem): Problem[] =>
     groups.map(own => (isPlanned(own[0]) ? excuse(write(own)) : write(own)))
   const failing: Visit[] = atVip.filter(each => ratePage(each) === 'bad')
-  const rejected: Visit[] = atVip.filter(
-    each => findLoss(each) && !isReported(each, problems, snapshot, parts),
-  )
-  const found: Problem[] = [
-    ...report(group(failing, describeFailure), own => reportFailure(own, parts)),
-    ...report(group(rejected, findLoss), own => reportLoss(own, parts)),
-    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, parts)),
+  const rejected: Visit[] = atVip.filter(each => findLoss(each) && !isReported(each, facts))
+  return [
+    ...report(group(failing, describeFailure), own => reportFailure(own, facts)),
+    ...report(group(rejected, findLoss), own => reportLoss(own, facts)),
+    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
-      own => reportStandby(own, parts),
+      own => reportStandby(own, facts),
     ),
   ]
-  const chosen = found.map(each => ({ ...each, state: states.get(each.rule) ?? each.state }))
-  return [...problems, ...chosen.filter(({ state }) => state !== 'OK')]
 }
 
 function endOf({ answer }: Visit): number {
@@ -81,12 +72,7 @@ function hasExpired(visit: Visit): boolean {
 }
 
 /** The request of the service has met the same certificate, and has a problem of its own. */
-function isReported(
-  visit: Visit,
-  problems: readonly Problem[],
-  { direct = [] }: Snapshot,
-  { index }: Parts,
-): boolean {
+function isReported(visit: Visit, { snapshot: { direct = [] }, findings, index }: Facts): boolean {
   const [service] = index.findServices(visit.service)
   if (visit.standby !== undefined)
     return direct.some(
@@ -95,7 +81,7 @@ function isReported(
     )
   return (
     service?.certificateEnd === endOf(visit) &&
-    problems.some(
+    findings.some(
       each => hasTrait(each.values.reason ?? each.rule, 'certificate') && each.services?.has(service),
     )
   )

@@ -2,8 +2,7 @@ import { type Dependency, dependencies } from '../../../checks/dependencies.ts'
 import type { Part } from '../../../core/part.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
 import type { ConfiguredInstance } from '../../wire/layout.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Service, Vip } from '../parts.ts'
+import type { Parts, Service, Vip } from '../parts.ts'
 import { hasUnseenHolder } from '../vips.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */
@@ -34,19 +33,19 @@ export function isShared(part: Part | undefined): boolean {
 
 /** What depends on what in one cluster, according to its configuration and to who has each VIP. */
 export class Graph {
-  readonly #cluster: Cluster
+  readonly #parts: Parts
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
-  constructor(cluster: Cluster) {
-    const { directors, realServers } = cluster
-    this.#cluster = cluster
+  constructor(parts: Parts) {
+    const { directors, realServers } = parts
+    this.#parts = parts
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
     const reported = directors.flatMap(({ instances }) =>
       instances.or([]).map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
     )
-    for (const instance of [...cluster.instances, ...reported]) {
+    for (const instance of [...parts.instances, ...reported]) {
       for (const vip of instance.vips) {
         this.#instances.getOrInsert(vip, []).push(instance)
         this.#vips.getOrInsert(instance.name, []).push(vip)
@@ -104,25 +103,25 @@ export class Graph {
           ? { ...subjects, services: undefined }
           : subjects
       case 'no director is MASTER':
-        return this.#listVips(subjects).some(vip => !this.#cluster.findVip(vip).hasMaster.or(true))
+        return this.#listVips(subjects).some(vip => !this.#parts.findVip(vip).hasMaster.or(true))
           ? subjects
           : undefined
       case 'holder is unseen':
-        return this.#listVips(subjects).some(vip => hasUnseenHolder(this.#cluster.findVip(vip)))
+        return this.#listVips(subjects).some(vip => hasUnseenHolder(this.#parts.findVip(vip)))
           ? subjects
           : undefined
       case 'behind NAT':
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
       case 'local': {
         const isLocal = ({ scheduler, vip }: Service) =>
-          scheduler === undefined && this.#cluster.findVip(vip).holders.length > 0
+          scheduler === undefined && this.#parts.findVip(vip).holders.length > 0
         return subjects.services?.values().some(isLocal) ? subjects : undefined
       }
       default: {
-        const servers = [...(subjects.services ?? this.#cluster.services)].flatMap(each => each.servers)
+        const servers = [...(subjects.services ?? this.#parts.services)].flatMap(each => each.servers)
         const names = new Set(
           servers.flatMap(({ address, method }) =>
-            method === condition ? this.#cluster.index.nameOf(address) : [],
+            method === condition ? this.#parts.index.nameOf(address) : [],
           ),
         )
         return names.size === 0
@@ -133,7 +132,7 @@ export class Graph {
   }
 
   #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects<Service>): readonly string[] | undefined {
-    const directors = this.#cluster.directors.map(({ name }) => name)
+    const directors = this.#parts.directors.map(({ name }) => name)
     switch (at) {
       case undefined:
         return hosts
@@ -143,10 +142,10 @@ export class Graph {
         return directors
       case 'holder':
         return directors.filter(name =>
-          this.#listVips(subjects).some(vip => mayHold(name, this.#cluster.findVip(vip))),
+          this.#listVips(subjects).some(vip => mayHold(name, this.#parts.findVip(vip))),
         )
       case 'each real server':
-        return [...(subjects.servers ?? this.#cluster.realServers.map(({ name }) => name))]
+        return [...(subjects.servers ?? this.#parts.realServers.map(({ name }) => name))]
     }
   }
 
@@ -154,13 +153,13 @@ export class Graph {
   #listServers(service: Service): string[] {
     const seen = service.branches.flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
     return [
-      ...this.#cluster.index.serversOf(service),
+      ...this.#parts.index.serversOf(service),
       ...seen.flatMap(({ name, weight }) => (weight === undefined ? [] : name)),
     ]
   }
 
   #listVips({ vips }: Subjects<Service>): readonly string[] {
-    return vips === undefined ? this.#cluster.vips.map(({ address }) => address) : [...vips]
+    return vips === undefined ? this.#parts.vips.map(({ address }) => address) : [...vips]
   }
 }
 

@@ -2,19 +2,22 @@ import { worstImpact } from '../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import type { Impact } from '../../../core/rule.ts'
 import { type State, severity, worst } from '../../../core/state.ts'
-import type { Cluster } from '../cluster.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import type { Fault } from '../fault.ts'
+import type { Parts } from '../parts.ts'
 import { doesHurt, isOfWebsite, isOutage, type Problem, places } from '../problem.ts'
 import { indexHarms } from './harms.ts'
+import { expectPlanned } from './planned.ts'
 import { traceOrigins } from './trace.ts'
 
 /** Its harms depend on the consequences that remain in the end. */
 type Draft = Omit<Fault, 'harms'>
 
 /** The independent faults. Those that hurt users come first. What could not be checked, and planned work, come last. */
-export function groupFaults(cluster: Cluster, isExpected: (statement: Problem) => boolean): Fault[] {
-  const origins = traceOrigins(cluster)
-  const { causes = [], explained = [] } = Object.groupBy(cluster.problems, each =>
+export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[] {
+  const isExpected = expectPlanned(parts)
+  const origins = traceOrigins(problems, parts)
+  const { causes = [], explained = [] } = Object.groupBy(problems, each =>
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
@@ -23,8 +26,9 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Problem) =
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
+    if (hasTrait(cause.rule, 'guess') && consequences.length === 0) return []
     const felt = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
-    const hurting = felt.filter(each => doesHurt(each, consequences, cluster))
+    const hurting = felt.filter(each => doesHurt(each, consequences, parts))
     const hurtsUsers = hurting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
@@ -42,6 +46,7 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Problem) =
         clients: findImpact(hurting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
         hurting,
         hurtsUsers,
+        isUnproven: hurtsUsers && hurting.every(each => uncertain.has(each)),
         isPlanned: planned.length > 0,
       },
     ]
@@ -62,14 +67,14 @@ export function groupFaults(cluster: Cluster, isExpected: (statement: Problem) =
   const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
     (one, other) =>
       Number(one.isPlanned) - Number(other.isPlanned) ||
-      rankOf(one, cluster) - rankOf(other, cluster) ||
+      rankOf(one, parts) - rankOf(other, parts) ||
       Number(splitsBrain(other)) - Number(splitsBrain(one)) ||
       countFailing(other) - countFailing(one) ||
       places.indexOf(one.cause.place) - places.indexOf(other.cause.place),
   )
   // A consequence of two faults is listed once.
   const listed = new Set(hidden)
-  const listHarms = indexHarms(cluster)
+  const listHarms = indexHarms(parts)
   return ranked.map(draft => {
     const consequences = draft.consequences.filter(each => !listed.has(each))
     for (const each of consequences) listed.add(each)
@@ -138,17 +143,12 @@ function countFailing({ alike, consequences }: Draft): number {
     .length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Draft, cluster: Cluster): number {
+function rankOf({ alike, state, hurtsUsers }: Draft, parts: Parts): number {
   const isIdle =
     !hurtsUsers &&
-    alike.every(({ place, host }) => place === 'director' && !cluster.findDirector(host)?.isActive)
+    alike.every(({ place, host }) => place === 'director' && !parts.findDirector(host)?.isActive)
   const digits = [Number(!hurtsUsers), ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state), Number(isIdle)]
   return Number(digits.join(''))
-}
-
-/** Clients are hurt, but its cause need not be the reason. */
-export function isGuess({ hurting, uncertain }: Fault): boolean {
-  return hurting.length > 0 && hurting.every(each => uncertain.has(each))
 }
 
 /** True if the checks only know what clients get, but not why. */

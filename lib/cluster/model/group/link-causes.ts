@@ -3,8 +3,7 @@ import type { Part } from '../../../core/part.ts'
 import { severity } from '../../../core/state.ts'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Service } from '../parts.ts'
+import type { Parts, Service } from '../parts.ts'
 import { doClientsNotice, isOutage, type Problem } from '../problem.ts'
 import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 
@@ -35,8 +34,8 @@ const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'ga
 const mostFollowed = 5_000
 
 /** Finds the possible causes of each statement. */
-export function linkCauses(cluster: Cluster): Map<Problem, Need[]> {
-  const [problems, graph] = [cluster.problems, new Graph(cluster)]
+export function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
+  const graph = new Graph(parts)
   const located = new Map<string, Problem[]>()
   const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
   for (const each of problems)
@@ -45,7 +44,7 @@ export function linkCauses(cluster: Cluster): Map<Problem, Need[]> {
         located.getOrInsert(keyOf(part, host), []).push(each)
   const findAt = ({ part, hosts = [] }: Node) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
-  const naming = problems.filter(({ explains }) => explains !== undefined)
+  const naming = problems.filter(({ explains }) => explains?.length)
   const unhealthy = new Set(
     problems.flatMap(({ shows, servers = [] }) =>
       shows === 'member' || shows === 'pool' ? [...servers] : [],
@@ -67,14 +66,14 @@ export function linkCauses(cluster: Cluster): Map<Problem, Need[]> {
       const links = [
         ...nodes.flatMap(node =>
           findAt(node)
-            .filter(cause => liesOn(node, cause, symptom, cluster))
+            .filter(cause => liesOn(node, cause, symptom, parts))
             .map(cause => linkAt(node, cause, symptom)),
         ),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
         ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
       ]
       const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
-      return { links: fitting, servers: listNeeded(symptom, subjects, cluster) }
+      return { links: fitting, servers: listNeeded(symptom, subjects, parts) }
     })
   }
   return new Map(problems.map(each => [each, findNeeds(each)]))
@@ -131,7 +130,7 @@ function listNodes(
 }
 
 /** True if a problem of this part is about the same things as the symptom. */
-function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Cluster): boolean {
+function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Parts): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
   if (part === 'file') return symptom.variant !== 'service-failed' || canEndService(cause, symptom)
@@ -200,7 +199,7 @@ function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefi
 function listNeeded(
   symptom: Problem,
   { services = new Set() }: Subjects<Service>,
-  { index }: Cluster,
+  { index }: Parts,
 ): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))

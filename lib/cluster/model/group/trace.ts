@@ -1,5 +1,5 @@
-import { findRule, isMistakeInFile } from '../../rules/rule-index.ts'
-import type { Cluster } from '../cluster.ts'
+import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import type { Parts } from '../parts.ts'
 import { type Problem, places } from '../problem.ts'
 import { type CauseLink, linkCauses, type Need } from './link-causes.ts'
 
@@ -13,16 +13,16 @@ interface Origin {
 }
 
 /** Follows each statement back to its causes. */
-export function traceOrigins(cluster: Cluster): Map<Problem, Origin> {
-  const problems = cluster.problems
-  const needs = linkCauses(cluster)
+export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Problem, Origin> {
+  const needs = linkCauses(problems, parts)
   const gapsOf = (problem: Problem) => needs.get(problem) ?? []
-  // A possible cause only counts if no cause is certain. A small flaw only explains an outage if nothing grave does.
+  // A guess or a possible cause only counts if no cause is proven. A small flaw only explains an outage if nothing grave does.
   const certainties = new Map(
     problems.map(each => [
       each,
       [
         ...(each.state === 'CRITICAL' && each.clients !== 'slow' ? [isGrave] : []),
+        isProven,
         isCertain,
         isPossible,
       ].find(counts => fill(gapsOf(each), counts) !== undefined),
@@ -59,15 +59,14 @@ export function traceOrigins(cluster: Cluster): Map<Problem, Origin> {
 }
 
 const isCertain = ({ certainty }: CauseLink): boolean => certainty === 'certain'
+const isProven = (link: CauseLink): boolean => isCertain(link) && !hasTrait(link.cause.rule, 'guess')
 const isPossible = ({ certainty }: CauseLink): boolean => certainty !== 'none'
 
 function isGrave(link: CauseLink): boolean {
   const { check, rule, state, clients, place } = link.cause
   const isSmallMistake: boolean =
     state === 'WARNING' && clients === 'nothing yet' && isMistakeInFile(check, rule)
-  return (
-    isCertain(link) && place !== 'service' && !isSmallMistake && findRule(check, rule)?.clients !== 'slow'
-  )
+  return isProven(link) && place !== 'service' && !isSmallMistake && findRule(check, rule)?.clients !== 'slow'
 }
 
 /** The links that fill all needs; undefined if one stays open. */

@@ -7,7 +7,6 @@ import { overload } from '../../../probe/overload.ts'
 import { isAftermath } from '../../diagnose/aftermath.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
-import { isGuess } from '../../model/group/group-faults.ts'
 import { isDoubt } from '../../model/group/harms.ts'
 import type { Problem } from '../../model/problem.ts'
 import { isInGrace, listLostServers } from '../../model/spells.ts'
@@ -37,7 +36,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   const isFelt = (fault: Fault) => {
     const { cause } = fault
     // A mere guess may be a fault of its own, but a tracked script watches the service.
-    if (named.has(fault)) return !isGuess(fault) || cause.shows === 'tracker'
+    if (named.has(fault)) return !fault.isUnproven || cause.shows === 'tracker'
     if (isDoubt(cause)) return failure === undefined
     if (isBehindOutage(fault, causes)) return true
     // This is why the VIP stays with a dead service.

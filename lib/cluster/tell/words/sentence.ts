@@ -6,7 +6,7 @@ import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Stay } from '../../diagnose/details.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
-import { isGuess, isUnexplained } from '../../model/group/group-faults.ts'
+import { isUnexplained } from '../../model/group/group-faults.ts'
 import { describeProblem, type Length, nameService, namesHost } from '../../model/names.ts'
 import { hostsOf, type Problem } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
@@ -84,7 +84,7 @@ export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undef
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
-  const write = (text: string): string => (isGuess(fault) ? `A possible cause: ${text}` : text)
+  const write = (text: string): string => (fault.isUnproven ? `A possible cause: ${text}` : text)
   const brief: string | undefined = describeBriefly(fault, stay)
   if (brief !== undefined) return [write(brief)]
   const terse: string = describeTersely(fault) ?? describeAlike(fault, cluster, 'terse')

@@ -1,7 +1,7 @@
 /** `--at`: a look of the history stands for the hosts. */
 
 import { describeFailure } from '../../../cluster/agent/summarize.ts'
-import { makeFailedLook } from '../../../cluster/model/layout.ts'
+import { makeFailedLook } from '../../../cluster/model/normalize/layout.ts'
 import { formatSpan, type Moment, type Span } from '../../../cluster/site/options/moment.ts'
 import type { ClusterOptions } from '../../../cluster/site/options/options.ts'
 import { Refusal } from '../../../cluster/site/options/refusal.ts'

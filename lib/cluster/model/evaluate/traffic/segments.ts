@@ -1,4 +1,5 @@
-/** Adds the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
+/** Reports the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
+
 import { findFailures, type Harm } from '../../../../balancers/traffic/harm.ts'
 import { resentLimits, shareOf } from '../../../../balancers/traffic/traffic.ts'
 import { describeWindow } from '../../../../balancers/traffic/words.ts'
@@ -6,12 +7,12 @@ import { type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, look } from '../../../../core/action.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { formatCount } from '../../../../core/limits.ts'
-import type { State } from '../../../../core/state.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { clusterRules } from '../../../rules/cluster.ts'
 import type { View } from '../../../wire/answer.ts'
 import type { Snapshot } from '../../../wire/look.ts'
 import type { Segments } from '../../../wire/traffic.ts'
+import type { Facts } from '../../facts.ts'
 import type { Parts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
 import { findLimits } from '../../traffic.ts'
@@ -32,39 +33,28 @@ const fewest = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still resend. */
 const settling: number = 15
 
-/** @param states from --state */
-export function addLosses(
-  problems: readonly Problem[],
-  taken: Snapshot,
-  parts: Parts,
-  states: ReadonlyMap<string, State>,
-): readonly Problem[] {
-  const isOff = (services: readonly string[] = []): boolean =>
-    findLimits(taken.trafficSettings, services) === undefined
-  const kept = problems.filter(({ rule, about }) => rule !== 'listen-overflows' || !isOff(about.services))
-  const state: State = states.get('segments-resent') ?? clusterRules['segments-resent'].state
-  if (state === 'OK' || isOff()) return kept
-  const since: number = findCalmSeconds(taken)
-  const isExplained = (host: string): boolean =>
-    kept.some(each => each.rule === 'slow-link' && each.host === host)
-  const all: Loss[] = taken.views.flatMap(view =>
-    isExplained(view.host) ? [] : (findLoss(view, since) ?? []),
+export function judgeLosses(facts: Facts): Problem[] {
+  const { snapshot, findDirector } = facts
+  if (findLimits(snapshot.trafficSettings) === undefined) return []
+  const since: number = findCalmSeconds(snapshot)
+  const slowLinks = new Set(facts.findings.flatMap(({ rule, host }) => (rule === 'slow-link' ? host : [])))
+  const all: Loss[] = snapshot.views.flatMap(view =>
+    slowLinks.has(view.host) ? [] : (findLoss(view, since) ?? []),
   )
   const losses: Loss[] = all.filter(({ server }) => server === undefined)
   const ofServers: Problem[] = groupAlike(all, ({ server }) => server)
-    .flatMap(([loss]) => blameServer(loss, state, parts) ?? [])
+    .flatMap(([loss]) => blameServer(loss, facts) ?? [])
     .filter(({ servers }) => !losses.some(({ host }) => servers?.has(host)))
-  kept.push(...ofServers)
-  const servers = taken.views.filter(({ host, segments }) => segments && !parts.findDirector(host))
-  const shared: Loss[] = losses.filter(({ host }) => !parts.findDirector(host))
-  const [director] = parts.directors.filter(({ isActive }) => isActive)
+  const servers = snapshot.views.filter(({ host, segments }) => segments && !findDirector(host))
+  const shared: Loss[] = losses.filter(({ host }) => !findDirector(host))
+  const [director] = facts.directors.filter(({ isActive }) => isActive)
   const [first] = shared
   if (first === undefined || director === undefined || shared.length < Math.max(2, servers.length))
-    return [...kept, ...losses.map(each => reportLoss(each, state, parts))]
-  const ofDirectors = losses.flatMap(each => (shared.includes(each) ? [] : reportLoss(each, state, parts)))
-  const isKnown: boolean = isExplained(director.name) || losses.some(({ host }) => host === director.name)
-  const common: Problem = reportLoss({ ...first, host: director.name }, state, parts)
-  return [...kept, ...ofDirectors, ...(isKnown ? [] : [blameCommonWay(common, shared)])]
+    return [...ofServers, ...losses.map(each => reportLoss(each, facts))]
+  const ofDirectors = losses.flatMap(each => (shared.includes(each) ? [] : reportLoss(each, facts)))
+  const isKnown: boolean = slowLinks.has(director.name) || losses.some(({ host }) => host === director.name)
+  const common: Problem = reportLoss({ ...first, host: director.name }, facts)
+  return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonWay(common, shared)])]
 }
 
 /** Since the last failover or outage. */
@@ -108,7 +98,7 @@ function describeShare({ harm }: Loss): string {
   return `${Math.round(100 * shareOf(harm))} %`
 }
 
-function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Problem {
+function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
   const { host, harm, place, pings } = loss
   const director = findDirector(host)
   const subject: string =
@@ -130,7 +120,7 @@ function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Problem 
   return {
     rule: 'segments-resent',
     variant: place,
-    state,
+    state: clusterRules['segments-resent'].state,
     text: `${subject}: it has resent ${describeShare(loss)} of its TCP segments`,
     clients: director?.isActive === false ? 'nothing yet' : 'slow',
     values: {
@@ -148,7 +138,7 @@ function reportLoss(loss: Loss, state: State, { findDirector }: Parts): Problem 
   }
 }
 
-function blameServer(loss: Loss, state: State, parts: Parts): Problem | undefined {
+function blameServer(loss: Loss, parts: Parts): Problem | undefined {
   const { host, server: address, pings } = loss
   const { sent = 0, lost = 0 } = pings.find(({ server }) => server === address) ?? {}
   if (address === undefined) return undefined
@@ -157,7 +147,7 @@ function blameServer(loss: Loss, state: State, parts: Parts): Problem | undefine
     .filter(each => splitAddress(each.address).host === address)
   const name: string = own[0]?.name ?? parts.index.nameOf(address)
   const text: string = `${name} loses packets: it has not answered ${lost} of ${sent} pings of ${host}`
-  const usual: Problem = reportLoss(loss, state, parts)
+  const usual: Problem = reportLoss(loss, parts)
   return {
     ...usual,
     variant: 'server',

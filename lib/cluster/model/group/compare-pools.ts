@@ -10,30 +10,14 @@ import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-export function addWitnesses(problems: readonly Problem[], parts: Parts): Problem[] {
-  const isOfPool = ({ rule }: Problem): boolean => rule === 'back-end-down' || rule === 'no-back-end'
-  const own: Problem[] = problems.filter(isOfPool)
-  if (own.length === 0) return [...problems]
-  const onDeadDirector = new Set(
-    parts.trees
-      .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
-      .flatMap(({ name, host }) => (parts.findDirector(host)?.isUp.or(true) === false ? name : [])),
-  )
-  const isInEmptyPool = (name: string, host: string): boolean =>
-    own.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
-  const keyOf = ({ rule, servers = new Set(), values }: Problem): string =>
-    `${rule} ${[...servers]} ${values.cause}`
-  const ofHolder = new Map(own.flatMap(each => (each.values.isHeld ? [[keyOf(each), each.text]] : [])))
-  return problems.flatMap(problem => {
-    if (!isOfPool(problem)) return problem
-    const { rule, variant, host, servers } = problem
-    // The death of a director is one fault, with the servers that run there. So is that of a server in several pools.
-    const isTold = (name: string): boolean =>
-      !variant && (onDeadDirector.has(name) || isInEmptyPool(name, host))
-    if (rule === 'back-end-down' && servers?.values().every(isTold)) return []
-    // Only the holder knows who serves the clients.
-    return compareDirectors({ ...problem, text: ofHolder.get(keyOf(problem)) ?? problem.text }, parts)
-  })
+export function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
+  // Only the holder knows who serves the clients.
+  const { text } =
+    all.findLast(
+      each => each.rule === problem.rule && each.values.isHeld && identify(each) === identify(problem),
+    ) ?? problem
+  return compareDirectors({ ...problem, text }, parts)
 }
 
 /** If another director has these back ends, they work, and the fault lies on the way to them. */

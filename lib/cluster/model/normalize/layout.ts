@@ -1,16 +1,21 @@
-/** The passes that correct the layout of a look. */
+/** The layout comes from the files. The answers of the directors complete it. */
 
-import { fix } from '../../core/action.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
-import { translateKey } from '../../simulation/ipvs/twins.ts'
-import { describeFailure } from '../agent/summarize.ts'
-import { emptyLayout, listServices } from '../site/plan/layout.ts'
-import type { Snapshot, Source } from '../wire/look.ts'
+import { fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { findOwnServers } from '../../../parsers/keepalived/own-servers.ts'
+import { translateKey } from '../../../simulation/ipvs/twins.ts'
+import { describeFailure } from '../../agent/summarize.ts'
+import { emptyLayout, listServices } from '../../site/plan/layout.ts'
+import type { Layout } from '../../wire/layout.ts'
+import type { Snapshot, Source } from '../../wire/look.ts'
 
-/** The facts, for directors that have themselves as a server: each has that address, and only that of the holder serves. */
-export function followOwnServers(facts: Snapshot): Snapshot {
-  const { layout, sources = [], views } = facts
+export function readLayout(snapshot: Snapshot): Layout {
+  const { directors, services } = readOwnServers(snapshot)
+  return { ...snapshot.layout, directors, services: joinMarks(services, snapshot) }
+}
+
+/** Directors may have themselves as a server. Each then has that address, and only that of the holder serves. */
+function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout, 'directors' | 'services'> {
   const found = findOwnServers(
     sources.map(({ name, model, description }) => ({
       name,
@@ -19,7 +24,7 @@ export function followOwnServers(facts: Snapshot): Snapshot {
       isDescribed: description !== undefined,
     })),
   )
-  if (found.length === 0) return facts
+  if (found.length === 0) return layout
   const listHeld = (name: string): string[] =>
     views.flatMap(({ host, instances = [] }) => (host === name ? instances.flatMap(({ held }) => held) : []))
   const active = new Map(
@@ -37,38 +42,34 @@ export function followOwnServers(facts: Snapshot): Snapshot {
     return { ...each, addresses: [...new Set([...each.addresses, ...own])] }
   })
   const services = layout.services.map(each => ({ ...each, servers: active.get(each.key) ?? each.servers }))
-  return { ...facts, layout: { ...layout, directors, services } }
+  return { directors, services }
 }
 
-/** The facts, for directors that give the same clients different firewall marks: one service, with the mark of the active one. */
-export function joinTwinMarks(facts: Snapshot): Snapshot {
-  const { layout, sources = [], views } = facts
+/** Directors may give the same clients different firewall marks. That is one service, with the mark of the active director. */
+function joinMarks(services: Layout['services'], { sources = [], views }: Snapshot): Layout['services'] {
   const isActive = (name: string): boolean =>
     views.some(({ host, instances = [] }) => host === name && instances.some(({ held }) => held.length > 0))
   const active = sources.find(({ name }) => isActive(name)) ?? sources[0]
-  if (active === undefined) return facts
-  const byKey = Map.groupBy(layout.services, ({ key }) => translateKey(key, active, { directors: sources }))
-  if (byKey.size === layout.services.length) return facts
+  if (active === undefined) return services
+  const byKey = Map.groupBy(services, ({ key }) => translateKey(key, active, { directors: sources }))
+  if (byKey.size === services.length) return services
   // The site file names the address of only one of them.
-  const services = [...byKey].flatMap(([key, same]) => {
+  return [...byKey].flatMap(([key, same]) => {
     const named = same.find(({ vip }) => vip !== undefined) ?? same[0]
     return named === undefined ? [] : { ...named, key }
   })
-  return { ...facts, layout: { ...layout, services } }
 }
 
 /** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
-export function refuseTwins(snapshot: Snapshot): Snapshot {
-  const { layout, began, ended, sources = [] } = snapshot
+export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem'] {
   const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
   const keyOf = ({ description: each }: Source) =>
     JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
   const [one, other] = groupAlike(described, keyOf).find(({ length }) => length > 1) ?? []
-  if (one === undefined || other === undefined) return snapshot
-  const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
+  if (one === undefined || other === undefined) return undefined
+  return describeFailure(`${one.name} and ${other.name} are the same host`, [
     fix('Name each director once, by its own address'),
   ])
-  return makeFailedLook(layout.name, problem, began, ended)
 }
 
 /** The look of a run that has checked nothing. */

@@ -1,9 +1,9 @@
 /** Some directors get their virtual servers from a notify script, when they become MASTER. */
 
-import { findScript, type NotifyScript } from '../../../checks/standby-script.ts'
-import { listAllServers } from '../../../parsers/keepalived/services.ts'
-import type { Director, Parts } from '../parts.ts'
-import type { Problem } from '../problem.ts'
+import { findScript, type NotifyScript } from '../../checks/standby-script.ts'
+import { listAllServers } from '../../parsers/keepalived/services.ts'
+import type { Director, Parts } from './parts.ts'
+import type { Problem } from './problem.ts'
 
 /** The script of a standby without any virtual server in its file, or in its IPVS table. */
 export function findTableScript(
@@ -18,6 +18,6 @@ export function findTableScript(
 }
 
 /** The file of such a standby rightly lacks the virtual servers of the MASTER. */
-export function isLeftToScript({ rule, host, peer = host }: Problem, { findDirector }: Parts): boolean {
-  return rule === 'pair-virtual-server' && [host, peer].some(name => findTableScript(findDirector(name)))
+export function isLeftToScript({ host, peer = host }: Problem, { findDirector }: Parts): boolean {
+  return [host, peer].some(name => findTableScript(findDirector(name)))
 }

@@ -1,26 +1,25 @@
 /**
  * The monitoring host may have no way into the network of the real servers. Its silence is no fault while the directors
- * work there: it becomes a gap. A host whose agent answers is not silent either.
+ * work there: it becomes a gap.
  */
 
-import { report as reportOfDirector } from '../../checks/lvs-director/from-outside/rules.ts'
-import { remoteRules } from '../../checks/lvs-realserver/from-outside/rules.ts'
-import { fix } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
-import { type Finding, makeReporter, override } from '../../core/finding.ts'
-import type { Gap } from '../../core/gap.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import { say, thisHost } from '../../core/phrase.ts'
-import { worst } from '../../core/state.ts'
-import { networkOf } from '../../core/subnet.ts'
-import type { KnownValues } from '../../core/values.ts'
-import { usualPrefix } from '../../simulation/ipvs/gateways.ts'
-import { summarize } from '../agent/summarize.ts'
-import { hasTrait } from '../rules/rule-index.ts'
-import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Snapshot } from '../wire/look.ts'
-import { listGateways } from './evaluate/gateways.ts'
-import type { Parts, RealServer, Vip } from './parts.ts'
+import { fix } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { worst } from '../../../core/state.ts'
+import { networkOf } from '../../../core/subnet.ts'
+import type { KnownValues } from '../../../core/values.ts'
+import { usualPrefix } from '../../../simulation/ipvs/gateways.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import { AddressIndex } from '../../site/plan/address-index.ts'
+import type { Report, SentProblem } from '../../wire/answer.ts'
+import type { VirtualService } from '../../wire/layout.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { listHosts } from '../hosts.ts'
+import type { Parts, RealServer, Service, Vip } from '../parts.ts'
+import { groupRequests, listGateways, observeAnswers } from '../services.ts'
+import { indexVips } from '../vips.ts'
 
 const gaps = {
   server: {
@@ -45,42 +44,63 @@ const gaps = {
   },
 } as const satisfies Record<string, Gap>
 
-/** Replaces the silence of real servers and gateway VIPs with gaps, if it only shows that the monitoring host has no way there. */
-export function excuseUnreached(snapshot: Snapshot, makeParts: (look: Snapshot) => Parts): Snapshot {
+/** Reach is the part of the model that shows where the monitoring host and the directors get answers. */
+interface Reach extends Pick<Parts, 'directors' | 'realServers' | 'findVip'> {
+  readonly services: readonly (VirtualService & Pick<Service, 'answers'>)[]
+  readonly index: AddressIndex
+}
+
+function observeReach(snapshot: Snapshot): Reach {
+  const index = new AddressIndex(snapshot.layout)
+  const findVip: Parts['findVip'] = indexVips(snapshot)
+  const requests = groupRequests(snapshot, index)
+  const services = snapshot.layout.services.map(each => ({
+    ...each,
+    answers: observeAnswers(requests.get(each.key)),
+  }))
+  return { ...listHosts(snapshot, findVip), findVip, services, index }
+}
+
+/** Finds the real servers and gateway VIPs to which the monitoring host has no way. */
+function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
   const silences = new Map(
     snapshot.reports.flatMap(({ host, check, problems }) => {
       const silence = check === 'check_vip_service' ? undefined : problems.find(isSilence)
       return silence === undefined ? [] : [[host, silence] as const]
     }),
   )
-  const excused = new Map<string, Gap>(
+  const unreached = new Map<string, Gap>(
     snapshot.layout.realServers.flatMap(({ name, isUnreachable }) =>
       isUnreachable ? [[name, gaps.declared]] : [],
     ),
   )
-  if (silences.size + excused.size === 0) return snapshot
-  const parts: Parts = makeParts(snapshot)
-  for (const { name, agent } of listUnreached(silences, parts, snapshot))
-    excused.set(name, agent.or(false) ? gaps.ping : gaps.server)
-  for (const vip of parts.vips)
+  if (silences.size === 0) return unreached
+  const reach: Reach = observeReach(snapshot)
+  for (const { name, agent } of listUnreached(silences, reach, snapshot))
+    unreached.set(name, agent.or(false) ? gaps.ping : gaps.server)
+  for (const vip of snapshot.layout.vips.map(reach.findVip))
     if (
       silences.has(vip.address) &&
       silences.get(vip.address)?.values?.answersArp !== true &&
-      isInner(vip, parts)
+      isInner(vip, reach)
     )
-      excused.set(vip.address, gaps.vip)
-  if (excused.size === 0) return snapshot
-  const isExcused = (address: string): boolean => excused.has(parts.index.nameOf(address))
+      unreached.set(vip.address, gaps.vip)
+  return unreached
+}
+
+/** A check that has no way to its host proves nothing, so its result is a gap. */
+export function listResults(snapshot: Snapshot): readonly Report[] {
+  const unreached: Map<string, Gap> = findOutOfReach(snapshot)
+  if (unreached.size === 0) return snapshot.reports
+  const index = new AddressIndex(snapshot.layout)
+  const isUnreached = (address: string): boolean => unreached.has(index.nameOf(address))
   const reports = snapshot.reports.flatMap((report): Report | [] => {
-    if (report.check === 'check_vip_service') return dropDirectRequests(report, isExcused)
+    if (report.check === 'check_vip_service') return dropDirectRequests(report, isUnreached)
     const isOfSilence = report.problems.some(isSilence) || report.observed?.agentAnswers === false
-    return excused.has(report.host) && isOfSilence ? [] : report
+    return unreached.has(report.host) && isOfSilence ? [] : report
   })
   const own = { check: 'check_lvs_cluster', target: '', state: 'OK', problems: [], metrics: [] } as const
-  return {
-    ...snapshot,
-    reports: [...reports, ...[...excused].map(([host, gap]) => ({ ...own, host, unchecked: [gap] }))],
-  }
+  return [...reports, ...[...unreached].map(([host, gap]) => ({ ...own, host, unchecked: [gap] }))]
 }
 
 function isSilence({ rule }: SentProblem): boolean {
@@ -90,7 +110,7 @@ function isSilence({ rule }: SentProblem): boolean {
 /** The silent real servers of networks in which none answers ping, although the directors reach one. */
 function listUnreached(
   silences: ReadonlyMap<string, SentProblem>,
-  parts: Parts,
+  reach: Reach,
   snapshot: Snapshot,
 ): RealServer[] {
   // A ping without a result, as on an overloaded host, says nothing about the network.
@@ -101,11 +121,11 @@ function listUnreached(
     networkOf(address, usualPrefix[familyOf(address)])
   // In a large cluster only suspects are asked. Without NAT, their silence says nothing about their network.
   const tried = new Set(snapshot.reports.map(({ host }) => host))
-  const sampled = new Set(parts.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
-  const witnesses = parts.realServers.filter(
+  const sampled = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
+  const witnesses = reach.realServers.filter(
     each => asked.has(each.name) && (each.isBehindNat || !sampled.has(findNetwork(each))),
   )
-  const reached: ReadonlySet<string> = listReached(parts, snapshot)
+  const reached: ReadonlySet<string> = listReached(reach, snapshot)
   return groupAlike(witnesses, findNetwork).flatMap(servers => {
     // With DR and TUN, a packet filter that only drops ping stays a WARNING.
     const isHeard = ({ name, agent, isBehindNat }: RealServer): boolean =>
@@ -125,7 +145,7 @@ export function isUnanswered(failure: KnownValues['failure']): boolean {
 }
 
 /** The names of the real servers that answer the directors, even if only with an error. */
-function listReached({ directors, services, index }: Parts, { reports }: Snapshot): Set<string> {
+function listReached({ directors, services, index }: Reach, { reports }: Snapshot): Set<string> {
   const tables = directors.flatMap(({ isActive, table }) => (isActive ? table.or([]) : []))
   const used = services.flatMap(({ key, servers, answers }) => {
     const rows = tables.flatMap(table => table.get(key)?.servers ?? [])
@@ -147,12 +167,12 @@ function listReached({ directors, services, index }: Parts, { reports }: Snapsho
 }
 
 /** A VIP without a service: the gateway of real servers, or one that follows a VIP which answers on another interface. */
-function isInner({ address, holders }: Vip, parts: Parts): boolean {
-  const { services, findDirector, findVip } = parts
-  const holder = findDirector(holders[0])
+function isInner({ address, holders }: Vip, reach: Reach): boolean {
+  const { services, directors, findVip } = reach
+  const holder = directors.find(({ name }) => name === holders[0])
   if (services.some(({ vip }) => vip === address)) return false
   // judgeGateways() reports a gateway that no director has.
-  if ([...listGateways(parts).values()].some(each => each.includes(address))) return true
+  if ([...listGateways(reach).values()].some(each => each.includes(address))) return true
   if (holder === undefined) return false
   const all = holder.model.instances.flatMap(instance => {
     const group = holder.model.syncGroups.find(({ members }) =>
@@ -176,10 +196,10 @@ function isInner({ address, holders }: Vip, parts: Parts): boolean {
 }
 
 /** The requests that got no connection to such a real server prove nothing. */
-function dropDirectRequests(report: Report, isExcused: (address: string) => boolean): Report {
+function dropDirectRequests(report: Report, isUnreached: (address: string) => boolean): Report {
   const problems = report.problems.flatMap((problem): SentProblem | [] => {
     const { rule, about: { realServers = [], ...about } = {}, values = {} } = problem
-    if (realServers.length === 0 || !realServers.every(isExcused)) return problem
+    if (realServers.length === 0 || !realServers.every(isUnreached)) return problem
     if (rule === 'vip-failed') return { ...problem, variant: undefined, about }
     const isUnheard: boolean =
       values.isConnected !== true && ['no-answer', 'unreachable'].includes(`${values.reason}`)
@@ -187,41 +207,8 @@ function dropDirectRequests(report: Report, isExcused: (address: string) => bool
   })
   const requests = report.observed?.requests?.map(each => ({
     ...each,
-    servers: each.servers.filter(({ address, answers }) => answers || !isExcused(address)),
+    servers: each.servers.filter(({ address, answers }) => answers || !isUnreached(address)),
   }))
   const state = worst(['OK', ...problems.map(each => each.state)])
   return { ...report, problems, state, observed: { ...report.observed, requests } }
-}
-
-/** A host whose agent has answered is up, although it may drop ping, or be behind a jump host. */
-export function trustAgents(snapshot: Snapshot): Snapshot {
-  const answering = new Set(snapshot.views.map(({ host }) => host))
-  const reports = snapshot.reports.flatMap(each => (answering.has(each.host) ? correctHostCheck(each) : each))
-  return { ...snapshot, reports }
-}
-
-function correctHostCheck(report: Report): Report | [] {
-  const { check, problems } = report
-  // Only ssh knows the aliases of its configuration.
-  if (report.observed?.isUnresolved) return []
-  // Older looks contain the corrected result.
-  const isUncorrected = ({ rule, variant }: SentProblem): boolean =>
-    hasTrait(rule, 'silent host') && variant !== 'up'
-  if (!problems.some(isUncorrected)) return report
-  const states = new Map(report.states?.map(({ rule, state }) => [rule, state]))
-  const corrected = problems.flatMap(each =>
-    isUncorrected(each) ? summarize(override(reportUp(check, each), states)).problems : each,
-  )
-  return { ...report, state: worst(['OK', ...corrected.map(({ state }) => state)]), problems: corrected }
-}
-
-function reportUp(check: string, { rule, about }: SentProblem): Finding {
-  const text = say`${thisHost} does not answer ping, but its agent answers, so it is up`
-  const facts = {
-    about,
-    actions: [fix('Accept ping from the monitoring host, also on the way there')],
-  }
-  if (check === 'check_lvs_director') return reportOfDirector('no-ping-reply', text, facts)
-  const ofRealServer = { ...facts, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
-  return makeReporter(remoteRules)(rule === 'unreachable' ? rule : 'no-reply', text, ofRealServer)
 }

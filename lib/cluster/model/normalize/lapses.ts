@@ -1,4 +1,4 @@
-/** The problems of the monitoring itself. */
+/** An error of the monitoring takes the place of the result that it has prevented. Snapshots before 0.12.0 contain these results. */
 import { type Action, elsewhere, fix, orElse } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import type { Finding } from '../../../core/finding.ts'
@@ -14,13 +14,12 @@ import type { Snapshot } from '../../wire/look.ts'
 
 type Of<Kind extends Lapse['kind']> = Extract<Lapse, { readonly kind: Kind }>
 
-export function reportLapses(snapshot: Snapshot): Snapshot {
-  const reports = (snapshot.lapses ?? []).flatMap((lapse): Report | [] => {
+export function readLapses(snapshot: Snapshot): Report[] {
+  return (snapshot.lapses ?? []).flatMap((lapse): Report | [] => {
     const finding: Finding | undefined = judgeLapse(lapse, snapshot)
     const isOfHost = lapse.kind === 'silent agent' || lapse.kind === 'no description'
     return finding === undefined ? [] : toOwnReport(isOfHost ? lapse.host : '', finding, snapshot.ended)
   })
-  return { ...snapshot, reports: [...snapshot.reports, ...reports] }
 }
 
 function judgeLapse(lapse: Lapse, snapshot: Snapshot): Finding | undefined {

@@ -1,21 +1,11 @@
-import type { Cluster } from '../model/cluster.ts'
-import type { Fault } from '../model/fault.ts'
-import { groupFaults } from '../model/group/group-faults.ts'
-import { findRole } from '../model/hosts.ts'
-import type { Director } from '../model/parts.ts'
-import type { Problem } from '../model/problem.ts'
-import { hasTrait } from '../rules/rule-index.ts'
-import { withoutNeedlessGuesses } from './evidence.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import { findRole } from '../hosts.ts'
+import type { Director, Parts } from '../parts.ts'
+import type { Problem } from '../problem.ts'
 
-/** Tells causes from their consequences. */
-export function findFaults(observed: Cluster): Fault[] {
-  const cluster: Cluster = withoutNeedlessGuesses(observed)
-  return groupFaults(cluster, expectPlanned(cluster))
-}
-
-/** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */
-function expectPlanned(cluster: Cluster): (statement: Problem) => boolean {
-  const { directors, planned: names, isOneHost, instances } = cluster
+/** Returns the test for problems that follow from planned work. It does not ask whether clients are hurt. */
+export function expectPlanned(parts: Parts): (statement: Problem) => boolean {
+  const { directors, planned: names, isOneHost, instances } = parts
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
     directors.flatMap(each => (canHold(each, usesVrrp) === ability ? each.name : [])),

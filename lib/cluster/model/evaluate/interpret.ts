@@ -1,0 +1,127 @@
+/** A single check sees one host. The facts of the other hosts decide what its finding means. */
+
+import { report as reportOfDirector } from '../../../checks/lvs-director/from-outside/rules.ts'
+import { remoteRules } from '../../../checks/lvs-realserver/from-outside/rules.ts'
+import { type Action, fix } from '../../../core/action.ts'
+import { type Finding, makeReporter } from '../../../core/finding.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
+import { joinWords } from '../../../core/text.ts'
+import { namesAddress } from '../../../parsers/exchange/standing.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Facts } from '../facts.ts'
+import { nameService } from '../names.ts'
+import { toProblem } from '../normalize/findings.ts'
+import type { FloatingRole } from '../normalize/floating-roles.ts'
+import type { Parts } from '../parts.ts'
+import { type Problem, withRule } from '../problem.ts'
+import { isLeftToScript } from '../table-scripts.ts'
+import { findLimits } from '../traffic.ts'
+import { findFloatingRole, interpretForRole } from './floating-roles.ts'
+import { isAnswerToDirector } from './gateways.ts'
+import { isOfFollower } from './leaders.ts'
+import { interpretSecondHolder, interpretUnanswered, isAboutHolder } from './vip-ownership.ts'
+
+/** Returns undefined if the finding is the usual state of this cluster. */
+export function interpret(finding: Problem, facts: Facts): Problem | undefined {
+  if (isOfUnloadedVip(finding, facts)) return undefined
+  if (hasTrait(finding.rule, 'silent host')) return interpretSilence(finding, facts)
+  const role: FloatingRole | undefined = findFloatingRole(finding, facts)
+  if (role !== undefined) return interpretForRole(finding, role)
+  const unless = (isUsual: boolean): Problem | undefined => (isUsual ? undefined : finding)
+  switch (finding.rule) {
+    case 'script-failed':
+    case 'no-takeover':
+      return unless(isOfFollower(finding, facts))
+    case 'pair-virtual-server':
+      return unless(isLeftToScript(finding, facts))
+    case 'gateway':
+      return unless(isAnswerToDirector(finding, facts))
+    case 'address-conflict':
+      return unless(isAboutHolder(finding, facts))
+    case 'listen-overflows':
+      return unless(findLimits(facts.snapshot.trafficSettings, finding.about.services ?? []) === undefined)
+    case 'split-brain':
+    case 'duplicate-on-holder':
+      return interpretSecondHolder(finding, facts)
+    case 'vip-unanswered':
+      return interpretUnanswered(finding, facts)
+    case 'stale-neighbour':
+      return interpretNeighbour(finding, facts)
+    case 'keepalived-not-running':
+      return interpretStop(finding, facts)
+    case 'login-refused':
+      return interpretRefusal(finding, facts)
+    default:
+      return finding
+  }
+}
+
+/** The checks of a director read its files. A VIP that keepalived has not loaded from there yet is not missing. */
+function isOfUnloadedVip(
+  { host, check, about: { vips = [] } }: Problem,
+  { findDirector, index }: Parts,
+): boolean {
+  const { from, loaded } = findDirector(host)?.origin ?? {}
+  const isAhead: boolean = from === 'earlier answer' && loaded === 'no'
+  return (
+    isAhead && check !== 'check_keepalived_config' && vips.length > 0 && !vips.some(vip => index.isVip(vip))
+  )
+}
+
+/** A host whose agent has answered is up, although it may drop ping, or be behind a jump host. */
+function interpretSilence(finding: Problem, facts: Facts): Problem {
+  const { rule, variant, host, check, about, report } = finding
+  if (variant === 'up' || !facts.snapshot.views.some(each => each.host === host)) return finding
+  const text: Phrase = say`${thisHost} does not answer ping, but its agent answers, so it is up`
+  const data = { about, actions: [fix('Accept ping from the monitoring host, also on the way there')] }
+  const ofServer = { ...data, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
+  const up: Finding =
+    check === 'check_lvs_director'
+      ? reportOfDirector('no-ping-reply', text, data)
+      : makeReporter(remoteRules)(rule === 'unreachable' ? rule : 'no-reply', text, ofServer)
+  return { ...toProblem(host, up, facts, check), report }
+}
+
+/** Unlike a stale entry for a VIP, one that was set by hand on a director says nothing about the clients. */
+function interpretNeighbour(finding: Problem, { directors, realServers }: Parts): Problem {
+  const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
+  return isOnMember && finding.values.entry === 'permanent'
+    ? { ...finding, breaks: [], explains: undefined }
+    : finding
+}
+
+/** A tracked script that can stop keepalived is only advice, until keepalived has ended. */
+function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
+  const { host, values, actions } = finding
+  const [stopper] = snapshot.reports.flatMap(report => (report.host === host ? (report.stoppers ?? []) : []))
+  if (stopper === undefined) return finding
+  const script: string = `${stopper.values?.script ?? ''}`
+  const change: Action = fix(
+    'Let the tracked script end with exit 1 instead of stopping keepalived, and remove its weight',
+  )
+  return {
+    ...finding,
+    values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
+    actions: actions.toSpliced(1, 0, change),
+  }
+}
+
+/** A server that refuses the address of a director refuses all clients of its proxy, not only the check. */
+function interpretRefusal(finding: Problem, { directors }: Parts): Problem {
+  const { place, values, services: [service] = [] } = finding
+  const proxy = directors.find(({ addresses }) =>
+    addresses.some(each => namesAddress(`${values.error}`, each)),
+  )
+  if (place !== 'service' || service === undefined || proxy === undefined) return finding
+  const names: string[] = directors.map(({ name }) => name)
+  const symptom: string = `the server refuses ${proxy.name}, and so all its clients: ${values.error}`
+  return {
+    ...withRule(finding, 'clients-rejected'),
+    reportedRule: finding.rule,
+    state: 'CRITICAL',
+    clients: 'all fail',
+    text: `${nameService(service)}: ${symptom}`,
+    values: { reason: 'clients-rejected', symptom, namesCause: true },
+    actions: [fix(`Let the server accept connections from ${joinWords(names, 3)}`)],
+  }
+}

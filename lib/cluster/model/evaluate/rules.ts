@@ -1,0 +1,103 @@
+/** The second stage runs each rule on the facts. */
+
+import { report } from '../../rules/cluster.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import type { Facts } from '../facts.ts'
+import { listDrops } from '../filtered-adverts.ts'
+import { readSent, toProblem } from '../normalize/findings.ts'
+import type { Parts, Service } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { judgeAnnouncements } from './announcements.ts'
+import { judgeFlapping } from './flapping.ts'
+import { judgeUnstarted } from './floating-roles.ts'
+import { judgeGateways } from './gateways.ts'
+import { interpret } from './interpret.ts'
+import { judgeLeaderships } from './leaders.ts'
+import { judgeMovedAddresses } from './moved-addresses.ts'
+import { judgeReplicas } from './replicas.ts'
+import { judgeStandbys } from './standbys.ts'
+import { judgeLosses } from './traffic/segments.ts'
+import { judgeTraffic } from './traffic/traffic.ts'
+import { judgeTrees, judgeTunnels } from './trees.ts'
+import { judgeOwnership } from './vip-ownership.ts'
+import { judgeWebsites } from './websites.ts'
+
+/** A ClusterRule only adds problems. It never sees those of another one, so their order does not matter. */
+export type ClusterRule = (facts: Facts) => readonly Problem[]
+
+export const rules: readonly ClusterRule[] = [
+  judgeAnnouncements,
+  judgeFindings,
+  judgeFlapping,
+  judgeGateways,
+  judgeLeaderships,
+  judgeLosses,
+  judgeLostAdverts,
+  judgeMovedAddresses,
+  judgeOwnership,
+  judgeReplicas,
+  judgeStandbys,
+  judgeTraffic,
+  judgeTrees,
+  judgeTunnels,
+  judgeUnstarted,
+  judgeWebsites,
+]
+
+export function evaluate(facts: Facts, chosen: readonly ClusterRule[] = rules): Problem[] {
+  if (facts.snapshot.problem !== undefined) return [reportUnreadable(facts.snapshot.problem, facts)]
+  const problems: Problem[] = chosen.flatMap(rule => rule(facts))
+  return sortProblems(problems, facts)
+}
+
+function judgeFindings(facts: Facts): Problem[] {
+  return facts.findings.flatMap(each => interpret(each, facts) ?? [])
+}
+
+function judgeLostAdverts(facts: Facts): Problem[] {
+  const { views } = facts.snapshot
+  return views.flatMap(view =>
+    listDrops(view, views).map(each =>
+      readSent(each, { host: view.host, check: 'check_lvs_director' }, facts),
+    ),
+  )
+}
+
+function reportUnreadable(
+  { text, actions, isCutOff }: NonNullable<Snapshot['problem']>,
+  parts: Parts,
+): Problem {
+  return toProblem(
+    '',
+    report(isCutOff ? 'monitoring-host-cut-off' : 'cluster-unreadable', text, { actions }),
+    parts,
+  )
+}
+
+/** The order is that of the configuration, not that of the answers or the rules. The findings of one check keep theirs. */
+function sortProblems(
+  problems: readonly Problem[],
+  { directors, realServers, vips, services, index }: Parts,
+): Problem[] {
+  const hosts: string[] = [...directors, ...realServers].map(({ name }) => name)
+  const parts: (string | Service | undefined)[] = [
+    ...hosts,
+    ...vips.map(({ address }) => address),
+    ...services,
+  ]
+  const ranks = new Map(parts.map((each, at) => [each, at]))
+  const rank = ({ host, report, traffic }: Problem): number[] => [
+    report ? 0 : traffic ? 2 : 1,
+    ranks.get(host) ?? -1,
+    ranks.get(report && index.serviceOf(report)) ?? -1,
+  ]
+  const name = ({ check, rule, report }: Problem): string => `${check} ${report?.target ?? rule}`
+  return problems
+    .map(problem => ({ problem, rank: rank(problem), name: name(problem) }))
+    .toSorted(
+      (one, other) =>
+        one.rank.map((each, at) => each - (other.rank[at] ?? 0)).find(Boolean) ??
+        Number(one.name > other.name) - Number(one.name < other.name),
+    )
+    .map(({ problem }) => problem)
+}

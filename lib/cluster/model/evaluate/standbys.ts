@@ -1,0 +1,64 @@
+/** Reports the standbys that fail a request for a service which the directors serve themselves. */
+
+import { spellLog } from '../../../balancers/balancers.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { clusterRules } from '../../rules/cluster.ts'
+import type { Facts } from '../facts.ts'
+import { listSockets, nameService } from '../names.ts'
+import type { Service, Vip } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+
+export function judgeStandbys({ services, findings, findVip, findDirector }: Facts): Problem[] {
+  const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
+  return answers.flatMap(({ host, key, problem, service }): Problem | Problem[] => {
+    const { vip, port } = service
+    if (vip === undefined || problem === undefined) return []
+    if (!isOwnFault(host, service, findings, findVip(vip))) return []
+    const { programs = [] } = findDirector(host) ?? {}
+    const { name: program, unit, error } = programs.find(each => each.services.includes(key)) ?? {}
+    const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
+    const name = nameService(service)
+    const isCertificate: boolean =
+      problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
+    const log: string | undefined = program && spellLog({ name: program, unit })
+    const action = isCertificate
+      ? fix(
+          `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
+        )
+      : error !== undefined && log !== undefined
+        ? look(`On ${host}, read the whole error`, `sudo ${log}`)
+        : look(
+            `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
+            `sudo ${listSockets(service)} sport = :${port}`,
+          )
+    return {
+      rule: 'standby-failed',
+      variant: problem.rule,
+      state: clusterRules['standby-failed'].state,
+      text: problem.doesHurt
+        ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})${logged}`
+        : say`the standby ${thisHost} still answers for ${name}, but with a problem (${problem.symptom})`,
+      host,
+      check: 'check_lvs_cluster',
+      place: 'director',
+      about: { vips: [vip], services: [key] },
+      vips: new Set([vip]),
+      services: new Set([service]),
+      clients: 'nothing yet',
+      values: { role: 'standby', reason: problem.rule, symptom: problem.symptom },
+      actions: [elsewhere(action)],
+      breaks: [],
+    }
+  })
+}
+
+/** All directors may share a broken back end. So a standby has a fault of its own only if the holder does not have it too. */
+function isOwnFault(host: string, service: Service, findings: readonly Problem[], { holders }: Vip): boolean {
+  if (holders.includes(host) || service.answersOn(host).or(true)) return false
+  const [own, usual] = [[host], holders].map(hosts => service.direct.find(each => hosts.includes(each.host)))
+  const ofVip = findings.filter(({ place, services }) => place === 'service' && services?.has(service))
+  const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
+  // Without an answer of the holder, only a working VIP shows that the back ends work.
+  return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
+}

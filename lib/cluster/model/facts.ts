@@ -1,0 +1,15 @@
+import type { Snapshot } from '../wire/look.ts'
+import type { Evidence } from './evidence/evidence.ts'
+import type { FloatingRole } from './normalize/floating-roles.ts'
+import type { Parts } from './parts.ts'
+import type { Problem } from './problem.ts'
+
+/** Facts are all that a rule of the cluster may read. No stage changes them. */
+export interface Facts extends Parts {
+  /** In the form of this version, whichever version has taken it. */
+  readonly snapshot: Snapshot
+  readonly roles: readonly FloatingRole[]
+  readonly evidence: Evidence
+  /** What the single checks have reported. Each has only seen one host or one service. */
+  readonly findings: readonly Problem[]
+}

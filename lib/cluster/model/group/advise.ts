@@ -1,0 +1,42 @@
+/** The sentence and the step of a problem may depend on the other problems. Its state does not. */
+
+import { type Action, fix, type Hint, look, orElse } from '../../../core/action.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Parts } from '../parts.ts'
+import { type Problem, shareService } from '../problem.ts'
+import { addComparison } from './compare-directors.ts'
+import { comparePools } from './compare-pools.ts'
+import { findStepDown } from './local-effects.ts'
+
+export function advise(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  switch (problem.rule) {
+    case 'back-end-down':
+    case 'no-back-end':
+      return comparePools(problem, all, parts)
+    case 'service-down':
+      return { ...problem, actions: adviseOnStart(problem, all, parts) }
+    case 'read-only':
+      return { ...addComparison(problem, all, parts), actions: adviseOnLeader(problem, all) }
+    default:
+      return problem.check === 'check_vip_service' ? addComparison(problem, all, parts) : problem
+  }
+}
+
+/** keepalived would stop itself again, so the service must start first. */
+function adviseOnStart(problem: Problem, all: readonly Problem[], parts: Parts): Hint {
+  const [start] = findStepDown(problem, all, parts)?.actions ?? []
+  return start === undefined
+    ? problem.actions
+    : problem.actions.toSpliced(1, 0, fix('Then start keepalived', start.command))
+}
+
+/** A proxy that has lost the writable server may use a replica. A promotion would then make two leaders. */
+function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
+  const lost = all.find(each => each.rule === 'back-end-down' && shareService(problem, each))
+  if (lost === undefined) return problem.actions
+  const names: string = joinWords([...(lost.servers ?? [])], 3)
+  const check: Action = look(
+    `${lost.host} cannot use ${names}. If the writable server still runs there, repair the way to it, and promote no other`,
+  )
+  return [check, ...problem.actions.slice(0, 1).map(orElse)]
+}

@@ -1,0 +1,87 @@
+/** Several checks and rules may report one thing. Only the problem that shows most remains. */
+
+import { hasTrait } from '../../rules/rule-index.ts'
+import { hasKnownReplicas } from '../evaluate/replicas.ts'
+import { isDoubled } from '../evaluate/vip-ownership.ts'
+import type { Parts } from '../parts.ts'
+import { isOfWebsite, type Problem, shareService } from '../problem.ts'
+
+export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Parts): boolean {
+  const { rule, reportedRule = rule, host, shows } = problem
+  const hasOnHost = (test: (other: Problem) => boolean): boolean =>
+    all.some(other => other !== problem && other.host === host && test(other))
+  switch (reportedRule) {
+    case 'split-brain':
+    case 'duplicate-on-holder':
+      return isSecondHolderKnown(problem, all, parts)
+    case 'flapping':
+      return isFlappingTraced(problem, all)
+    case 'back-end-down':
+      return isLossKnown(problem, all, parts)
+    // A request through a VIP only meets such a replica by chance, and cannot name it.
+    case 'replication-stopped':
+      return problem.services?.values().some(each => hasKnownReplicas(each, parts)) === true
+    case 'standby-failed':
+      return (
+        !isOfWebsite(problem) && hasOnHost(other => isCauseOnStandby(other) && shareService(problem, other))
+      )
+    case 'vip-not-routed':
+      return hasOnHost(isSuspect)
+    case 'status':
+      return false
+    // An error page lacks the expected text too.
+    default:
+      return (
+        shows === 'content' &&
+        !hasTrait(rule, 'certificate') &&
+        hasOnHost(other => other.rule === 'status' && shareService(problem, other))
+      )
+  }
+}
+
+/** The agents show two directors best. The holder shows a stranger best: to the others, it is one of two unknown hosts. */
+function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVip }: Parts): boolean {
+  const { report, reportedRule, host, vips = new Set() } = problem
+  if (reportedRule === undefined) return report !== undefined && vips.values().map(findVip).some(isDoubled)
+  const [vip = ''] = vips
+  const [holder] = findVip(vip).holders
+  return (
+    host !== holder && all.some(other => other.host === holder && other.reportedRule && other.vips?.has(vip))
+  )
+}
+
+/** The cluster has found the cause in the logs of all directors. */
+function isFlappingTraced({ rule, report, values, instances }: Problem, all: readonly Problem[]): boolean {
+  if (report === undefined || values.window === undefined) return false
+  return all.some(
+    other => other.rule === rule && !other.report && instances?.isSubsetOf(other.instances ?? new Set()),
+  )
+}
+
+/** The death of a director is one fault, with the servers that run there. So is that of a server in several pools. */
+function isLossKnown(
+  { variant, host, servers }: Problem,
+  all: readonly Problem[],
+  { trees, directors }: Parts,
+): boolean {
+  const dead: (string | undefined)[] = directors.flatMap(({ name, isUp }) => (isUp.or(true) ? [] : name))
+  const isOnDeadDirector = (name: string): boolean =>
+    dead.length > 0 &&
+    trees
+      .flatMap(({ pools }) => pools)
+      .some(pool => pool.servers.some(each => each.name === name && dead.includes(each.host)))
+  const isInEmptyPool = (name: string): boolean =>
+    all.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
+  return !variant && servers?.values().every(name => isOnDeadDirector(name) || isInEmptyPool(name)) === true
+}
+
+/** The agent of the standby knows why a request to it fails. */
+function isCauseOnStandby({ rule, values: { role }, breaks = [] }: Problem): boolean {
+  return role === 'proxy' ? breaks.length > 0 : role !== undefined && rule !== 'standby-failed'
+}
+
+/** The routers are only suspects if the director has no such problem. */
+function isSuspect({ rule, state, clients, traffic }: Problem): boolean {
+  if (hasTrait(rule, 'guess') || traffic !== undefined) return false
+  return state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
+}

@@ -1,0 +1,32 @@
+/** The last stage joins the problems with one cause, and chooses their steps. */
+
+import type { Fault } from '../fault.ts'
+import type { Parts } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { advise } from './advise.ts'
+import { isDuplicate } from './duplicates.ts'
+import { groupFaults } from './group-faults.ts'
+import { listLocalEffects } from './local-effects.ts'
+import { linkTraffic } from './traffic.ts'
+
+export interface Grouped {
+  /** Each problem once, in the order of the configuration. */
+  readonly problems: readonly Problem[]
+  readonly faults: readonly Fault[]
+}
+
+export function groupByCause(weighed: readonly Problem[], parts: Parts): Grouped {
+  const distinct: Problem[] = weighed.filter(each => !isDuplicate(each, weighed, parts))
+  const { duplicates, effects } = linkTraffic(distinct)
+  const problems: Problem[] = distinct
+    .filter(each => !duplicates.has(each))
+    .map(each => ({
+      ...advise(each, distinct, parts),
+      explains: [
+        ...(each.explains ?? []),
+        ...listLocalEffects(each, distinct, parts),
+        ...(effects.get(each) ?? []),
+      ],
+    }))
+  return { problems, faults: groupFaults(problems, parts) }
+}

@@ -1,0 +1,115 @@
+/** Real clients and our own requests often show the same harm. The problem that shows more remains. */
+
+import { ownRequests, shareOf } from '../../../balancers/traffic/traffic.ts'
+import type { Server } from '../../../balancers/tree.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { TrafficFinding } from '../evaluate/traffic/findings.ts'
+import { listAskedPools } from '../evaluate/trees.ts'
+import type { Service } from '../parts.ts'
+import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../problem.ts'
+
+/** With this share, our own request has not failed by chance. */
+const nearlyAll: number = 0.9
+
+export interface TrafficLinks {
+  readonly duplicates: ReadonlySet<Problem>
+  /** The harms that a problem explains, each as `RULE:VARIANT`. */
+  readonly effects: ReadonlyMap<Problem, readonly string[]>
+}
+
+/** The largest harm comes first, because its server may explain the smaller ones. */
+export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
+  const kept = new Set(problems.filter(({ traffic }) => traffic === undefined))
+  const effects = new Map<Problem, string[]>()
+  const harms = problems
+    .flatMap(harm => (harm.traffic && harm.place === 'service' ? { harm, finding: harm.traffic } : []))
+    .toSorted((one, other) => other.finding.harm.failed - one.finding.harm.failed)
+  for (const { harm, finding } of harms) {
+    const others: Problem[] = [...kept]
+    const symptoms: Problem[] = others.filter(each => isOwnSymptom(each, finding, harm))
+    if (symptoms.some(each => showsMore(each, finding))) continue
+    if (others.some(each => failsOnSibling(each, finding) || namesWebsite(each, finding))) continue
+    for (const each of symptoms) if (finding.kind === 'failed' || each.clients === 'slow') kept.delete(each)
+    const known: Problem[] = others.filter(each => mayExplain(each, finding, harm))
+    const outliers: Problem[] = problems.filter(each => each.traffic === finding && each !== harm)
+    for (const cause of known.length > 0 ? known : outliers) {
+      kept.add(cause)
+      effects.getOrInsert(cause, []).push(`${harm.rule}:${harm.variant}`)
+    }
+    kept.add(harm)
+  }
+  return { duplicates: new Set(problems).difference(kept), effects }
+}
+
+/** A request of the monitoring host has failed, and may have taken the same way. */
+function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm: Problem): boolean {
+  const { place, rule, values, about, services = new Set<Service>() } = problem
+  if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
+  if (hasTrait(values.reason ?? rule, 'certificate')) return false
+  if (about.websites !== undefined) return about.websites.every(name => websites.includes(name))
+  return [...services].some(
+    each =>
+      harm.services?.has(each) &&
+      (pool === undefined || listAskedPools(each.websites, each.request).includes(pool.name)),
+  )
+}
+
+/** The log only shows the whole program, but our own request has met the same status at a website. */
+function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding): boolean {
+  const { code } = harm.failure ?? {}
+  return (
+    !pool &&
+    websites.length === 0 &&
+    code !== undefined &&
+    isOfWebsite(problem) &&
+    problem.values.status === code
+  )
+}
+
+/** Its clients leave at once, so the connections of a healthy server look long beside them. */
+function failsOnSibling(problem: Problem, { source, siblings }: TrafficFinding): boolean {
+  return (
+    source === 'lifetimes' &&
+    doClientsNotice(problem) &&
+    siblings.some(({ server }) => problem.servers?.has(server.name))
+  )
+}
+
+/** It names a server, or a fault that the traffic does not show. */
+function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
+  const { servers, clients, rule, values } = symptom
+  if (servers !== undefined || values.namesCause) return true
+  const reason = values.reason ?? rule
+  if (hasTrait(reason, 'wrong content')) return true
+  // For a website, many failures of real clients show how its servers fail.
+  if (isOfWebsite(symptom) && kind === 'failed' && harm.failed > 3 * ownRequests) return false
+  const isAll: boolean = isOutage(symptom) || clients === 'all fail'
+  return isAll && (kind === 'slow' || shareOf(harm) >= nearlyAll || hasTrait(reason, 'no connection'))
+}
+
+/** Another problem hurts the same clients, and is closer to the cause. */
+function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boolean {
+  const { tree, pool, outliers } = finding
+  const { place, host, state, about, servers, services } = cause
+  // No health check watches a real server that keepalived.conf lacks.
+  const mayHurt: boolean =
+    doClientsNotice(cause) ||
+    (cause.rule === 'real-server-stray' && outliers.some(({ server }) => server.isStray))
+  if (state === 'UNKNOWN' || place === 'service' || !mayHurt) return false
+  if (services?.size && services.isDisjointFrom(harm.services ?? new Set())) return false
+  if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
+  const suspects = outliers.length > 0 ? outliers.map(({ server }) => server) : (pool?.servers ?? [])
+  // One host may have another name in each pool.
+  const isNamed = ({ name, host: own }: Server): boolean =>
+    servers?.has(name) ||
+    servers?.has(own ?? '') ||
+    (cause.rule === 'server-outlier' &&
+      own !== undefined &&
+      own !== tree.director &&
+      tree.pools.some(other => other.servers.some(each => each.host === own && servers?.has(each.name))))
+  if (servers !== undefined) return suspects.some(isNamed)
+  // A lost packet does not make a server answer with an error.
+  const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole holder'
+  if (isOfPackets && finding.harm.failure?.kind === 'status') return false
+  return outliers.length === 0 && (place === 'VIP' || host === tree.director)
+}

@@ -1,0 +1,101 @@
+import type { Finding } from '../../../core/finding.ts'
+import { findLinks, findRule, hasTrait } from '../../rules/rule-index.ts'
+import type { Subjects } from '../../site/plan/address-index.ts'
+import type { ProblemData, Report, SentProblem } from '../../wire/answer.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { splitOlderHint } from '../../wire/older-hint.ts'
+import type { Parts, Service } from '../parts.ts'
+import type { Place, Problem } from '../problem.ts'
+import { listProxyTrees } from '../trees.ts'
+import { indexTunnels, isOfKnownTunnel, type Tunnels } from './tunnels.ts'
+
+type Origin = Pick<Report, 'host' | 'check' | 'peer' | 'port' | 'protocol'>
+
+type Content = ProblemData & Pick<Problem, 'rule' | 'variant' | 'state' | 'text'>
+
+/** A broken agent must not keep the judge busy. */
+const maxPerHost: number = 200
+
+/** Reads what the single checks have reported. Agents also judge pools and tunnels, but that only counts if they send no facts. */
+export function readFindings(snapshot: Snapshot, parts: Parts): Problem[] {
+  const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
+  const tunnels: Tunnels = indexTunnels(snapshot, parts)
+  const hasFacts = (finding: Problem): boolean =>
+    hasTrait(finding.rule, 'of back end') ? withTree.has(finding.host) : isOfKnownTunnel(finding, tunnels)
+  const all: Problem[] = snapshot.reports
+    .flatMap(report => report.problems.map(sent => ({ ...readSent(sent, report, parts), report })))
+    .filter(each => !hasFacts(each))
+  return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, maxPerHost))
+}
+
+export function readSent(sent: SentProblem, origin: Origin, parts: Parts): Problem {
+  const { rule, state, phrase: text = sent.text } = sent
+  // A cause can only name the reason of this rule as a variant.
+  const variant: string | undefined = rule === 'standby-unready' ? sent.values?.reason : sent.variant
+  return locate({ rule, variant, state, text, ...readData(sent, origin.check, parts) }, origin, parts)
+}
+
+/** @param check the one whose table has the rule */
+export function toProblem(
+  host: string,
+  finding: Finding,
+  parts: Parts,
+  check: string = 'check_lvs_cluster',
+): Problem {
+  const { rule = 'not-checked', variant, state, text } = finding
+  const { about = {}, clients = 'unknown', values = {}, actions = [] } = finding
+  return locate({ rule, variant, state, text, about, clients, values, actions }, { host, check }, parts)
+}
+
+function locate(content: Content, origin: Origin, parts: Parts): Problem {
+  const { host, check, peer } = origin
+  const place: Place = findPlace(content, origin, parts)
+  const subjects: Subjects<Service> = parts.index.findSubjects(origin, content.about)
+  const ofServer = place === 'real server' && {
+    servers: new Set([host]),
+    services: subjects.services ?? parts.index.findServed(host, content.values),
+  }
+  return { ...content, host, check, peer, place, ...subjects, ...ofServer, ...findLinks(check, content) }
+}
+
+function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: Parts): Place {
+  if (check === 'check_vip_service') return 'service'
+  if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
+  // A director that serves a VIP itself reports its role.
+  if (check === 'check_lvs_realserver' && values.role === undefined && rule !== 'door-failed')
+    return 'real server'
+  if (parts.findDirector(host) !== undefined) return 'director'
+  return parts.realServers.some(({ name }) => name === host) ? 'real server' : 'monitoring host'
+}
+
+function readData(problem: SentProblem, check: string, cluster: Parts): ProblemData {
+  const { about, clients = 'unknown', values = {}, actions = [] } = problem
+  return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
+}
+
+/** Agents of 0.2.0 send sentences, and the addresses in them. Only completeVips() reads such sentences. */
+function adaptOlder(
+  { rule, state, text, hint, mentions }: SentProblem,
+  check: string,
+  cluster: Parts,
+): ProblemData {
+  const about = cluster.index.readMentions(mentions)
+  return {
+    about: { ...about, vips: completeVips(about.vips ?? [], text, cluster) },
+    clients: state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet'),
+    // Nothing else shows whether two hosts report the same.
+    values: { symptom: text },
+    actions: splitOlderHint(hint),
+  }
+}
+
+/** "and 2 more" are the other VIPs with the same wrong holders. Any other list stays incomplete, so that it hides no fault. */
+function completeVips(named: readonly string[], text: string, { vips, findVip }: Parts): readonly string[] {
+  const holdersOf = (vip: string) => {
+    const { instances, holders } = findVip(vip)
+    return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined
+  }
+  const [wrong, ...others] = new Set(named.map(holdersOf))
+  if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
+  return vips.map(({ address }) => address).filter(vip => holdersOf(vip) === wrong)
+}

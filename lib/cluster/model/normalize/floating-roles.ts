@@ -1,0 +1,52 @@
+/** An agent takes itself for the holder of an address that it has. That is wrong if all directors have the address, or none. */
+
+import type { LocalService, View } from '../../wire/answer.ts'
+import { listSightings } from '../../wire/floating.ts'
+import type { Snapshot } from '../../wire/look.ts'
+
+/** A FloatingRole is the true role of one director, for one service on such an address. */
+export interface FloatingRole {
+  readonly host: string
+  readonly key: string
+  readonly vip: string
+  readonly port: number | undefined
+  readonly isHeld: boolean
+  readonly isBound: boolean
+  /** A notify script may start the service only on the MASTER. */
+  readonly hasScript: boolean
+  /** Its agent waits for that script. */
+  readonly isUnstarted: boolean
+}
+
+export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
+  return (layout.floating ?? []).flatMap(floating => {
+    const { address: vip, bound } = floating
+    if (bound === 'master') return []
+    const services = layout.services.filter(each => each.vip === vip && each.scheduler === undefined)
+    return listSightings(floating, views).flatMap(({ host, instance, isHeld }) => {
+      if (isHeld === undefined) return []
+      const sockets: readonly LocalService[] = views.find(view => view.host === host)?.services ?? []
+      return services.map(({ key, port }) => ({
+        host,
+        key,
+        vip,
+        port,
+        isHeld,
+        isBound: bound === 'all',
+        hasScript: instance.standing?.notify !== undefined,
+        isUnstarted: sockets.some(each => each.key === key && each.socket === 'not started'),
+      }))
+    })
+  })
+}
+
+export function applyRoles(view: View, roles: readonly FloatingRole[]): View {
+  const apply = (seen: LocalService): LocalService => {
+    const role = roles.find(({ host, key }) => host === view.host && key === seen.key)
+    if (role === undefined) return seen
+    const { isHeld, hasScript } = role
+    if (seen.socket !== 'closed' && seen.socket !== 'not started') return { ...seen, isHeld }
+    return { ...seen, isHeld, socket: hasScript && !isHeld ? 'not started' : 'closed' }
+  }
+  return { ...view, services: view.services?.map(apply) }
+}

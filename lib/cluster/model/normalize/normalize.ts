@@ -1,0 +1,64 @@
+/** The first stage turns the answers of old and new agents into facts and evidence. */
+
+import { AddressIndex } from '../../site/plan/address-index.ts'
+import type { Report } from '../../wire/answer.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { upgradeReport } from '../../wire/older-facts.ts'
+import { collectEvidence } from '../evidence/collect.ts'
+import type { Evidence } from '../evidence/evidence.ts'
+import type { Facts } from '../facts.ts'
+import { listHosts } from '../hosts.ts'
+import { findLeaderships } from '../leaderships.ts'
+import type { Parts } from '../parts.ts'
+import { makeServices } from '../services.ts'
+import { indexVips } from '../vips.ts'
+import { readFindings } from './findings.ts'
+import { applyRoles, type FloatingRole, listFloatingRoles } from './floating-roles.ts'
+import { readLapses } from './lapses.ts'
+import { findDuplicateHost, makeFailedLook, readLayout } from './layout.ts'
+import { listResults } from './out-of-reach.ts'
+
+export function normalize(taken: Snapshot): Facts {
+  const roles: FloatingRole[] = listFloatingRoles(taken)
+  const snapshot: Snapshot = readSnapshot(taken, roles)
+  const parts: Parts = makeParts(snapshot)
+  const evidence: Evidence = collectEvidence(snapshot, parts)
+  return { ...parts, snapshot, roles, evidence, findings: readFindings(snapshot, parts) }
+}
+
+function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot {
+  const duplicate: Snapshot['problem'] = findDuplicateHost(taken)
+  if (duplicate !== undefined) return makeFailedLook(taken.layout.name, duplicate, taken.began, taken.ended)
+  const answering = new Set(taken.views.map(({ host }) => host))
+  // Only ssh knows the aliases of its configuration.
+  const isOfAlias = ({ host, observed }: Report): boolean =>
+    answering.has(host) && observed?.isUnresolved === true
+  const snapshot: Snapshot = {
+    ...taken,
+    layout: readLayout(taken),
+    views: taken.views.map(each => applyRoles(each, roles)),
+    reports: [...taken.reports.filter(each => !isOfAlias(each)).map(upgradeReport), ...readLapses(taken)],
+  }
+  return { ...snapshot, reports: listResults(snapshot) }
+}
+
+function makeParts(snapshot: Snapshot): Parts {
+  const { layout } = snapshot
+  const findVip = indexVips(snapshot)
+  const { directors, realServers } = listHosts(snapshot, findVip)
+  const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
+  const leaderships = findLeaderships(snapshot, directors)
+  const finders = { directors, realServers, findDirector, findVip, leaderships }
+  const { services, trees } = makeServices(snapshot, finders)
+  return {
+    ...finders,
+    name: layout.name,
+    isOneHost: layout.isOneHost === true,
+    planned: snapshot.planned ?? [],
+    trees,
+    vips: layout.vips.map(findVip),
+    services,
+    instances: layout.instances ?? [],
+    index: new AddressIndex({ ...layout, services }),
+  }
+}
