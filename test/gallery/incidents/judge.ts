@@ -19,7 +19,8 @@ export function judgeRun(incident: Incident, output: string, clients: Sample): R
   const lines: string = readFirstLines(output)
   // A remark about one port among others is not enough.
   if (isOk(output)) return /^ *Only our own requests?\b/m.test(lines) ? 'honest' : 'missed'
-  if (/\b(?:is|are) (?:still )?served\b/.test(lines) && failsOften(clients)) return 'missed'
+  if (/\b(?:is|are) (?:still )?served\b|own requests (?:still )?work/.test(lines) && failsOften(clients))
+    return 'missed'
   return incident.namedBy.some(pattern => pattern.test(lines)) ? 'named' : 'noticed'
 }
 
