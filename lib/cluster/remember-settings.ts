@@ -4,36 +4,23 @@ import { limits } from '../core/limits.ts'
 import { openStored } from '../probe/files/stored-file.ts'
 import { storedFiles } from '../probe/files/stored-files.ts'
 import type { Probes } from '../probe/probes.ts'
-import { type ClusterKey, makeKey, openOfCluster } from './look/last-known.ts'
+import { type ClusterKey, makeKey } from './look/last-known.ts'
 import { type Cluster, makeCluster } from './model/cluster.ts'
-import { continueOnsets } from './model/settings/onsets.ts'
 import { listStops } from './model/settings/stops.ts'
-import { readStored, type TypeOf, time } from './wire/fields.ts'
+import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
-import {
-  goodLookSchema,
-  type HostPast,
-  hostPastSchema,
-  mostOnsets,
-  mostSections,
-  onsetsSchema,
-  type Section,
-} from './wire/settings/schema.ts'
-
-const lastLookSchema = goodLookSchema.extend({ began: time, onsets: onsetsSchema })
+import { type HostPast, hostPastSchema, mostSections, type Section } from './wire/settings/schema.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(
   look: Snapshot,
   key: ClusterKey,
   probes: Probes,
-  cluster: Cluster = makeCluster(look),
+  cluster: Cluster,
 ): Promise<Snapshot> {
-  const { directors, realServers, began, ended } = cluster
-  const members = key.site === undefined ? directors.map(each => each.addresses[0]).sort() : []
-  const file = openOfCluster<TypeOf<typeof lastLookSchema>>('onsets', [key, members], probes, lastLookSchema)
-  const last = await file.load()
+  const { directors, realServers, began } = cluster
+  const last = look.sightings?.run
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
       each.name,
@@ -58,14 +45,7 @@ export async function rememberSettings(
     } else if (known !== undefined)
       hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
   }
-  if (hosts.length === 0) return look
-  const onsets = continueOnsets(
-    cluster.problems.slice(0, mostOnsets),
-    last && { time: last.time, active: last.active, onsets: last.onsets },
-  )
-  const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
-  await file.save({ began, time: ended, active, onsets })
-  return { ...look, past: { hosts, onsets } }
+  return hosts.length === 0 ? look : { ...look, past: { hosts, onsets: [] } }
 }
 
 /** An agent does not know whether its answers of this time have arrived. */

@@ -3,7 +3,7 @@
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
-import { type Cluster, makeCluster } from './model/cluster.ts'
+import { makeCluster } from './model/cluster.ts'
 import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
 import type { Snapshot } from './wire/look.ts'
@@ -88,12 +88,8 @@ async function lookAndStore(place: SharedFile, options: ClusterOptions, context:
 
 async function addPast(look: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
   if (options.standby || look.problem !== undefined || look.isOnlyConfiguration) return look
-  const { rememberSettings } = await import('./remember-settings.ts')
-  const { rememberSpells } = await import('./remember-spells.ts')
-  const cluster: Cluster = makeCluster(look)
-  const { planned = [] } = addDowntimes(look, options)
-  const spells = await rememberSpells({ ...cluster, planned }, options, probes)
-  return { ...(await rememberSettings(look, options, probes, cluster)), spells }
+  const { savePast } = await import('./save-past.ts')
+  return savePast(look, makeCluster(addDowntimes(look, options)), options, probes)
 }
 
 async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Snapshot> {

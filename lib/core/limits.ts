@@ -10,9 +10,9 @@ export const limits = {
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
-  /** Of one cluster: the requests to websites, and the stored spells. */
+  /** Of one cluster: the requests to websites, and the sightings of each kind. */
   visits: 10_000,
-  spells: 1_000,
+  sightings: 1_000,
   /** The log of keepalived: the lines of one call of journalctl, which fit into its output; the calls; the bytes at the end of its files. */
   journalLines: 2_000,
   journalCalls: 10,

@@ -1,49 +1,33 @@
 /** Joins what the databases, their leaders and Patroni show about each replica. It asks nobody. */
-import * as z from 'zod'
+
 import { isPaused, type Pool, type Server, splitAddress } from '../../balancers/tree.ts'
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { DatabaseResult } from '../../core/observed.ts'
 import type { Replication } from '../../core/replication.ts'
-import type { Context } from '../agent/run-check.ts'
-import type { ClusterOptions } from '../site/options/options.ts'
 import { AddressIndex } from '../site/plan/address-index.ts'
-import { time } from '../wire/fields.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readTree } from '../wire/older-trees.ts'
 import type { Replica } from '../wire/replication.ts'
-import { openOfCluster } from './last-known.ts'
+import { identifyReplica, isCurrent, isWaitingReplica } from '../wire/sighting-times.ts'
+import type { Sightings } from '../wire/sightings.ts'
 
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>
 
-const storedSchema = z.array(z.object({ key: z.string(), first: time, last: time }))
-/** Milliseconds. After a longer pause, the same state may be a new one. */
-const longestPause: number = 900_000
-
 /** Most servers do not show since when they have not replicated. So the monitoring host remembers that. */
-export async function findReplicas(
+export function findReplicas(
   seen: Seen,
-  options: ClusterOptions,
-  { probes, deadline }: Context,
-): Promise<Replica[] | undefined> {
-  const replicas: Replica[] = listReplicas(seen)
-  if (replicas.length === 0) return undefined
-  const file = openOfCluster('replicas', [options, seen.layout.vips.toSorted()[0]], probes, storedSchema)
-  const earlier = (await file.load()) ?? []
-  const now: number = deadline.today()
-  const present: z.infer<typeof storedSchema> = []
-  const dated = replicas.map((replica): Replica => {
-    const { service, name, state, seconds = 0 } = replica
-    if (state !== 'interrupted' && state !== 'starting') return replica
-    const key: string = `${service} ${name} ${state}`
-    const { first = now } =
-      earlier.find(each => each.key === key && each.last <= now && now - each.last < longestPause) ?? {}
-    present.push({ key, first, last: now })
-    return { ...replica, seconds: Math.max(seconds, Math.floor((now - first) / 1000)) }
+  sightings: Sightings | undefined,
+  now: number,
+): Replica[] | undefined {
+  const earlier = sightings?.list.filter(each => each.kind === 'replica' && isCurrent(each, now))
+  const replicas = listReplicas(seen).map((replica): Replica => {
+    if (!isWaitingReplica(replica)) return replica
+    const { first = now } = earlier?.find(({ subject }) => subject === identifyReplica(replica)) ?? {}
+    return { ...replica, seconds: Math.max(replica.seconds ?? 0, Math.floor((now - first) / 1000)) }
   })
-  if (earlier.length + present.length > 0) await file.save(present)
-  return dated
+  return replicas.length === 0 ? undefined : replicas
 }
 
 export function listReplicas({ layout, reports, views, direct = [] }: Seen): Replica[] {

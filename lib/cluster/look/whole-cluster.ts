@@ -24,11 +24,11 @@ import type { SentProgram } from '../wire/program.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { listOrigins, toSource } from './origins.ts'
-import { recallOutages } from './outages.ts'
 import { findOwnOutage } from './own-router.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
+import { loadSightings } from './sightings.ts'
 import { Survey, type Urgency } from './survey.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
 import { recallUsedPools } from './used-pools.ts'
@@ -90,6 +90,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
+    const earlier = await loadSightings(gathered.layout, given, context.probes)
     const look = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],
@@ -103,8 +104,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       unusedPools: site['unused-pools'],
       trafficSettings: traffic.settings,
       usedPools: await recallUsedPools(gathered, options, context.probes),
-      replicas: await findReplicas(gathered, options, context),
-      outages: await recallOutages(gathered, began, options, context),
+      ...earlier,
+      replicas: findReplicas(gathered, earlier.sightings, deadline.today()),
       ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),

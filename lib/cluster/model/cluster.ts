@@ -9,6 +9,7 @@ import { toSiteKey } from '../site/file/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
 import type { Snapshot } from '../wire/look.ts'
+import type { Sighting } from '../wire/sightings.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
@@ -18,6 +19,7 @@ import { normalize } from './normalize/normalize.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Problem } from './problem.ts'
 import { ClusterSettings } from './settings/settings.ts'
+import { continueSightings } from './sightings/continue.ts'
 import { addFollowers, makeSituation } from './situation.ts'
 import { findChosenState, weigh } from './weigh/weigh.ts'
 
@@ -27,11 +29,17 @@ export interface Cluster
     Grouped,
     Pick<
       Snapshot,
-      'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'isStarved' | 'age' | 'websites'
+      | 'began'
+      | 'ended'
+      | 'skipped'
+      | 'isOnlyConfiguration'
+      | 'isLate'
+      | 'isStarved'
+      | 'hasNoStore'
+      | 'age'
+      | 'websites'
     >,
-    Required<
-      Pick<Snapshot, 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'spells' | 'grace'>
-    > {
+    Required<Pick<Snapshot, 'unusedPools' | 'preferences' | 'accepted' | 'naming' | 'notes' | 'grace'>> {
   /** Why nothing was checked. */
   readonly failure: Snapshot['problem']
   readonly evidence: Evidence
@@ -39,11 +47,13 @@ export interface Cluster
   readonly weighed: readonly Problem[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Problem[]
-  /** A service of the monitoring system asks, so the spells decide about lost servers, and about the traces of incidents. */
+  /** A service of the monitoring system asks, so the sightings decide about lost servers, and about the traces of incidents. */
   readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
+  /** When this run and the earlier ones have first and last seen each trouble. */
+  readonly sightings: readonly Sighting[]
   readonly settings: ClusterSettings
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
@@ -78,21 +88,25 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
   const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
     list(snapshot, chosen.get('certificate-expires')),
   )
+  const grouped: Grouped = groupByCause(weighed, parts)
+  const grace: number = snapshot.grace ?? usualGrace
+  const sightings: Sighting[] = continueSightings(taken, { ...facts, ...grouped, grace })
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, preferences, accepted, naming, notes },
     age,
     isStarved: snapshot.isStarved,
-    spells: snapshot.spells ?? [],
-    grace: snapshot.grace ?? usualGrace,
+    hasNoStore: snapshot.hasNoStore,
+    sightings,
+    grace,
     websites: snapshot.websites,
     unusedPools: snapshot.unusedPools ?? [],
     failure: snapshot.problem,
     weighed,
-    ...groupByCause(weighed, parts),
+    ...grouped,
     results: rateResults(facts, evaluated),
     certificates,
-    settings: new ClusterSettings(snapshot, parts, certificates),
+    settings: new ClusterSettings(snapshot, parts, certificates, sightings),
     gaps: reports.flatMap(({ host, check, unchecked = [] }) =>
       unchecked.map(gap => ({ ...gap, host, check })),
     ),

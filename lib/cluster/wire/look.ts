@@ -8,7 +8,7 @@ import { lapseSchema } from './lapse.ts'
 import { layoutSchema } from './layout.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
 import { pastSchema } from './settings/schema.ts'
-import { spellsSchema } from './spell.ts'
+import { sightingSchema, sightingsSchema } from './sightings.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
 import { websitesSchema } from './websites.ts'
 
@@ -127,12 +127,16 @@ export const lookSchema = z.object({
   usedPools: names.optional(),
   /** The limits for traffic in the site file. */
   trafficSettings: z.array(trafficSettingSchema).optional(),
-  /** The services whose own requests have failed in an earlier look, with the seconds since then. */
+  /** What earlier runs have seen. The model adds this run. */
+  sightings: sightingsSchema.optional(),
+  /** The sightings could not be loaded or saved, so no mail may wait for a later run. */
+  hasNoStore: flag,
+  /** 0.12.0 has these two instead of sightings. */
+  spells: z.array(sightingSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
-  /** The changes of settings that earlier looks have seen, and when each problem began. */
+  /** The changes of settings that earlier looks have seen. */
   past: pastSchema.optional(),
-  /** The recent troubles, and the seconds that the mail about a lost server waits. */
-  spells: spellsSchema.optional(),
+  /** The seconds that the mail about a lost server waits. */
   grace: seconds.optional(),
   /** The replicas of the databases behind the services. */
   replicas: z.array(replicaSchema).optional(),

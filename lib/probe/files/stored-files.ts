@@ -131,7 +131,17 @@ export const storedFiles = {
   /** The history and the pager keep a limited number of files. */
   history: { name: 'history.*', schema: 'text', readers: 'owner', lifetime: untilReplaced, maxBytes: 8 * MB },
   pager: { name: 'pager.*', schema: 'text', readers: 'owner', lifetime: untilReplaced },
+  /** Two runs may end in the wrong order. Most kinds of sightings expire sooner. */
+  sightings: {
+    name: 'sightings-*',
+    schema: 'wire',
+    readers: 'monitoring',
+    lifetime: 30 * day,
+    maxAhead: 60_000,
+    maxBytes: 8 * MB,
+  },
 
+  // Only 0.12.0 saves these files. A run without sightings loads them.
   spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
   onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },
   outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring', lifetime: untilReplaced },

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { StoredText } from '../../../lib/probe/files/store.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { pairRecordings } from '../../lab/status/recordings.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
+import { playRun } from '../next-run.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, withPorts } from './support.ts'
@@ -32,10 +31,7 @@ class Watch {
     for (let count = 0; count < minutes; count++) {
       this.now += 60_000
       const taken = { ...look, began: this.now - 2_000, ended: this.now }
-      this.last = {
-        ...taken,
-        spells: await rememberSpells(makeCluster(taken), { site: '/shop.yaml', 'ssh-option': [] }, probes),
-      }
+      this.last = await playRun(taken, probes)
       this.monitor.run(this.last)
     }
     return this.monitor.mails.slice(length).map(each => each.split(':', 1).join())

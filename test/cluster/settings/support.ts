@@ -1,5 +1,4 @@
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
-import { rememberSettings } from '../../../lib/cluster/remember-settings.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
@@ -11,6 +10,7 @@ import { listKeepalivedSettings } from '../../../lib/parsers/settings/keepalived
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
+import { playRun } from '../next-run.ts'
 import { recorded } from '../support.ts'
 
 export function readKeepalived(text: string) {
@@ -59,7 +59,7 @@ export class Monitor {
     const taken = { ...look, views, began: this.now, ended: this.now + 2_000 }
     const saved = readSavedLook(
       writeSavedLook({
-        look: await rememberSettings(taken, { site: '/shop.yaml', 'ssh-option': [] }, probes),
+        look: await playRun(taken, probes),
       }),
     )
     if (!saved.ok) throw new Error(saved.text)

@@ -1,4 +1,5 @@
 /** Today's code asks for each stored file by its own name, and continues it. stored.test.ts has the other kinds. */
+
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
@@ -9,6 +10,7 @@ import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import { sumStretches, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { findReplicas } from '../../../lib/cluster/look/replicas.ts'
+import { loadSightings } from '../../../lib/cluster/look/sightings.ts'
 import { timeSlowServers } from '../../../lib/cluster/look/slow-servers.ts'
 import { Survey } from '../../../lib/cluster/look/survey.ts'
 import { callAgent } from '../../../lib/cluster/look/transport.ts'
@@ -92,8 +94,8 @@ function countRequests(traffic: Traffic | undefined): number {
 test('the recorder knows each kind of 0.12.0, and notices a missing one', () => {
   const gaps: string[] = listGaps(locateHosts('0.12.0'), locateStored('0.12.0'))
   expect(gaps.filter(each => each.startsWith('unknown'))).toEqual([])
-  expect(gaps).not.toContain('missing: replicas')
-  expect(listGaps(locateStored('0.12.0'))).toContain('missing: replicas')
+  expect(gaps).not.toContain('missing: version of NRPE')
+  expect(listGaps(locateStored('0.12.0'))).toContain('missing: version of NRPE')
 })
 
 test.each(releasesWithHosts)('the files of %s contain no private key', release => {
@@ -214,7 +216,8 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
 describe.each(releasesWithHosts)('the store of a monitoring host of %s', release => {
   test('knows how long a replica has been waiting', async () => {
     const host = openHost(release, 'monitor')
-    const [replica] = (await findReplicas(host.look, host.options, host)) ?? []
+    const { sightings } = await loadSightings(host.look.layout, host.options, host.probes)
+    const [replica] = findReplicas(host.look, sightings, host.deadline.today()) ?? []
     expect(replica?.seconds).toBeGreaterThanOrEqual(10)
   })
 

@@ -5,13 +5,12 @@ import { recallTraffic } from '../../../lib/balancers/traffic/memory.ts'
 import { sumStretches } from '../../../lib/balancers/traffic/traffic.ts'
 import { recordLook } from '../../../lib/cluster/history.ts'
 import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
-import { recallOutages } from '../../../lib/cluster/look/outages.ts'
 import { findOutputs, findShared } from '../../../lib/cluster/look/shared.ts'
 import { recallUsedPools } from '../../../lib/cluster/look/used-pools.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
+import { listOutages } from '../../../lib/cluster/model/sightings/outages.ts'
 import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
-import { addOwnPast, rememberSettings } from '../../../lib/cluster/remember-settings.ts'
-import { rememberSpells } from '../../../lib/cluster/remember-spells.ts'
+import { addOwnPast } from '../../../lib/cluster/remember-settings.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { recallMemory } from '../../../lib/cluster/stored-memory.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
@@ -36,6 +35,7 @@ import { version } from '../../../lib/runtime/version.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { runCheck } from '../../../plugins/index.ts'
 import { parts } from '../../../plugins/parts.ts'
+import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { openLook } from '../../lab/status/look-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
@@ -124,7 +124,10 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
       service.output = (await recallMemory(options, host.probes)) ?? service.output
     }
     expect(readMemory(monitor.services[0]?.output ?? '')).toMatchObject({ state: 'CRITICAL' })
-    return next.map(stage => monitor.settle(lookOf(release, stage)))
+    const mails: string[][] = []
+    for (const stage of next)
+      mails.push(monitor.settle(await playRun(lookOf(release, stage), host.probes, readOptions())))
+    return mails
   }
 
   test('prevents a second mail, and lets a new outage send one', async () =>
@@ -266,14 +269,21 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
   const repaired = lookOf(release, 'repaired')
   const time = repaired.ended + 1_000
   const deadline = { ...makeManualDeadline(), today: () => time }
-  const next: Snapshot = { ...repaired, began: time, ended: time, past: undefined, spells: undefined }
+  const next: Snapshot = {
+    ...repaired,
+    began: time,
+    ended: time,
+    past: undefined,
+    spells: undefined,
+    outages: undefined,
+  }
   const findFile = (folder: string, start: string) =>
     readdirSync(folder).find(name => name.startsWith(start)) ?? expect.fail(`${start} is missing`)
   const listChanges = ({ past }: Snapshot) => new Unpacker().readChanges(past?.hosts[0]?.journal ?? '')
 
   test('the next look keeps the changes of settings, and adds none', async () => {
     using host = upgrade(release)
-    const changes = listChanges(await rememberSettings(next, readOptions(), host.probes))
+    const changes = listChanges(await playRun(next, host.probes, readOptions()))
     expect(JSON.stringify(changes)).toContain(changedSetting)
     expect(changes).toEqual(listChanges(repaired))
   })
@@ -281,13 +291,24 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
   test('the next look knows the spells, the outages and the used pools', async () => {
     using host = upgrade(release)
     const { probes } = host
-    expect(await rememberSpells(makeCluster(next), readOptions(), probes)).toContainEqual(
-      expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
-    )
-    expect(await recallOutages(next, time, readOptions(), { checks: parts, probes, deadline })).toHaveLength(
-      2,
-    )
+    // The second run finds them in the file of the first one.
+    for (const run of ['first', 'second']) {
+      const snapshot: Snapshot = await playRun(next, probes, readOptions())
+      expect(makeCluster(snapshot).sightings, run).toContainEqual(
+        expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
+      )
+      expect(listOutages(snapshot), run).toHaveLength(2)
+      expect(Number(snapshot.sightings?.run?.ended) < time).toBe(run === 'first')
+    }
     expect(await recallUsedPools(next, readOptions(), probes)).toEqual(['web'])
+  })
+
+  test('its saved look still knows when its troubles began', () => {
+    const cluster = makeCluster(lookOf(release, 'two-outages'))
+    expect(cluster.sightings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
+    expect(cluster.settings.findGoodLook(cluster.problems)?.time).toBeLessThan(
+      lookOf(release, 'one-outage').ended,
+    )
   })
 
   test('the answers of its websites are valid', () => {

@@ -7,9 +7,10 @@ import type { Certificate } from '../../wire/certificate.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
 import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
+import type { Sighting } from '../../wire/sightings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { identifyProblem } from './onsets.ts'
+import { identifyProblem } from '../sightings/troubles.ts'
 
 export interface Comparison {
   readonly differences: readonly SectionDifference[]
@@ -34,7 +35,7 @@ export interface Journal {
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly Section[]>
   readonly #pasts: ReadonlyMap<string, HostPast>
-  readonly #onsets: ReadonlyMap<string, GoodLook | undefined>
+  readonly #goodLooks: ReadonlyMap<string, GoodLook | undefined>
   readonly #parts: Parts
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
@@ -43,10 +44,22 @@ export class ClusterSettings {
   /** In a saved look, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * limits.settingsOfLook
 
-  constructor({ views, past }: Snapshot, parts: Parts, certificates: readonly Certificate[]) {
+  constructor(
+    { views, past }: Snapshot,
+    parts: Parts,
+    certificates: readonly Certificate[],
+    sightings: readonly Sighting[],
+  ) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
     this.#pasts = new Map(past?.hosts.map(each => [each.host, each]))
-    this.#onsets = new Map(past?.onsets.map(({ problem, before }) => [problem, before]))
+    this.#goodLooks = new Map(
+      sightings
+        .filter(({ kind }) => kind === 'problem')
+        .map(({ subject, before, active = [] }) => [
+          subject,
+          before === undefined ? undefined : { time: before, active },
+        ]),
+    )
     this.#parts = parts
     this.#certificates = certificates
   }
@@ -141,7 +154,7 @@ export class ClusterSettings {
 
   /** The last look without any of these problems. undefined if none is known. */
   findGoodLook(problems: readonly Problem[]): GoodLook | undefined {
-    const known = this.#onsets
+    const known = this.#goodLooks
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
     return looks.includes(undefined)
       ? undefined

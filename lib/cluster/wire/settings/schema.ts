@@ -51,14 +51,11 @@ export const goodLookSchema = z.object({
 })
 export type GoodLook = TypeOf<typeof goodLookSchema>
 
-export const mostOnsets: number = 500
-export const onsetsSchema = z
-  .array(z.object({ problem: name, before: goodLookSchema.optional() }))
-  .max(mostOnsets)
+export const onsetsSchema = z.array(z.object({ problem: name, before: goodLookSchema.optional() })).max(500)
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),
-  /** For each problem, the last look without it. */
+  /** Only 0.12.0 fills this list. It refuses a snapshot without it. */
   onsets: onsetsSchema,
 })
 export type SettingsPast = TypeOf<typeof pastSchema>

@@ -1,4 +1,5 @@
 /** Asks the judge about each pool, and about the websites and programs whose harm no pool shows. */
+
 import {
   judgePool,
   judgeWhole,
@@ -15,6 +16,7 @@ import {
 } from '../../../../balancers/tree.ts'
 import type { Snapshot } from '../../../wire/look.ts'
 import type { OwnTree, Parts } from '../../parts.ts'
+import { listOutages } from '../../sightings/outages.ts'
 import { findLimits, listActiveTrees } from '../../traffic.ts'
 
 /** Harm to the clients of a pool, of a website, or of a whole program. */
@@ -118,8 +120,8 @@ function judge(
   const { pool, services } = subject
   const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
   if (limits === undefined || isExcused(names, services, snapshot)) return undefined
-  const outages = (snapshot.outages ?? []).filter(
-    each => services.includes(each.service) && (pool === undefined || (each.pool ?? pool.name) === pool.name),
+  const outages = listOutages(snapshot).filter(
+    each => services.includes(each.subject) && (pool === undefined || (each.pool ?? pool.name) === pool.name),
   )
   // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.
   const failed: number = Math.max(0, ...(pool?.traffic ?? traffic).map(each => sumPresent(each).failed))

@@ -15,6 +15,7 @@ import type { Segments } from '../../../wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
 import type { Parts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
+import { listOutages } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'
 
 interface Loss {
@@ -58,7 +59,8 @@ export function judgeLosses(facts: Facts): Problem[] {
 }
 
 /** Since the last failover or outage. */
-function findCalmSeconds({ views, outages = [], ended }: Snapshot): number {
+function findCalmSeconds(snapshot: Snapshot): number {
+  const { views, ended } = snapshot
   const failovers = views.flatMap(({ instances = [], clock, time = ended }) =>
     instances.flatMap(({ past, isJustTaken }) => {
       if (isJustTaken) return 0
@@ -67,7 +69,7 @@ function findCalmSeconds({ views, outages = [], ended }: Snapshot): number {
         : []
     }),
   )
-  return Math.min(...failovers, ...outages.map(({ seconds }) => seconds))
+  return Math.min(...failovers, ...listOutages(snapshot).map(({ seconds }) => seconds))
 }
 
 /** Counters cannot tell one client with a bad line from a loss for all. So pings or several peers must confirm them. */

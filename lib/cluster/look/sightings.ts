@@ -1,0 +1,55 @@
+/** Loads the sightings of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
+import * as z from 'zod'
+import type { StoredFile, Storing } from '../../probe/files/stored-file.ts'
+import { flag, name, time } from '../wire/fields.ts'
+import type { Snapshot } from '../wire/look.ts'
+import { readOnsets, readOutage } from '../wire/older-sightings.ts'
+import { goodLookSchema, onsetsSchema } from '../wire/settings/schema.ts'
+import { type Sighting, type Sightings, sightingSchema, sightingsSchema } from '../wire/sightings.ts'
+import { type ClusterKey, openOfCluster } from './last-known.ts'
+
+type Layout = Snapshot['layout']
+
+export function openSightings(layout: Layout, key: ClusterKey, probes: Storing): StoredFile<Sightings> {
+  return openOfCluster<Sightings>('sightings', [key, listMembers(layout, key)], probes, sightingsSchema)
+}
+
+export async function loadSightings(
+  layout: Layout,
+  key: ClusterKey,
+  probes: Storing,
+): Promise<Pick<Snapshot, 'sightings' | 'hasNoStore'>> {
+  const file: StoredFile<Sightings> = openSightings(layout, key, probes)
+  const saved: Sightings | undefined = await file.load()
+  if (file.failure !== undefined) return { sightings: { list: [] }, hasNoStore: true }
+  const { run, list } = saved ?? (await loadOlder(layout, key, probes))
+  return { sightings: { run, list } }
+}
+
+/** Without a site file, only the directors tell two clusters apart. */
+function listMembers({ directors }: Layout, { site }: ClusterKey): (string | undefined)[] {
+  return site === undefined ? directors.map(each => each.addresses[0]).sort() : []
+}
+
+async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Promise<Sightings> {
+  const byMembers = [key, listMembers(layout, key)] as const
+  const byVip = [key, layout.vips.toSorted()[0]] as const
+  const lastRun = goodLookSchema.extend({ began: time, onsets: onsetsSchema })
+  const outage = z.object({ service: name, pool: name.optional(), isOfPage: flag, time })
+  const replica = z.object({ key: name, first: time, last: time })
+  const [spells = [], run, outages = [], replicas = []] = await Promise.all([
+    openOfCluster('spells', byMembers, probes, sightingSchema.array()).load(),
+    openOfCluster('onsets', byMembers, probes, lastRun).load(),
+    openOfCluster('outages', byVip, probes, outage.array()).load(),
+    openOfCluster('replicas', byVip, probes, replica.array()).load(),
+  ])
+  return {
+    run: run && { began: run.began, ended: run.time, active: run.active },
+    list: [
+      ...spells,
+      ...(run ? readOnsets(run.onsets, run.time) : []),
+      ...outages.map(each => readOutage(each, each.time)),
+      ...replicas.map(({ key: subject, ...times }): Sighting => ({ kind: 'replica', subject, ...times })),
+    ],
+  }
+}

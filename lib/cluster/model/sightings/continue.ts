@@ -1,0 +1,60 @@
+/** Adds one run to the sightings of the earlier ones. */
+import { limits } from '../../../core/limits.ts'
+import { shorten } from '../../../core/text.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { readOlderSightings } from '../../wire/older-sightings.ts'
+import { identifyReplica, isCurrent, isWaitingReplica } from '../../wire/sighting-times.ts'
+import type { Seen, Sighting } from '../../wire/sightings.ts'
+import type { Parts } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { listPresentOutages } from './outages.ts'
+import { findFamily, gracePeriods, identifyProblem, listTroubles } from './troubles.ts'
+
+interface Present extends Parts {
+  readonly problems: readonly Problem[]
+  readonly grace: number
+}
+
+export function continueSightings(snapshot: Snapshot, cluster: Present): Sighting[] {
+  const { sightings, began, ended: now } = snapshot
+  if (sightings === undefined) return readOlderSightings(snapshot)
+  const { run, list } = sightings
+  const present = new Map(listSeen(snapshot, cluster).map(each => [identify(each), each]))
+  const isKept = (each: Sighting): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
+  const known: Sighting[] = list.filter(isKept).map(each => {
+    const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
+    if (each.after !== undefined || isUnknown) return each
+    return present.delete(identify(each)) ? { ...each, last: now } : { ...each, after: now }
+  })
+  // A fault may show in another way from run to run. So a problem continues one of its family that has just ended.
+  const ended = new Map(
+    known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
+  )
+  const begun = [...present.values()].map((each): Sighting => {
+    if (each.kind !== 'problem') return { ...each, before: run?.ended ?? began, first: now, last: now }
+    const { before, active, first } = ended.get(findFamily(each)) ?? {
+      before: run?.ended,
+      active: run?.active,
+      first: now,
+    }
+    return { ...each, before, active, first, last: now }
+  })
+  const all: Sighting[] = [...known.filter(isKept), ...begun]
+  // The oldest ones stay, because a trouble that began again in each run would never notify.
+  return [...Map.groupBy(all, ({ kind }) => kind).values()].flatMap(same => same.slice(0, limits.sightings))
+}
+
+function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Present): Seen[] {
+  const replicas = (snapshot.replicas ?? []).filter(isWaitingReplica)
+  return [
+    ...planned.filter(findDirector).map((subject): Seen => ({ kind: 'downtime', subject })),
+    ...problems.flatMap(listTroubles),
+    ...problems.map((each): Seen => ({ kind: 'problem', subject: identifyProblem(each) })),
+    ...listPresentOutages(snapshot),
+    ...replicas.map((each): Seen => ({ kind: 'replica', subject: identifyReplica(each) })),
+  ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))
+}
+
+function identify({ kind, subject, pool, isOfPage }: Seen): string {
+  return `${kind} ${subject} ${pool} ${isOfPage}`
+}

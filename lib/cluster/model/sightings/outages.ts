@@ -1,0 +1,42 @@
+/** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
+import { hasServer } from '../../../balancers/tree.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { readOlderSightings } from '../../wire/older-sightings.ts'
+import { readTree } from '../../wire/older-trees.ts'
+import { isCurrent } from '../../wire/sighting-times.ts'
+import type { Seen, Sighting } from '../../wire/sightings.ts'
+
+/** Returns the outages that earlier runs have seen, with the seconds since then. */
+export function listOutages(snapshot: Snapshot): (Sighting & { readonly seconds: number })[] {
+  const { sightings, ended } = snapshot
+  return (sightings?.list ?? readOlderSightings(snapshot))
+    .filter(each => each.kind === 'outage' && isCurrent(each, ended))
+    .map(each => ({ ...each, seconds: Math.max(0, Math.ceil((ended - each.last) / 1000)) }))
+}
+
+export function listPresentOutages({ reports, views, websites, began }: Snapshot): Seen[] {
+  const ofRequests = reports.flatMap(({ check, problems }) =>
+    problems.flatMap(({ clients, about }) =>
+      check === 'check_vip_service' && clients === 'all fail'
+        ? (about?.services ?? []).map(service => ({ service }))
+        : [],
+    ),
+  )
+  const ofWebsites = (websites?.visits ?? []).flatMap(({ service, pool, standby, answer }) =>
+    standby === undefined && answer !== undefined && answer.time >= began && Number(answer.status) >= 500
+      ? ({ service, pool, isOfPage: true } as const)
+      : [],
+  )
+  const ofPools = views
+    .flatMap(({ programs = [] }) => programs.flatMap(each => readTree(each, []).pools))
+    .flatMap(pool =>
+      pool.hadClient && hasServer(pool) === 'no'
+        ? pool.services.map(service => ({ service, pool: pool.name }))
+        : [],
+    )
+  return [...ofRequests, ...ofWebsites, ...ofPools].map(({ service, ...part }) => ({
+    kind: 'outage',
+    subject: service,
+    ...part,
+  }))
+}

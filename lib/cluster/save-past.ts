@@ -1,0 +1,24 @@
+import type { Probes } from '../probe/probes.ts'
+import type { ClusterKey } from './look/last-known.ts'
+import { openSightings } from './look/sightings.ts'
+import type { Cluster } from './model/cluster.ts'
+import { rememberSettings } from './remember-settings.ts'
+import type { Snapshot } from './wire/look.ts'
+
+/** Saves the sightings and the settings for the next run. Returns the snapshot with the changes of the settings. */
+export async function savePast(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  key: ClusterKey,
+  probes: Probes,
+): Promise<Snapshot> {
+  if (cluster.failure !== undefined) return snapshot
+  const { began, ended, directors, sightings: list } = cluster
+  const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
+  const isSaved: boolean = await openSightings(snapshot.layout, key, probes).save({
+    run: { began, ended, active },
+    list,
+  })
+  const whole: Snapshot = await rememberSettings(snapshot, key, probes, cluster)
+  return isSaved ? whole : { ...whole, hasNoStore: true }
+}

@@ -1,0 +1,36 @@
+/** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
+import { courseSeconds } from '../../balancers/traffic/traffic.ts'
+import { storedFiles } from '../../probe/files/stored-files.ts'
+import type { Replica } from './replication.ts'
+import type { Sighting } from './sightings.ts'
+
+const minuteMs: number = 60_000
+
+/** @param minKeptMs a trouble that has ended counts at least so long */
+export function isCurrent(
+  { kind, first, last, after }: Sighting,
+  now: number,
+  minKeptMs: number = 0,
+): boolean {
+  const { lifetime, maxAhead } = storedFiles.sightings
+  if (first > now + maxAhead || now - last > lifetime) return false
+  switch (kind) {
+    case 'outage':
+      return last <= now + maxAhead && now - last < 2 * courseSeconds * 1000
+    case 'replica':
+      // After a longer pause, the same state may be a new one.
+      return after === undefined && now - last < 15 * minuteMs
+    case 'problem':
+      return after === undefined
+    default:
+      return now - (after ?? now) < Math.max(60 * minuteMs, minKeptMs)
+  }
+}
+
+export function isWaitingReplica({ state }: Replica): boolean {
+  return state === 'interrupted' || state === 'starting'
+}
+
+export function identifyReplica({ service, name, state }: Replica): string {
+  return `${service} ${name} ${state}`
+}

@@ -1,0 +1,41 @@
+/** The one record of when the monitoring host has first and last seen something. */
+import * as z from 'zod'
+import { limits } from '../../core/limits.ts'
+import { flag, name, names, type TypeOf, time } from './fields.ts'
+
+const kinds = [
+  'lost server',
+  'absence', // of a director
+  'downtime', // of a director
+  'fault', // of a director or a service, by its rule
+  'problem', // each single one, for the changes of settings before it
+  'outage', // of a service, or of one of its pools
+  'replica', // that does not follow its primary
+] as const
+
+export const sightingSchema = z.object({
+  kind: z.enum(kinds),
+  subject: name,
+  /** The run before it, its first and its last run, and the run after it. */
+  before: time.optional(),
+  first: time,
+  last: time,
+  after: time.optional(),
+  /** Of a problem: the directors that had a VIP in the run before it. */
+  active: names.optional(),
+  /** Of an outage. */
+  pool: name.optional(),
+  isOfPage: flag,
+})
+/** A Sighting stands for runs in a row that have seen the same thing. */
+export type Sighting = TypeOf<typeof sightingSchema>
+
+/** Seen is the part of a sighting that one run knows. */
+export type Seen = Omit<Sighting, 'before' | 'first' | 'last' | 'after'>
+
+export const sightingsSchema = z.object({
+  /** The run that has saved them. */
+  run: z.object({ began: time, ended: time, active: names }).optional(),
+  list: z.array(sightingSchema).max(kinds.length * limits.sightings),
+})
+export type Sightings = TypeOf<typeof sightingsSchema>

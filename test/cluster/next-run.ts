@@ -1,0 +1,19 @@
+import { loadSightings } from '../../lib/cluster/look/sightings.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { savePast } from '../../lib/cluster/save-past.ts'
+import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
+
+/** Treats a recording as the next run of a monitoring host: it gets the stored past, and continues it. */
+export async function playRun(
+  taken: Snapshot,
+  probes: Probes,
+  given: Partial<ClusterOptions> = {},
+): Promise<Snapshot> {
+  const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
+  const snapshot: Snapshot = { ...taken, ...(await loadSightings(taken.layout, options, probes)) }
+  return savePast(snapshot, makeCluster(snapshot), options, probes)
+}
