@@ -5,7 +5,7 @@ import { openStored } from '../probe/files/stored-file.ts'
 import { storedFiles } from '../probe/files/stored-files.ts'
 import type { Probes } from '../probe/probes.ts'
 import { type ClusterKey, makeKey } from './look/last-known.ts'
-import { type Cluster, makeCluster } from './model/cluster.ts'
+import { type Cluster, keepCluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
 import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
@@ -59,7 +59,7 @@ export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
     .sort((one, other) => other.since - one.since)
   const last = all.findLast(({ since }) => since > look.ended - lostAnswersMs) ?? all[0]
   if (last === undefined) return look
-  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), makeCluster(look))
+  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), keepCluster(look))
   return { ...look, past: { hosts: [past], onsets: [] } }
 }
 

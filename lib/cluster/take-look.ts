@@ -3,7 +3,7 @@
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './look/shared.ts'
-import { makeCluster } from './model/cluster.ts'
+import { keepCluster } from './model/cluster.ts'
 import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
 import type { Snapshot } from './wire/look.ts'
@@ -89,7 +89,7 @@ async function lookAndStore(place: SharedFile, options: ClusterOptions, context:
 async function addPast(look: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
   if (options.standby || look.problem !== undefined || look.isOnlyConfiguration) return look
   const { savePast } = await import('./save-past.ts')
-  return savePast(look, makeCluster(addDowntimes(look, options)), options, probes)
+  return savePast(look, keepCluster(addDowntimes(look, options)), options, probes)
 }
 
 async function lookAgain(place: SharedFile, options: ClusterOptions, context: Context): Promise<Snapshot> {

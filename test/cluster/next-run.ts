@@ -1,5 +1,5 @@
 import { loadSightings } from '../../lib/cluster/look/sightings.ts'
-import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
@@ -15,5 +15,5 @@ export async function playRun(
 ): Promise<Snapshot> {
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
   const snapshot: Snapshot = { ...taken, ...(await loadSightings(taken.layout, options, probes)) }
-  return savePast(snapshot, makeCluster(snapshot), options, probes)
+  return savePast(snapshot, keepCluster(snapshot), options, probes)
 }

@@ -90,10 +90,13 @@ export function ignoreExpiring(snapshot: Snapshot): Snapshot {
     // An agent before 0.10.0 does not send the date, so listCertificates() lacks it.
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
+  const { websites } = snapshot
+  // The judge can only use the model of its run while the snapshot is unchanged.
+  const hasExpiring = websites?.visits.some(({ answer }) => answer && isExpiring(answer, answer.time))
   return {
     ...snapshot,
     reports: snapshot.reports.map(forgiveReport),
     direct: snapshot.direct?.map(forgiveAnswer),
-    websites: snapshot.websites && { ...snapshot.websites, ignoresExpiring: true },
+    websites: websites && hasExpiring ? { ...websites, ignoresExpiring: true } : websites,
   }
 }

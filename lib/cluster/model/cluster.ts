@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Gap } from '../../core/gap.ts'
 import type { Measured } from '../../core/prometheus.ts'
 import type { State } from '../../core/state.ts'
@@ -72,16 +73,48 @@ export interface Cluster
 /** Seconds: enough for the reboot of a server. */
 const usualGrace: number = 300
 
+/** Only a snapshot passes from gathering to judging. Its layout leads to the model that the same run has built. */
+const kept = new WeakMap<Snapshot['layout'], { readonly from: Snapshot; readonly cluster: Cluster }>()
+
+/** A run adds these keys after it has built its model. No stage reads them. */
+const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
+
+/** Builds the model of a new snapshot, and keeps it for the history and the judge. */
+export function keepCluster(from: Snapshot): Cluster {
+  const cluster: Cluster = buildCluster(from, readStates(from))
+  if (cluster.failure === undefined) kept.set(from.layout, { from, cluster })
+  return cluster
+}
+
 /** @param states from --state */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
+  const chosen = new Map([...readStates(taken), ...states])
+  const known = kept.get(taken.layout)
+  if (
+    known === undefined ||
+    !hasSameFacts(known.from, taken) ||
+    !isDeepStrictEqual(chosen, readStates(taken))
+  )
+    return buildCluster(taken, chosen)
+  const { cluster } = known
+  const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.sightings)
+  return { ...cluster, settings, hasNoStore: taken.hasNoStore, notes: taken.notes ?? [] }
+}
+
+function hasSameFacts(one: Snapshot, other: Snapshot): boolean {
+  const keys = Object.keys({ ...one, ...other }) as (keyof Snapshot)[]
+  return keys.every(key => lateKeys.includes(key) || isDeepStrictEqual(one[key], other[key]))
+}
+
+function readStates({ states = [] }: Snapshot): Map<string, State> {
+  return new Map(states.map(({ rule, state }) => [rule, state]))
+}
+
+function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Cluster {
   const facts: Facts = normalize(taken)
   const { snapshot, roles: _roles, findings: _findings, ...parts } = facts
   const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = snapshot
   const { preferences = [], accepted = [], naming = [], notes = [] } = snapshot
-  const chosen = new Map([
-    ...(snapshot.states ?? []).map(each => [each.rule, each.state] as const),
-    ...states,
-  ])
   const vouched = new Set<string | undefined>(snapshot.failoverTested)
   const evaluated: Problem[] = evaluate(facts)
   const weighed: Problem[] = weigh(evaluated, facts, chosen)

@@ -1,0 +1,41 @@
+import { expect, test, vi } from 'vitest'
+import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { normalize } from '../../lib/cluster/model/normalize/normalize.ts'
+import { success } from '../../lib/probe/outcome.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { runCheck } from '../../plugins/index.ts'
+import { balancing, pair, probesOf, siteFile } from '../checks/lvs-failover/cluster.ts'
+import { makeStore } from '../support/probes.ts'
+import { withPorts } from './pager/support.ts'
+import { healthy } from './support.ts'
+
+vi.mock('../../lib/cluster/model/normalize/normalize.ts', { spy: true })
+
+const kernel: Record<string, string> = { '/proc/uptime': '1000 1', '/proc/sys/kernel/random/boot_id': 'a' }
+
+test.each([
+  ['check_lvs_cluster', '--about', 'clients', '--certificates', 'ignore', '--downtimes', '0,1 lvs1,lvs2'],
+  ['check_lvs_cluster', '--about', 'redundancy', '--state', 'not-enabled=ok'],
+  ['check_lvs_failover', '--planned', 'lvs2'],
+])('%s %s %s builds one model for the store, the history and the verdict', async (...words) => {
+  const plain: Probes = probesOf(pair(balancing()))
+  const files = new Map<string, string>()
+  const probes: Probes = {
+    ...plain,
+    store: makeStore(files),
+    readFile: async (path, limit) =>
+      kernel[path] ? success(Buffer.from(kernel[path])) : plain.readFile(path, limit),
+  }
+  vi.mocked(normalize).mockClear()
+  const all: string[] = [...words, '--site', siteFile, '--shared', '70', '-t', '600']
+  await runCheck(all, new AbortController().signal, { probes, colour: false })
+  expect([...files.keys()].join()).toMatch(/sightings-.*history\./)
+  expect(normalize).toHaveBeenCalledOnce()
+})
+
+test('other facts or other states get a model of their own', () => {
+  const refused = withPorts({ 80: 'refused' })
+  expect(keepCluster(refused).faults).toHaveLength(1)
+  expect(makeCluster({ ...refused, reports: healthy.reports }).faults).toEqual([])
+  expect(makeCluster(refused, new Map([['refused', 'OK']])).faults).toEqual([])
+})
