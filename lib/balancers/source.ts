@@ -5,7 +5,7 @@ import type { Failure } from '../probe/outcome.ts'
 
 /** A SourceReport says whether a host could read one source. An idle source is readable. */
 export interface SourceReport {
-  /** The same in each run: `the statistics of HAProxy`. */
+  /** An id that later runs look for, so it never changes: `the statistics of HAProxy`. */
   readonly name: string
   readonly isReadable: boolean
   /** Why it is not readable, or why a readable source lacks the last seconds. */
@@ -14,6 +14,10 @@ export interface SourceReport {
   readonly actions?: readonly Action[] | undefined
   /** Its problem may hide failed requests, so good news must name it. */
   readonly hidesRequests?: true | undefined
+  /** It is readable, but lacks some websites. */
+  readonly isPartial?: true | undefined
+  /** Only a run with many requests can see this failure. */
+  readonly needsRequests?: true | undefined
 }
 
 export type NoteSource = (report: SourceReport) => void

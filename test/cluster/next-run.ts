@@ -1,7 +1,7 @@
-import { loadSightings } from '../../lib/cluster/look/sightings.ts'
+import { loadSightings, type SightingOptions } from '../../lib/cluster/look/sightings.ts'
 import { keepCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
-import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
+import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { commonOptions } from '../../lib/runtime/cli/common.ts'
@@ -11,7 +11,7 @@ import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 export async function playRun(
   taken: Snapshot,
   probes: Probes,
-  given: Partial<ClusterOptions> = {},
+  given: Partial<SightingOptions> = {},
 ): Promise<Snapshot> {
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
   const snapshot: Snapshot = { ...taken, ...(await loadSightings(taken.layout, options, probes)) }

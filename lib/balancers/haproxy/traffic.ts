@@ -93,7 +93,7 @@ export async function followStatistics(
   const bytes: number = pools.some(({ isHarmed }) => isHarmed) ? limits.requestLog : limits.proxyLog
   const log: Log = await readRequests(request, bytes, probes, deadline)
   if (log.byPool.size === 0 && !request.config.requestLog?.isFiltered && counted.values().some(isBusy))
-    request.noteSource?.(reportSource(logName, silentLog))
+    request.noteSource?.({ ...reportSource(logName, silentLog), needsRequests: true })
   const logged: Traffics = await followLog(
     request,
     pools.map(({ keys }) => keys),

@@ -1,6 +1,10 @@
 /** Loads the sightings of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
+
 import * as z from 'zod'
+import { checksum } from '../../core/checksum.ts'
+import { findOwnId } from '../../probe/files/store.ts'
 import type { StoredFile, Storing } from '../../probe/files/stored-file.ts'
+import { type ClusterOptions, isService, type StatusOptions } from '../site/options/options.ts'
 import { flag, name, time } from '../wire/fields.ts'
 import type { Snapshot } from '../wire/look.ts'
 import { readOnsets, readOutage } from '../wire/older-sightings.ts'
@@ -14,16 +18,26 @@ export function openSightings(layout: Layout, key: ClusterKey, probes: Storing):
   return openOfCluster<Sightings>('sightings', [key, listMembers(layout, key)], probes, sightingsSchema)
 }
 
+export type SightingOptions = ClusterOptions & Partial<Pick<StatusOptions, 'forget-sources'>>
+
 export async function loadSightings(
   layout: Layout,
-  key: ClusterKey,
+  options: SightingOptions,
   probes: Storing,
-): Promise<Pick<Snapshot, 'sightings' | 'hasNoStore'>> {
-  const file: StoredFile<Sightings> = openSightings(layout, key, probes)
+): Promise<Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>> {
+  const observer: string = identifyObserver(options)
+  const file: StoredFile<Sightings> = openSightings(layout, options, probes)
   const saved: Sightings | undefined = await file.load()
-  if (file.failure !== undefined) return { sightings: { list: [] }, hasNoStore: true }
-  const { run, list } = saved ?? (await loadOlder(layout, key, probes))
-  return { sightings: { run, list } }
+  if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
+  const { run, list } = saved ?? (await loadOlder(layout, options, probes))
+  const kept = options['forget-sources'] ? list.filter(({ kind }) => kind !== 'source') : list
+  return { observer, sightings: { run, list: kept } }
+}
+
+/** The user and the login decide what an agent may read. */
+function identifyObserver(options: ClusterOptions): string {
+  const login: string = JSON.stringify([findOwnId(), options.ssh, options['ssh-option']])
+  return `${isService(options) ? 'service' : 'person'} ${checksum(login).toString(16)}`
 }
 
 /** Without a site file, only the directors tell two clusters apart. */

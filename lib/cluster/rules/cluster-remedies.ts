@@ -243,6 +243,22 @@ export const clusterRemedies = {
       { text: 'If you start it in another way on purpose, use --state not-enabled=ok.' },
     ],
   },
+  'source-lost': {
+    means:
+      'The agent could read this source before. Without it, the checks may miss failing requests or servers. If an alarm has rested on it, clients may still be hurt.',
+    confirm: [
+      { run: 'lvs-checks status -v', text: 'On the monitoring host, it shows the source and the reason.' },
+    ],
+    fix: [
+      {
+        text: 'Follow the hint on the host that the alarm names. If the rotation of a log has changed its permissions, also correct the file of logrotate.',
+      },
+      {
+        run: 'lvs-checks status --forget-sources',
+        text: 'If you have removed the source on purpose, run this as root on the monitoring host.',
+      },
+    ],
+  },
   'cannot-store': {
     means:
       'Clients do not notice this. But each service logs in by itself, incidents are missing from the history, and a silent director is unknown.',

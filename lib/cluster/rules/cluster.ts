@@ -80,6 +80,13 @@ export const clusterRules = {
     breaks: [],
     traits: ['of monitoring'],
   },
+  'source-lost': {
+    state: 'UNKNOWN',
+    basis: 'risk',
+    when: 'a log or another source that a host has had fails in three runs in a row, or during an alarm that rests on it',
+    breaks: [],
+    traits: ['of monitoring'],
+  },
   'website-failed': {
     state: 'CRITICAL',
     basis: 'observed',

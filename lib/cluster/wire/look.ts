@@ -131,6 +131,8 @@ export const lookSchema = z.object({
   sightings: sightingsSchema.optional(),
   /** The sightings could not be loaded or saved, so no mail may wait for a later run. */
   hasNoStore: flag,
+  /** Runs with the same observer have the same rights on the hosts. It begins with `service` or `person`. */
+  observer: name.optional(),
   /** 0.12.0 has these two instead of sightings. */
   spells: z.array(sightingSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),

@@ -22,6 +22,8 @@ export function isCurrent(
       return after === undefined && now - last < 15 * minuteMs
     case 'problem':
       return after === undefined
+    case 'source':
+      return true
     default:
       return now - (after ?? now) < Math.max(60 * minuteMs, minKeptMs)
   }

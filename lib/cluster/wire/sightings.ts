@@ -11,6 +11,7 @@ const kinds = [
   'problem', // each single one, for the changes of settings before it
   'outage', // of a service, or of one of its pools
   'replica', // that does not follow its primary
+  'source', // that a host could read
 ] as const
 
 export const sightingSchema = z.object({
@@ -26,6 +27,13 @@ export const sightingSchema = z.object({
   /** Of an outage. */
   pool: name.optional(),
   isOfPage: flag,
+  /** Of a source: its host, who has asked that host, and in how many runs it has failed since. */
+  host: name.optional(),
+  observer: name.optional(),
+  misses: z.int().min(0).optional(),
+  /** Of a source: the services whose harm it has shown in its last run. */
+  alarms: names.optional(),
+  needsRequests: flag,
 })
 /** A Sighting stands for runs in a row that have seen the same thing. */
 export type Sighting = TypeOf<typeof sightingSchema>

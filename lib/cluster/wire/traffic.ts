@@ -51,6 +51,8 @@ const sourceReport = z.object({
   reason: longText.optional(),
   actions: actions.optional(),
   hidesRequests: flag,
+  isPartial: flag,
+  needsRequests: flag,
 } satisfies KeysOf<SourceReport>)
 
 /** Agents up to 0.12.0 send none. */

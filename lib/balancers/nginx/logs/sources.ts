@@ -52,5 +52,14 @@ export function reportUnlogged(
   if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
   const names: string = joinWords([...new Set(unlogged.flatMap(({ website }) => website.names[0] ?? []))], 3)
   const reason: string = `nginx writes no usable log${names && ` for ${names}`}`
-  return [{ name, isReadable: logs.length > 0, reason, actions: addLog, hidesRequests: true }]
+  return [
+    {
+      name,
+      isReadable: logs.length > 0,
+      isPartial: logs.length > 0 || undefined,
+      reason,
+      actions: addLog,
+      hidesRequests: true,
+    },
+  ]
 }

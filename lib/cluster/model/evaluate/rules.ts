@@ -13,6 +13,7 @@ import { judgeUnstarted } from './floating-roles.ts'
 import { judgeGateways } from './gateways.ts'
 import { interpret } from './interpret.ts'
 import { judgeLeaderships } from './leaders.ts'
+import { judgeLostSources } from './lost-sources.ts'
 import { judgeMovedAddresses } from './moved-addresses.ts'
 import { judgeReplicas } from './replicas.ts'
 import { judgeStandbys } from './standbys.ts'
@@ -33,6 +34,7 @@ export const rules: readonly ClusterRule[] = [
   judgeLeaderships,
   judgeLosses,
   judgeLostAdverts,
+  judgeLostSources,
   judgeMovedAddresses,
   judgeOwnership,
   judgeReplicas,

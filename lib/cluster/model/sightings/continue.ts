@@ -1,17 +1,21 @@
 /** Adds one run to the sightings of the earlier ones. */
+
 import { limits } from '../../../core/limits.ts'
 import { shorten } from '../../../core/text.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { readOlderSightings } from '../../wire/older-sightings.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '../../wire/sighting-times.ts'
 import type { Seen, Sighting } from '../../wire/sightings.ts'
-import type { Parts } from '../parts.ts'
+import type { Facts } from '../facts.ts'
+import type { Fault } from '../fault.ts'
 import type { Problem } from '../problem.ts'
 import { listPresentOutages } from './outages.ts'
+import { continueSources } from './sources.ts'
 import { findFamily, gracePeriods, identifyProblem, listTroubles } from './troubles.ts'
 
-interface Present extends Parts {
+interface Present extends Facts {
   readonly problems: readonly Problem[]
+  readonly faults: readonly Fault[]
   readonly grace: number
 }
 
@@ -21,11 +25,13 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
   const { run, list } = sightings
   const present = new Map(listSeen(snapshot, cluster).map(each => [identify(each), each]))
   const isKept = (each: Sighting): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
-  const known: Sighting[] = list.filter(isKept).map(each => {
-    const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
-    if (each.after !== undefined || isUnknown) return each
-    return present.delete(identify(each)) ? { ...each, last: now } : { ...each, after: now }
-  })
+  const known: Sighting[] = list
+    .filter(each => each.kind !== 'source' && isKept(each))
+    .map(each => {
+      const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
+      if (each.after !== undefined || isUnknown) return each
+      return present.delete(identify(each)) ? { ...each, last: now } : { ...each, after: now }
+    })
   // A fault may show in another way from run to run. So a problem continues one of its family that has just ended.
   const ended = new Map(
     known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
@@ -39,7 +45,7 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
     }
     return { ...each, before, active, first, last: now }
   })
-  const all: Sighting[] = [...known.filter(isKept), ...begun]
+  const all: Sighting[] = [...known.filter(isKept), ...begun, ...continueSources(cluster, cluster.faults)]
   // The oldest ones stay, because a trouble that began again in each run would never notify.
   return [...Map.groupBy(all, ({ kind }) => kind).values()].flatMap(same => same.slice(0, limits.sightings))
 }

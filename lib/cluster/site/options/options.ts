@@ -282,6 +282,11 @@ export const statusOptions = {
     section: 'Output',
     since: '0.11.0',
   }),
+  'forget-sources': flag({
+    help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
+    section: 'Alarms',
+    since: '0.13.0',
+  }),
   every: single(duration, {
     help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
     section: 'Output',

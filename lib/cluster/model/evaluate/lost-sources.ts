@@ -1,0 +1,65 @@
+/** Without its source, a fault looks like health. So the cluster reports a source that it has had, and has lost. */
+import { elsewhere, fix } from '../../../core/action.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { report } from '../../rules/cluster.ts'
+import { writeCommandLine } from '../../site/options/command-line.ts'
+import type { Facts } from '../facts.ts'
+import { toProblem } from '../normalize/findings.ts'
+import type { Service } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../sightings/sources.ts'
+import { findLimits } from '../traffic.ts'
+
+/** Each host has at most one problem. */
+export function judgeLostSources(facts: Facts): Problem[] {
+  const { trafficSettings = [] } = facts.snapshot
+  const ignoresTraffic: boolean =
+    findLimits(trafficSettings) === undefined && trafficSettings.every(({ isOff }) => isOff)
+  const failing: Failing[] = listFailing(facts).filter(
+    ({ source }) => !(ignoresTraffic && isOnlyForTraffic(source)),
+  )
+  return [...Map.groupBy(failing, ({ source }) => source.host).values()].flatMap(same => {
+    const needed: Failing | undefined = same.find(each => listUnproven(each, facts).length > 0)
+    if (needed !== undefined) return reportDoubt(needed, facts)
+    const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
+    return lost === undefined ? [] : reportLoss(lost, facts)
+  })
+}
+
+/** Returns the services whose alarm has rested on this source, unless their clients have left its host since. */
+function listUnproven({ source, sighting: { alarms = [] } }: Failing, facts: Facts): Service[] {
+  const host = facts.findDirector(source.host) ?? facts.realServers.find(({ name }) => name === source.host)
+  const isServer: boolean = facts.findDirector(source.host) === undefined
+  if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []
+  const hasMoved = ({ vip }: Service): boolean => {
+    const holders: readonly string[] = vip === undefined ? [] : facts.findVip(vip).holders
+    return holders.length > 0 && !holders.includes(source.host)
+  }
+  return alarms.flatMap(key => facts.index.findServices(key)).filter(each => isServer || !hasMoved(each))
+}
+
+function reportLoss({ source }: Failing, facts: Facts): Problem {
+  const { host, name, reason = 'it is not readable', actions = [] } = source
+  const command: string = `${writeCommandLine('status', facts.snapshot.naming ?? [])} --forget-sources`
+  const forget = elsewhere(fix('If you have removed it on purpose, run on the monitoring host', command))
+  const finding = report('source-lost', say`the check has lost ${name} on ${thisHost}: ${reason}`, {
+    actions: [...actions.slice(0, 1), forget],
+  })
+  return toProblem(host, finding, facts)
+}
+
+/** An UNKNOWN about a service keeps the question about clients from becoming OK. It cannot wait for further runs. */
+function reportDoubt(failing: Failing, facts: Facts): Problem {
+  const { host, name, reason = 'it is not readable' } = failing.source
+  const services: Service[] = listUnproven(failing, facts)
+  const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
+  return {
+    ...reportLoss(failing, facts),
+    text: `${name} on ${host} has shown harm to clients, but is lost now: ${reason}`,
+    place: 'service',
+    about: { vips, services: services.map(({ key }) => key) },
+    vips: new Set(vips),
+    services: new Set(services),
+    servers: undefined,
+  }
+}

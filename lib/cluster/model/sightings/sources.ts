@@ -1,0 +1,147 @@
+/** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
+import type { TrafficSource } from '../../../balancers/traffic/traffic.ts'
+import { shorten } from '../../../core/text.ts'
+import { isCurrent } from '../../wire/sighting-times.ts'
+import type { Sighting } from '../../wire/sightings.ts'
+import type { HostSource } from '../evidence/evidence.ts'
+import type { Facts } from '../facts.ts'
+import type { Fault } from '../fault.ts'
+import type { Problem } from '../problem.ts'
+
+/** A source is lost once it has failed in so many runs. A reload or the rotation of a log only disturbs one. */
+export const minMisses: number = 3
+
+/** A Failing source has worked in an earlier run, but not in this one. */
+export interface Failing {
+  readonly source: HostSource
+  /** Its `misses` include this run. */
+  readonly sighting: Sighting
+  /** A downtime explains the failure, or another rule reports it. */
+  readonly isExcused: boolean
+}
+
+/** A service only trusts its own sightings, because a person may have more rights. A person also sees what a service has lost. */
+export function listFailing({ snapshot, evidence, findings, planned }: Facts): Failing[] {
+  const { sightings, observer, ended } = snapshot
+  const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
+  const reporting = new Set(evidence.sources.flatMap(each => (each.hasOwnAlarm ? [] : each.host)))
+  const withoutDoor: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
+  const isBorrowed = (each: Sighting): boolean =>
+    !isService(observer) && isService(each.observer) && each.after !== undefined
+  return (sightings?.list ?? []).flatMap(earlier => {
+    const { kind, host = '', misses = 0, after = ended, alarms } = earlier
+    const isOwn: boolean = earlier.observer === observer
+    if (kind !== 'source' || !(isOwn || isBorrowed(earlier))) return []
+    const source =
+      reported.get(identify(earlier)) ?? (reporting.has(host) ? assumeStillLost(earlier) : undefined)
+    if (source === undefined || (source.isReadable && !(source.isPartial && alarms))) return []
+    const isExcused: boolean =
+      source.hasOwnAlarm === true || planned.includes(host) || withoutDoor.includes(host)
+    const { needsRequests } = source
+    return {
+      source,
+      isExcused,
+      sighting: { ...earlier, after, needsRequests, misses: misses + Number(isOwn && !isExcused) },
+    }
+  })
+}
+
+function isService(observer: string | undefined): boolean {
+  return observer?.startsWith('service ') === true
+}
+
+/** A night without visitors must not end the alarm about a silent log. */
+function assumeStillLost({
+  host = '',
+  subject,
+  needsRequests,
+  misses = 0,
+}: Sighting): HostSource | undefined {
+  if (!needsRequests || misses < minMisses) return undefined
+  return { host, name: subject, isReadable: false, needsRequests, reason: 'it still shows no request' }
+}
+
+/** Returns the sightings of all sources after this run. Those of other observers stay as they are. */
+export function continueSources(facts: Facts, faults: readonly Fault[]): Sighting[] {
+  const { sightings, observer, ended: now } = facts.snapshot
+  const hosts = new Set([...facts.directors, ...facts.realServers].map(({ name }) => name))
+  const earlier: Sighting[] = (sightings?.list ?? []).filter(({ kind }) => kind === 'source')
+  const { mine = [], others = [] } = Object.groupBy(earlier, each =>
+    each.observer === observer ? 'mine' : 'others',
+  )
+  // A clock that is set back must not make a source unknown.
+  const isKept = (each: Sighting): boolean => isCurrent(each, Math.max(now, each.last))
+  const own = new Map(
+    mine.filter(each => hosts.has(each.host ?? '') && isKept(each)).map(each => [identify(each), each]),
+  )
+  for (const { sighting } of listFailing(facts))
+    if (sighting.observer === observer) own.set(identify(sighting), sighting)
+  const harms: Problem[] = [
+    ...new Set(faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ statement }) => statement)))),
+  ]
+  for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
+    const key: string = identifySource(source)
+    const services = new Set(
+      harms.filter(each => restsOn(each, source)).flatMap(each => [...(each.services ?? [])]),
+    )
+    const alarms: string[] | undefined =
+      services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(each => each.key)
+    const { first = now } = own.get(key) ?? {}
+    if (source.hasOwnAlarm && alarms === undefined) own.delete(key)
+    else
+      own.set(key, {
+        kind: 'source',
+        subject: toSubject(source),
+        host: source.host,
+        observer,
+        first,
+        last: now,
+        alarms,
+      })
+  }
+  // If the list gets too long, the sightings of the services stay.
+  return [
+    ...own.values(),
+    ...others.filter(each => isKept(each) || (isService(each.observer) && each.after !== undefined)),
+  ].toSorted((one, other) => Number(isService(other.observer)) - Number(isService(one.observer)))
+}
+
+const maxAlarms: number = 20
+
+/** Whether the check needs this source to see this harm. Its own requests need none. */
+function restsOn({ host, traffic }: Problem, source: HostSource): boolean {
+  const shown: readonly TrafficSource[] | undefined = listShown(source)
+  if (traffic === undefined) return host === source.host && !isOnlyForTraffic(source)
+  if (shown?.includes(traffic.source) === false) return false
+  const { tree, outliers, part, pool } = traffic
+  // Behind IPVS, only the real servers have logs and counters.
+  if (tree.balancer.proxy || (traffic.source !== 'log' && traffic.source !== 'counters'))
+    return tree.director === source.host
+  const servers =
+    outliers.length > 0 ? outliers.map(({ server }) => server) : (part?.servers ?? pool?.servers ?? [])
+  return servers.some(each => each.host === source.host)
+}
+
+/** Returns the kinds of traffic that a source shows. All kinds need the other sources, such as the agent. */
+function listShown({ name }: HostSource): readonly TrafficSource[] | undefined {
+  if (/^the (?:access )?log /.test(name)) return ['log']
+  if (name.startsWith('the statistics ')) return ['counters']
+  return name.startsWith('the connections ') ? ['connections', 'lifetimes', 'handshakes'] : undefined
+}
+
+/** The statistics also show the states of servers. */
+export function isOnlyForTraffic(source: HostSource): boolean {
+  return listShown(source)?.includes('counters') === false
+}
+
+function toSubject({ name }: HostSource): string {
+  return shorten(name, 300)
+}
+
+function identifySource(source: HostSource): string {
+  return identify({ host: source.host, subject: toSubject(source) })
+}
+
+function identify({ host, subject }: Pick<Sighting, 'host' | 'subject'>): string {
+  return `${host} ${subject}`
+}

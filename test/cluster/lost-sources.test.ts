@@ -1,0 +1,201 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { publishPool } from '../../lib/balancers/program.ts'
+import type { SourceReport } from '../../lib/balancers/source.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { fix } from '../../lib/core/action.ts'
+import { makePool } from '../balancers/trees.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { deafProbes, makeStore } from '../support/probes.ts'
+import { playRun } from './next-run.ts'
+import { Monitor } from './pager/monitor.ts'
+import { withPorts } from './pager/support.ts'
+import { reportOf, show, withReports } from './support.ts'
+
+const pair: Snapshot = openLook(
+  readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
+)
+const services: string[] = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
+const log: SourceReport = { name: 'the log of HAProxy', isReadable: true }
+const statistics: SourceReport = { name: 'the statistics of HAProxy', isReadable: true }
+const denied: SourceReport = {
+  ...log,
+  isReadable: false,
+  reason: 'permission denied',
+  actions: [fix('Allow it', 'chmod g+r /log')],
+}
+
+/** The recorded pair, whose directors both report these sources. The MASTER d1 has 200 requests with so many failures. */
+function withSources(sources: readonly SourceReport[], failed?: number): Snapshot {
+  const stretch = {
+    seconds: 60,
+    requests: 200,
+    failed: failed ?? 0,
+    failure: { kind: 'status', code: 500 },
+  } as const
+  const traffic = [{ source: 'log', stretches: [0, 60, 120].map(age => ({ ...stretch, age })) }] as const
+  const websites = [{ names: [], services, routes: [{ pool: 'shop' }] }]
+  const views = pair.views.map(view => {
+    const more = view.host === 'd1' && failed !== undefined ? { traffic } : {}
+    const pools = [
+      publishPool(makePool('shop', services, [{}, {}], { hadServer: true, hadClient: true, ...more })),
+    ]
+    return { ...view, programs: view.programs?.map(each => ({ ...each, websites, pools, sources })) }
+  })
+  return { ...pair, views }
+}
+
+const healthy: Snapshot = withSources([log, statistics], 0)
+const failing: Snapshot = withSources([log, statistics], 150)
+const lost: Snapshot = withSources([denied, statistics])
+
+/** Both services of a monitoring host, with one run in each minute. */
+class Watch {
+  readonly #monitors = { Clients: new Monitor('clients'), Redundancy: new Monitor('redundancy') }
+  readonly #probes = { ...deafProbes, store: makeStore() }
+  now: number = pair.ended
+
+  /** Returns the new mails. */
+  async see(taken: Snapshot, runs: number = 6): Promise<string[]> {
+    for (let run = 0; run < runs; run++) {
+      const snapshot: Snapshot = await this.call(taken, { shared: { seconds: 70, isNew: true } })
+      for (const each of Object.values(this.#monitors)) each.run(snapshot)
+    }
+    return Object.entries(this.#monitors).flatMap(([name, { mails }]) =>
+      mails.splice(0).map(each => `${name} ${each}`),
+    )
+  }
+
+  call(taken: Snapshot, options?: Parameters<typeof playRun>[2]): Promise<Snapshot> {
+    this.now += 60_000
+    return playRun({ ...taken, began: this.now - 2_000, ended: this.now }, this.#probes, options)
+  }
+}
+
+async function startWith(...snapshots: readonly Snapshot[]): Promise<Watch> {
+  const watch = new Watch()
+  for (const each of snapshots) await watch.see(each, each === healthy ? 1 : 4)
+  return watch
+}
+
+const mails = (...patterns: readonly RegExp[]) => patterns.map(each => expect.stringMatching(each))
+const without = (host: string, snapshot: Snapshot) => snapshot.views.filter(each => each.host !== host)
+
+describe('a lost source', () => {
+  test('is one UNKNOWN with the way out, until it returns', async () => {
+    const watch = await startWith(healthy)
+    expect(await watch.see(lost, 3)).toEqual([])
+    expect(await watch.see(lost)).toEqual(
+      mails(/^Redundancy PROBLEM 1 UNKNOWN: .*the log of HAProxy.*permission denied/),
+    )
+    const byHand: Snapshot = openLook(writeSavedLook({ look: await watch.call(lost) }))
+    expect(show(byHand)).toMatch(/chmod g\+r \/log.*--forget-sources/s)
+    watch.now += 100 * 86_400_000
+    await watch.call(lost)
+    expect(await watch.see(lost)).toEqual([])
+    expect(await watch.see(healthy)).toEqual(mails(/^Redundancy RECOVERY/))
+  })
+
+  test('can be forgotten, and counts again after its return', async () => {
+    const watch = await startWith(healthy, lost)
+    await watch.call(lost, { 'forget-sources': true })
+    expect(await watch.see(lost)).toEqual(mails(/^Redundancy RECOVERY/))
+    await watch.see(healthy, 1)
+    expect(await watch.see(lost)).toHaveLength(1)
+  })
+
+  test('does not end in a quiet night if only visitors show it', async () => {
+    const watch = await startWith(healthy, withSources([{ ...denied, needsRequests: true }, statistics]))
+    expect(await watch.see(withSources([statistics]))).toEqual([])
+    expect(await watch.see(healthy)).toEqual(mails(/^Redundancy RECOVERY/))
+  })
+
+  test('hides neither an outage nor a warning', async () => {
+    const watch = await startWith(healthy, lost)
+    expect(await watch.see(withPorts({ 80: 'refused' }, lost))).toEqual(mails(/^Clients PROBLEM 1 CRITICAL/))
+    const warned: Snapshot = { ...lost, lapses: [{ kind: 'no store', reason: 'the disk is full' }] }
+    expect(await watch.see(warned)).toEqual(
+      mails(/^Clients RECOVERY/, /^Redundancy PROBLEM 1 WARNING.*disk is full/),
+    )
+  })
+})
+
+describe('no mail comes for', () => {
+  test('a source that only a call by hand could read', async () => {
+    const watch = new Watch()
+    await watch.call(healthy)
+    expect(await watch.see(lost)).toEqual([])
+  })
+
+  test('a source that fails for a moment, again and again', async () => {
+    const watch = new Watch()
+    for (let round = 0; round < 4; round++)
+      expect([...(await watch.see(healthy, 1)), ...(await watch.see(lost, 2))]).toEqual([])
+  })
+
+  test.each<[string, Snapshot]>([
+    ['a night without visitors', withSources([statistics])],
+    ['a buffered log', withSources([{ ...denied, isReadable: true, hidesRequests: true }, statistics])],
+    [
+      'a new website without a log',
+      withSources([{ ...denied, isReadable: true, isPartial: true }, statistics]),
+    ],
+    ['a downtime', { ...lost, planned: ['d1', 'd2'] }],
+    ['a log that the site file ignores', { ...lost, trafficSettings: [{ isOff: true }] }],
+  ])('%s', async (_, snapshot) => {
+    expect(await (await startWith(healthy)).see(snapshot)).toEqual([])
+  })
+
+  test('a source behind a door that has failed', async () => {
+    const doors = ['d1', 'd2'].map(host =>
+      reportOf({ host, check: 'check_lvs_director' }, 'door-failed', 'the door is closed', {
+        state: 'WARNING',
+      }),
+    )
+    const watch = await startWith(healthy)
+    expect(await watch.see(withReports(lost, ...doors))).toEqual(mails(/the door is closed/))
+  })
+})
+
+describe('an alarm of Clients that rests on a log', () => {
+  test.each<[string, Snapshot]>([
+    ['the log', lost],
+    ['the log of one website', withSources([{ ...denied, isReadable: true, isPartial: true }, statistics])],
+    [
+      'the agent',
+      {
+        ...lost,
+        views: without('d1', healthy),
+        lapses: [{ kind: 'silent agent', host: 'd1', transport: 'ssh', reason: 'refused' }],
+      },
+    ],
+  ])('has no RECOVERY while %s is lost', async (_, snapshot) => {
+    const watch = await startWith(failing)
+    const seeClients = async (each: Snapshot) =>
+      (await watch.see(each)).filter(mail => mail.startsWith('Clients'))
+    expect(await seeClients(snapshot)).toEqual(mails(/^Clients PROBLEM 1 UNKNOWN: The check cannot tell/))
+    expect(await seeClients(healthy)).toEqual(mails(/^Clients RECOVERY/))
+  })
+
+  test('ends although another source is lost', async () => {
+    const watch = await startWith(failing)
+    const repaired: Snapshot = withSources([log, { ...denied, name: statistics.name }], 0)
+    expect(await watch.see(repaired)).toEqual(mails(/^Clients RECOVERY/, /^Redundancy PROBLEM 1 UNKNOWN/))
+  })
+
+  test('ends with a failover', async () => {
+    const watch = await startWith(failing)
+    const swapped = [...without('d2', healthy), ...without('d1', lost)].map(each => ({
+      ...each,
+      host: each.host === 'd1' ? 'd2' : 'd1',
+    }))
+    expect(await watch.see({ ...lost, views: swapped }, 1)).toEqual(mails(/^Clients RECOVERY/))
+  })
+
+  test('stays as it is while other sources still show the harm', async () => {
+    const watch = await startWith(withSources([log, statistics], 20))
+    const sent: string[] = await watch.see(withSources([denied, statistics], 20))
+    expect(sent.filter(each => each.startsWith('Clients'))).toEqual([])
+  })
+})
