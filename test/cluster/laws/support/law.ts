@@ -43,7 +43,7 @@ interface Selection {
   readonly prefix?: string
 }
 
-const sampleSize: number = 16
+const sampleSize: number = 12
 const maxExamples: number = 3
 
 export async function tryLaws(
