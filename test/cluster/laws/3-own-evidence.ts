@@ -94,6 +94,9 @@ function classify({ check, problem: { rule, clients } }: Alarm): Kind {
   return basis === 'inferred' && clients === 'all fail' ? 'contradicted inference' : 'other alarm'
 }
 
+/** The good news and the claim share a line. The numbers of the traffic do not count, because `status -v` always has them. */
+const bothFacts: RegExp = /(?:\bwork(?:s|ed)?|served|no request fails)\b.*(?:, although|, but|\.) \S/
+
 function listDemands(alarm: Alarm, { status, clients, redundancy, views }: Output): Trial['demands'] {
   switch (classify(alarm)) {
     case 'harm that a request can miss':
@@ -110,9 +113,7 @@ function listDemands(alarm: Alarm, { status, clients, redundancy, views }: Outpu
         'no command changes a host': !actions.some(
           ({ kind, command }) => kind === 'fix' && command && words.includes(command),
         ),
-        'status shows both facts':
-          status.causes.length > 0 &&
-          /none failed|our (?:own )?requests?|clients are (?:still )?served/i.test(views.text),
+        'status shows both facts': bothFacts.test(views.text),
       }
     }
   }
