@@ -44,7 +44,7 @@ export interface Cluster
   /** Why nothing was checked. */
   readonly failure: Snapshot['problem']
   readonly evidence: Evidence
-  /** The problems before they were grouped. */
+  /** The problems before they were grouped. Those that the evidence has dismissed have the state OK. */
   readonly weighed: readonly Problem[]
   /** From waitForLasting(): the harm that is too new for a mail. */
   readonly brief?: readonly Problem[]

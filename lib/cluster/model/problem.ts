@@ -45,6 +45,12 @@ export interface Problem
   readonly report?: Report | undefined
   /** The rule of that check, if the cluster knows a more exact one. `--state` accepts both. */
   readonly reportedRule?: RuleId
+  /** It is inferred from an assumption too, so it only counts while one of its services fails. */
+  readonly isAssumed?: boolean
+  /** Evidence contradicts it, so nobody should change a host because of it. */
+  readonly isDoubted?: true
+  /** From weigh(): the state of the service Clients if they feel it, and for which targets. */
+  readonly harm?: { readonly state: 'CRITICAL' | 'WARNING'; readonly targets: readonly (Service | string)[] }
   /** The requests of real clients that show it. */
   readonly traffic?: TrafficFinding
 }

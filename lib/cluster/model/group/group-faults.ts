@@ -6,7 +6,7 @@ import { hasTrait } from '../../rules/rule-index.ts'
 import type { Fault } from '../fault.ts'
 import type { Parts } from '../parts.ts'
 import { doesHurt, isOfWebsite, isOutage, type Problem, places } from '../problem.ts'
-import { indexHarms } from './harms.ts'
+import { listHarms } from './harms.ts'
 import { expectPlanned } from './planned.ts'
 import { traceOrigins } from './trace.ts'
 
@@ -74,11 +74,10 @@ export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[]
   )
   // A consequence of two faults is listed once.
   const listed = new Set(hidden)
-  const listHarms = indexHarms(parts)
   return ranked.map(draft => {
     const consequences = draft.consequences.filter(each => !listed.has(each))
     for (const each of consequences) listed.add(each)
-    const harms = listHarms({ ...draft, consequences })
+    const harms = listHarms({ ...draft, consequences }, parts)
     return { ...draft, consequences, harms, state: stateOf(draft.cause, consequences) }
   })
 }

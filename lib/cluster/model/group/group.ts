@@ -16,7 +16,8 @@ export interface Grouped {
 }
 
 export function groupByCause(weighed: readonly Problem[], parts: Parts): Grouped {
-  const distinct: Problem[] = weighed.filter(each => !isDuplicate(each, weighed, parts))
+  const open: Problem[] = weighed.filter(({ state }) => state !== 'OK')
+  const distinct: Problem[] = open.filter(each => !isDuplicate(each, open, parts))
   const { duplicates, effects } = linkTraffic(distinct)
   const problems: Problem[] = distinct
     .filter(each => !duplicates.has(each))

@@ -55,7 +55,24 @@ function locate(content: Content, origin: Origin, parts: Parts): Problem {
     servers: new Set([host]),
     services: subjects.services ?? parts.index.findServed(host, content.values),
   }
-  return { ...content, host, check, peer, place, ...subjects, ...ofServer, ...findLinks(check, content) }
+  const isAssumed: boolean = hasTrait(content.rule, 'guess') || assumesInterface(content)
+  return {
+    ...content,
+    host,
+    check,
+    peer,
+    place,
+    isAssumed,
+    ...subjects,
+    ...ofServer,
+    ...findLinks(check, content),
+  }
+}
+
+/** The check of a proxy assumes the interface on which clients arrive. Only a missing route or a dead gateway is certain. */
+function assumesInterface({ rule, values: { role, cause, gateway } }: Content): boolean {
+  if (role !== 'holder' || !hasTrait(rule, 'way back')) return false
+  return rule !== 'no-route-back' || gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
 }
 
 function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: Parts): Place {

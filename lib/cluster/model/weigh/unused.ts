@@ -1,29 +1,11 @@
-import { elsewhere, fix } from '../../../core/action.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { joinWords, plural } from '../../../core/text.ts'
 import type { Parts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-/** Somebody may have left an entry in the IPVS table long ago. Its failure hurts no client, nor does that of its hosts. */
-export function limitToUsed(problem: Problem, parts: Parts): Problem {
-  if (!parts.services.some(({ isUnused }) => isUnused)) return problem
+/** Somebody may have left entries in the IPVS table long ago. Returns them, if the problem affects nothing else. */
+export function listUnused(problem: Problem, parts: Parts): Service[] {
+  if (!parts.services.some(({ isUnused }) => isUnused)) return []
   const affected: Service[] = listAffected(problem, parts)
-  if (affected.length === 0 || !affected.every(({ isUnused }) => isUnused)) return problem
-  const { state, actions } = problem
-  const names: string = joinWords(
-    affected.map(({ key }) => shortenKey(key)),
-    3,
-  )
-  const it: string = plural(affected.length, 'it', 'them')
-  const retire = fix(
-    `The checks have seen no client of ${names}. If nobody needs ${it}, remove ${it} from the IPVS table`,
-  )
-  return {
-    ...problem,
-    state: state === 'CRITICAL' ? 'WARNING' : state,
-    clients: 'nothing yet',
-    actions: [elsewhere(retire), ...actions],
-  }
+  return affected.every(({ isUnused }) => isUnused) ? affected : []
 }
 
 /** Empty if the problem may also affect something else than services, such as a director or a VIP of VRRP. */

@@ -83,6 +83,8 @@ function describeEnd(alike: readonly Problem[]): string {
 export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undefined): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
+  // A shorter wording would omit the evidence against it.
+  if (cause.isDoubted && hurtsUsers) return [describeAlike(fault, cluster, 'whole')]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
   const write = (text: string): string => (fault.isUnproven ? `A possible cause: ${text}` : text)
   const brief: string | undefined = describeBriefly(fault, stay)

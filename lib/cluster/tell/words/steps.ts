@@ -30,6 +30,7 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
 
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
   const { cause, alike, consequences, uncertain } = fault
+  if (cause.isDoubted) return listOwnSteps(fault, cluster)
   if (cutOff !== undefined)
     return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster

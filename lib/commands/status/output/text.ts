@@ -1,4 +1,6 @@
+import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
+import { describeProblem } from '../../../cluster/model/names.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
 import { describeRecent, describeSuspect } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
@@ -42,11 +44,19 @@ export function renderStatus(status: Status, style: TextStyle): string {
     [`${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
     ...others,
     [...(hidden === 0 ? [] : [`${count(hidden, 'more fault')}: use -v`]), ...remarks.map(clean)],
+    style.isVerbose ? listDismissed(cluster).map(clean) : [],
     picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length }),
     style.isVerbose && picture !== undefined ? listRateLines(cluster).map(clean) : [],
     renderTimeline(status, style).map(clean),
   ]
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+/** A single check alarms about these, so the reader may wonder why the cluster does not. */
+function listDismissed(cluster: Cluster): string[] {
+  return cluster.weighed.flatMap(each =>
+    each.state === 'OK' ? `no alarm: ${describeProblem(each, cluster)}` : [],
+  )
 }
 
 /** The suspects end within the first five lines. A further fault only shows its likeliest one. */

@@ -1,0 +1,178 @@
+/** Compares what a problem claims with the evidence of the same run. */
+
+import { ownRequests } from '../../../balancers/traffic/traffic.ts'
+import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
+import type { Basis } from '../../../core/rule.ts'
+import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
+import type { LocalService } from '../../wire/answer.ts'
+import type { Entry } from '../evidence/evidence.ts'
+import type { Facts } from '../facts.ts'
+import type { Target } from '../fault.ts'
+import type { Director, Parts, Service, Vip } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { listUnused } from './unused.ts'
+
+export type Support =
+  | 'agrees' // one of its services fails
+  | 'none' // no evidence covers its claim
+  | 'contradicts' // its services work, but other clients may take another path
+  | 'disproves' // they work, and its claim does not depend on the path
+  | 'notLoaded' // they work, because the keepalived with the clients does not use this file
+  | 'noClients' // nobody uses its services
+
+export interface Comparison {
+  readonly support: Support
+  /** The services and VIPs for which its claim may hold. */
+  readonly targets: readonly Target[]
+  /** The best entry against it. */
+  readonly against?: Entry | undefined
+}
+
+export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts): Comparison {
+  const unused: Service[] = listUnused(problem, facts)
+  if (unused.length > 0) return { support: 'noClients', targets: unused }
+  if (problem.place === 'service') return compareRequest(problem, facts)
+  const all: readonly Target[] = listClaimed(problem, facts)
+  const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
+  const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
+  const against: Entry | undefined = entries.get(works[0] ?? '')
+  if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
+  const support: Support = fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
+  if (problem.services === undefined && !problem.vips?.size) {
+    // The evidence shows which services a problem of a whole host reaches.
+    const failing: Target[] = all.filter(each => hasFailure(each, facts))
+    return { support, against, targets: failing.length > 0 ? failing : all }
+  }
+  if (support === 'none') return { support, targets: all }
+  const others: Target[] = all.filter(each => entries.get(each)?.result !== 'works')
+  if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? others : all }
+  // One answer covers a claim about its whole VIP, but not one about another service.
+  const answered = new Set(problem.services?.size ? [] : works.map(vipOf))
+  const open: Target[] = others.filter(each => !answered.has(vipOf(each)))
+  return open.length > 0 ? { support: 'none', targets: open } : { support, against, targets: all }
+}
+
+function vipOf(target: Target): string | undefined {
+  return typeof target === 'string' ? target : target.vip
+}
+
+function hasFailure(target: Target, { evidence }: Facts): boolean {
+  const record: readonly Entry[] = typeof target === 'string' ? evidence.ofVip(target) : evidence.ofService(target.key)
+  return record.some(({ result, covers }) => result === 'fails' && covers.path === 'VIP')
+}
+
+/** Decides what working services mean for a problem of a host or a VIP. */
+function rateAnswers(problem: Problem, basis: Basis, facts: Facts): Support {
+  const { rule, check, state, clients, values, isAssumed } = problem
+  if (state === 'UNKNOWN' || basis === 'observed') return 'none'
+  if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
+  if (values.role === 'holder' && hasTrait(rule, 'no socket')) return 'disproves'
+  // The monitoring host often needs no router, but the clients do.
+  if (hasTrait(rule, 'way back') && !isAssumed) return 'none'
+  return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
+}
+
+function rateMistake(problem: Problem, basis: Basis, facts: Facts): Support {
+  const { host, check, rule, state, variant, peer } = problem
+  if (variant === nextStart || peer !== undefined) return 'none'
+  const isLoaded: boolean = hasLoadedFile(facts.findDirector(host))
+  if (basis === 'inferred') return isLoaded && isOnPath(problem, facts) ? 'contradicts' : 'notLoaded'
+  return !isLoaded && state === 'CRITICAL' && isMisreading(check, rule) ? 'notLoaded' : 'none'
+}
+
+export function hasLoadedFile(director: Director | undefined): boolean {
+  return (director?.origin?.loaded ?? director?.description?.loaded) !== 'no'
+}
+
+/** A request has only passed a director for certain if no other one has the VIP. */
+function isOnPath({ place, host, vips }: Problem, facts: Facts): boolean {
+  const isHolder = ({ holders }: Vip): boolean => holders.includes(host)
+  const own: Vip[] = vips?.size ? [...vips].map(facts.findVip) : facts.vips.filter(isHolder)
+  const hasOneHolder: boolean = own.length > 0 && own.every(({ holders }) => holders.length === 1)
+  return hasOneHolder && (place === 'VIP' || own.every(isHolder))
+}
+
+/** A problem that names no service concerns all services of its VIPs, and each VIP that has none. */
+function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target[] {
+  if (services?.size) return [...services]
+  const isNamed = (vip: string = ''): boolean => !vips?.size || vips.has(vip)
+  const used = new Set(parts.services.map(({ vip }) => vip))
+  return [
+    ...parts.services.filter(({ vip }) => isNamed(vip)),
+    ...parts.vips.map(({ address }) => address).filter(vip => isNamed(vip) && !used.has(vip)),
+  ]
+}
+
+/** Returns the entry that shows best whether clients reach this target. */
+function findDecisive(target: Target, { shows, check }: Problem, { evidence }: Facts): Entry | undefined {
+  // A ping shows that keepalived has set up a VIP, but not that a gateway works in its own network.
+  if (typeof target === 'string')
+    return evidence.ofVip(target).find(({ result }) => result === 'fails' || check === 'check_keepalived_config')
+  const known: Entry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
+  // A tracked script may test more than a connection.
+  const isDeepEnough = ({ result, covers }: Entry): boolean =>
+    result === 'fails' || covers.layer === 'answer' || shows !== 'tracker'
+  const own: Entry[] = known.filter(
+    each => each.source === 'our request' && each.covers.path === 'VIP' && isDeepEnough(each),
+  )
+  return (
+    // If IPVS does not forward, an answer comes from another program.
+    known.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
+    own.find(({ result }) => result === 'works') ??
+    own[0] ??
+    known.find(({ source, covers }) => source === 'real clients' && covers.layer === 'answer') ??
+    evidence.ofVip(target.vip ?? '').find(({ result }) => result === 'fails')
+  )
+}
+
+/** Without root, an agent does not see that its packet filter forwards a port. The standby or the holder shows that it works. */
+function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
+  const { role, reason } = values
+  if (role !== 'standby' || !services?.size) return false
+  const lacksSocket: boolean = hasTrait(reason, 'no socket')
+  const ofHolder: Problem[] = facts.findings.filter(each => each.rule === reason && each.values.role === 'holder')
+  const isHarmless = (same: Problem, service: Service): boolean => {
+    const { result } = findDecisive(service, same, facts) ?? {}
+    return same.isAssumed ? result !== 'fails' : lacksSocket && result === 'works'
+  }
+  const isOwnAnswer = ({ source, result, covers }: Entry): boolean =>
+    source === 'our request' && result === 'works' && covers.director === host
+  const isHidden = ({ key }: Service): boolean =>
+    facts.directors.some(({ sockets }) => sockets.some(each => each.key === key && each.socket === 'hidden'))
+  const works = (service: Service): boolean =>
+    ofHolder.some(each => each.services?.has(service) && isHarmless(each, service)) ||
+    (lacksSocket && isHidden(service)) ||
+    (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
+  return services.values().every(works)
+}
+
+/** Many real clients outweigh our request, but only if their log would show the same error. */
+function compareRequest(problem: Problem, facts: Facts): Comparison {
+  const { host, services, servers, rule, values } = problem
+  const targets: Target[] = services?.size ? [...services] : [host]
+  const isErrorPage: boolean = hasTrait(values.reason ?? rule, 'error answer') && servers === undefined
+  const records: Entry[][] = (isErrorPage ? listRecordsOfPage(problem, facts) : []).map(all =>
+    all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
+  )
+  const isServed = ({ result, counts }: Entry): boolean =>
+    result === 'works' && Number(counts?.failed) <= ownRequests
+  return records.length > 0 && records.every(own => own.length > 0 && own.every(isServed))
+    ? { support: 'contradicts', targets, against: records[0]?.[0] }
+    : { support: 'agrees', targets }
+}
+
+/** The user has chosen a page of the site file because it matters. So the clients of other pages do not cover it. */
+function listRecordsOfPage(
+  { about, services = new Set() }: Problem,
+  { evidence, snapshot }: Facts,
+): (readonly Entry[])[] {
+  const isListed = (name: string): boolean =>
+    snapshot.websites?.visits.some(each => each.name === name && each.kind === 'listed') === true
+  const isStartPage = ({ request, pools }: Service): boolean => request?.path === '/' && pools.length <= 1
+  return (
+    about.websites?.map(name => (isListed(name) ? [] : evidence.ofWebsite(name))) ??
+    [...services].map(each =>
+      isStartPage(each) && each.websites.length <= 1 ? evidence.ofService(each.key) : [],
+    )
+  )
+}
