@@ -7,7 +7,7 @@ import type { Problem } from './problem.ts'
 /** One fault, with everything that the checks report about it. */
 export interface Fault {
   readonly cause: Problem
-  /** The cause itself, and the same statement of other hosts or checks. */
+  /** The cause itself, and the same problem of other hosts or checks. */
   readonly alike: readonly Problem[]
   readonly consequences: readonly Problem[]
   /** The consequences that it may explain, but need not. */
@@ -15,9 +15,9 @@ export interface Fault {
   /** Other problems lie on the way of its service, but do not explain it. */
   readonly hasOthersOnItsWay: boolean
   readonly state: State
-  /** The worst that its statements mean for clients. */
+  /** The worst that its problems mean for clients. */
   readonly clients: Impact
-  /** The statements that clients feel. */
+  /** The problems that clients feel. */
   readonly hurting: readonly Problem[]
   readonly hurtsUsers: boolean
   /** Clients are hurt, but its cause need not be the reason. */
@@ -36,8 +36,8 @@ export interface Harm {
   readonly state: 'CRITICAL' | 'WARNING'
   /** Only these websites or pools of the service fail. */
   readonly part?: Pick<About, 'websites' | 'pools'> | undefined
-  /** The statement that shows it. */
-  readonly statement: Problem
+  /** The problem that shows it. */
+  readonly problem: Problem
   /** A connection through the VIP has shown it. Otherwise another check expects it. */
   readonly isSeen: boolean
 }

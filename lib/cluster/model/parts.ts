@@ -46,6 +46,8 @@ export interface Parts {
   readonly trees: readonly OwnTree[]
   readonly vips: readonly Vip[]
   readonly services: readonly Service[]
+  /** For each service with NAT: the VIPs that can be the gateway of its real servers. */
+  readonly gateways: ReadonlyMap<Service, readonly string[]>
   /** Those of all directors, as they are configured. */
   readonly instances: readonly ConfiguredInstance[]
   /** The scripts that only the leader of a database passes. */

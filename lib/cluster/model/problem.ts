@@ -73,14 +73,14 @@ export function doClientsNotice({ clients }: Problem): boolean {
   return clients !== 'nothing yet' && clients !== 'unknown'
 }
 
-/** What a statement is about, with the name of its director or real server. */
+/** What a problem is about, with the name of its director or real server. */
 export function aboutOf({ about, host }: Problem): About {
   return { ...about, host: host || undefined }
 }
 
 /**
  * Clients use neither a standby, nor a real server that keepalived has removed.
- * @param others the statements that may show such a removal
+ * @param others the problems that may show such a removal
  */
 export function doesHurt(problem: Problem, others: readonly Problem[], { findDirector }: Parts): boolean {
   const { place, host, services } = problem

@@ -100,7 +100,6 @@ function findAnswerOn(host: string, service: Service, { findDirector, findVip }:
   return new Observation(judge())
 }
 
-/** For each service with NAT: the VIPs that can be the gateway of its real servers. */
 export function listGateways<Own extends VirtualService>({
   directors,
   services,

@@ -69,7 +69,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   const hasOthers: boolean = cluster.situation.directors.length > 1
   const prediction = makePrediction(question, {
     outcome: isRerouted && hasOthers ? 'the other directors get its clients' : describeMoves(moves),
-    // A wrong start would lead to false statements.
+    // A wrong start would lead to false problems.
     concerns: general.length > 0 ? general : variants.length > 1 ? keepDistinct(own) : own,
     vips: moves,
     services,

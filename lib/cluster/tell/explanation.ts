@@ -1,7 +1,7 @@
 import { type Folded, longestFirstLine } from '../../core/fold.ts'
 import type { NonEmpty } from '../../core/group-alike.ts'
+import { findCutOff } from '../diagnose/cut-off.ts'
 import type { Details } from '../diagnose/details.ts'
-import { findCutOff } from '../diagnose/evidence.ts'
 import { findDisagreement } from '../diagnose/health-checks.ts'
 import { inquire, listCutOff } from '../diagnose/settings/suspects.ts'
 import { findStay } from '../diagnose/stay/stay.ts'
@@ -49,6 +49,8 @@ export interface Explanation {
 
 /** @param inquires also compare the settings, which takes the most time */
 export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): Details {
+  // Each detail would advise a change.
+  if (fault.hurtsUsers && fault.hurting.every(({ isDoubted }) => isDoubted)) return {}
   return {
     stay: findStay(fault, cluster),
     disagreement: findDisagreement(fault, cluster),
@@ -62,7 +64,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   const { consequences, uncertain, harms } = fault
   const { stay, disagreement, cutOff, inquiry } = details
   const isInFirstLine = (each: Problem): boolean =>
-    isMeasured(each) && harms.some(({ statement }) => statement === each)
+    isMeasured(each) && harms.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
       consequences.filter(each => uncertain.has(each) === is && !isInFirstLine(each)),
@@ -73,18 +75,18 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
   // The sentence about clients covers the services that fail.
-  const isNews = ({ statements }: Brief): boolean =>
-    statements.some(each => each.place !== 'service' || !fault.hurting.includes(each))
+  const isNews = ({ problems }: Brief): boolean =>
+    problems.some(each => each.place !== 'service' || !fault.hurting.includes(each))
   const [who] = describeHarms(harms)
   const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
     text === who?.text ? [] : text,
   )
   const ofRule: NonEmpty<string> = describeCause(
-    inquiry?.weak ? { ...fault, isUnproven: false } : fault,
+    inquiry?.isWeak ? { ...fault, isUnproven: false } : fault,
     cluster,
     stay,
   )
-  const reason: NonEmpty<string> = inquiry?.weak
+  const reason: NonEmpty<string> = inquiry?.isWeak
     ? [result && isNews(result) ? result.text : describeLead(inquiry)]
     : ofRule
   const effects: string[] = [
@@ -95,7 +97,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   ]
   const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
   // "As a result" must not seem to follow from a change.
-  const nearest: string[] = inquiry?.weak
+  const nearest: string[] = inquiry?.isWeak
     ? [...suspects, ...describeWeak(inquiry, ofRule[0])]
     : [...effects, ...suspects]
   const further: string[] = [
@@ -140,10 +142,10 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     ],
     steps: [
       // Nobody should load a file before its mistake is fixed.
-      ...(inquiry && (inquiry.weak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
+      ...(inquiry && (inquiry.isWeak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
         ? adviseOnLead(inquiry, cluster)
         : []),
-      ...(inquiry?.weak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster, cutOff)),
+      ...(inquiry?.isWeak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster, cutOff)),
       ...adviseStay(stay),
       ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
       ...adviseOnConsole(listCutOff(fault, cluster), cluster),

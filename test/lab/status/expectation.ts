@@ -36,7 +36,7 @@ function names(cause: FoundFault, fault: Fault, { explain }: Summary): boolean {
   const { headline } = explain(cause)
   const { rules, on } = expectationOf(fault)
   const isIt = ({ rule, host }: Problem) => rules.includes(rule) && (on === undefined || host === on)
-  return [...cause.alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
+  return [...cause.alike, ...(fault.named === undefined ? (headline?.problems ?? []) : [])].some(isIt)
 }
 
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */

@@ -1,6 +1,10 @@
 /** How likely a setting is to explain a fault. This only orders facts, and proves nothing. */
+
 import type { SettingKind } from '../../../core/setting.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Fault } from '../../model/fault.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
+import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import { isBeside, namesFailing, type Way } from './way.ts'
 
@@ -62,4 +66,26 @@ export function rateAlone({ kind, name, within, before, after }: SectionDifferen
 /** NaN unless the value only has numbers. */
 function readLast(value: string = ''): number {
   return /^[\d ]+$/.test(value) ? Number(value.split(' ').at(-1)) : Number.NaN
+}
+
+/** Two rules guess: which stopped unit belongs to a closed port, and that any mistake in keepalived.conf may hurt clients. */
+export function outranksCause(
+  change: OnHosts<SectionDifference>,
+  fault: Fault,
+  way: Way,
+  { settings }: Cluster,
+): boolean {
+  const { kind, name, before = '', hosts } = change
+  const { rule, check, values, host } = fault.cause
+  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
+  // A proxy that does not run sends no section.
+  if (!settings.of(host).sections.some(each => each.name === change.section)) return false
+  if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
+  const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
+  return (
+    hasTrait(values.reason ?? rule, 'no socket') &&
+    values.unit !== undefined &&
+    (name === 'bind' || name === 'listen') &&
+    way.words.has(port)
+  )
 }

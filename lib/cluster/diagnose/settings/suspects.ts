@@ -8,9 +8,9 @@ import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
-import { rate } from './rate.ts'
+import { outranksCause, rate } from './rate.ts'
 import { findWay, isBeside, namesFailing, type Way } from './way.ts'
-import { type Alibi, findAlibi } from './weak.ts'
+import { findWorkingSibling, hasWorkedBefore } from './weak.ts'
 
 export type Suspect =
   /** `earlier`: shortly before the last good look, or while this director was a standby. */
@@ -30,8 +30,10 @@ export interface Inquiry {
   readonly unchanged: readonly string[]
   /** The hosts and back ends on the way whose settings are unknown. */
   readonly unseen: readonly string[]
-  /** Why the cause is only a weak suspect. */
-  readonly weak: Alibi | undefined
+  /** The cause is only a weak suspect. Its setting works on `workingHost`, or has worked before, or a change of the proxy is likelier. */
+  readonly isWeak: boolean
+  readonly workingHost: string | undefined
+  readonly isProxyLikelier: boolean
 }
 
 const mostSuspects: number = 3
@@ -54,8 +56,12 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const isOnWay = (suspect: Suspect): boolean => suspect.hosts.some(each => way.hosts.has(each))
   const changes = listChanges(known, good?.time ?? cluster.ended - incubation, cluster)
   const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
-  const weak = findAlibi(fault, way, good, [...changes, ...earlier], cluster)
-  const isOpen: boolean = weak !== undefined || (way.blamed.length === 0 && showsOnlySymptom(fault))
+  const recent: Suspect[] = [...changes, ...earlier]
+  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, cluster))
+  const workingHost: string | undefined = findWorkingSibling(fault, way)
+  const isWeak: boolean =
+    isProxyLikelier || workingHost !== undefined || hasWorkedBefore(fault, way, good, recent, cluster)
+  const isOpen: boolean = isWeak || (way.blamed.length === 0 && showsOnlySymptom(fault))
   const isNear = (each: Suspect): boolean =>
     way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))
   // Whatever has caused a failover, the clients depend on the new director.
@@ -71,10 +77,10 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   ]
   const suspects: Suspect[] = choose(
     all,
-    weak
+    isWeak
       ? {
           ...way,
-          blamed: [weak.is === 'less likely than the proxy' ? 'proxy' : 'keepalived'],
+          blamed: [isProxyLikelier ? 'proxy' : 'keepalived'],
           failing: way.hosts,
         }
       : way,
@@ -93,7 +99,9 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     more: changes.length - suspects.filter(({ found }) => found === 'changed').length,
     unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
     unseen,
-    weak,
+    isWeak,
+    workingHost,
+    isProxyLikelier,
   }
 }
 

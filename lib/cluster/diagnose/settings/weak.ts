@@ -4,44 +4,39 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
-import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { findRule } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
 import { isBeside, namesFailing, type Way } from './way.ts'
 
-/** Why the cause that a rule has found is only a weak suspect. */
-export type Alibi =
-  | { readonly is: 'unchanged' | 'less likely than the proxy' }
-  /** That host works. */
-  | { readonly is: 'the same'; readonly on: string }
-
 /** With these lines, keepalived.conf tells the checks what the other settings must be. */
 const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
-/** A proven cause only has one if keepalived.conf has changed what it must be. */
-export function findAlibi(
+/** A table and a certificate can fail although no setting has changed. */
+function canCompare({ blamed }: Way): boolean {
+  return blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate')
+}
+
+/** Returns a real server that has the same problem, but serves its clients. */
+export function findWorkingSibling({ alike, consequences, isUnproven }: Fault, way: Way): string | undefined {
+  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
+  if (!isUnproven || failing.size === 0 || !canCompare(way)) return undefined
+  return alike.find(({ place, host }) => place === 'real server' && !failing.has(host))?.host
+}
+
+/** The last good snapshot had the same settings. For a proven cause, that only counts if keepalived.conf has changed what they must be. */
+export function hasWorkedBefore(
   fault: Fault,
   way: Way,
   good: GoodLook | undefined,
   changes: readonly OnHosts<SectionDifference>[],
   cluster: Cluster,
-): Alibi | undefined {
-  const { alike, consequences } = fault
-  // A proxy that does not run sends no section.
-  const running = new Set(cluster.settings.of(fault.cause.host).sections.map(({ name }) => name))
-  if (changes.some(each => running.has(each.section) && isLikelier(each, fault, way)))
-    return { is: 'less likely than the proxy' }
-  if (way.blamed.length === 0 || way.blamed.some(kind => ['ipvs', 'certificate'].includes(kind)))
-    return undefined
-  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
-  const working = alike.find(
-    ({ place, host }) => place === 'real server' && failing.size > 0 && !failing.has(host),
-  )
-  if (working !== undefined && fault.isUnproven) return { is: 'the same', on: working.host }
+): boolean {
+  const { alike } = fault
+  if (good === undefined || !canCompare(way)) return false
   // A failover brings other settings into play.
-  if (good === undefined || cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster)))
-    return undefined
+  if (cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster))) return false
   const isSame = ({ host, check, rule }: Problem): boolean => {
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
       way.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
@@ -62,21 +57,4 @@ export function findAlibi(
   )
   const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
   return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
-    ? { is: 'unchanged' }
-    : undefined
-}
-
-/** Two rules guess: which stopped unit belongs to a closed port, and that any mistake in keepalived.conf may hurt clients. */
-function isLikelier(change: OnHosts<SectionDifference>, fault: Fault, way: Way): boolean {
-  const { kind, name, before = '', hosts } = change
-  const { rule, check, values, host } = fault.cause
-  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
-  if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
-  const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
-  return (
-    hasTrait(values.reason ?? rule, 'no socket') &&
-    values.unit !== undefined &&
-    (name === 'bind' || name === 'listen') &&
-    way.words.has(port)
-  )
 }

@@ -9,12 +9,11 @@ import { report } from '../../rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { listGateways } from '../services.ts'
 
 /** Reports the gateways that are not on the director with the VIP. A service that answers needs none, as with SNAT. */
 export function judgeGateways(parts: Parts): Problem[] {
   const { findVip, directors } = parts
-  const apart = [...listGateways(parts)].flatMap(([service, gateways]) => {
+  const apart = [...parts.gateways].flatMap(([service, gateways]) => {
     const [holder, second] = findVip(service.vip).holders
     const isAway = (gateway: string): boolean =>
       findVip(gateway).instances.has(holder ?? '') && !findVip(gateway).holders.includes(holder ?? '')

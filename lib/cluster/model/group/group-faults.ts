@@ -87,7 +87,7 @@ function isWebsiteInDowntime({ values }: Problem): boolean {
   return values.downtime === 'website' && values.isHeld === true
 }
 
-/** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
+/** Problems with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
 function groupByFault(unsorted: readonly Problem[]): NonEmpty<Problem>[] {
   const causes = unsorted.toSorted(byState)
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))

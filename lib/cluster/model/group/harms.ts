@@ -22,7 +22,7 @@ export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>
       if (!isSeen && seen.length > 0 && typeof target !== 'string' && !target.answers.or(true)) continue
       const known: Harm | undefined = harms.get(target)
       if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
-        harms.set(target, { target, state, statement: problem, isSeen, part: findPart(target, problem) })
+        harms.set(target, { target, state, problem, isSeen, part: findPart(target, problem) })
     }
   }
   for (const each of [...seen, ...expected]) add(each)
@@ -44,7 +44,7 @@ export function isLeftOver({ isUnused, answers }: Service): boolean {
   return isUnused === true && !answers.or(true)
 }
 
-/** True if this statement leaves open whether the clients of a service are served. */
+/** True if this problem leaves open whether the clients of a service are served. */
 export function isDoubt({ state, place, rule, servers, values }: Problem): boolean {
   const isAboutVip = place === 'service' && servers === undefined && values.skipped === undefined
   return (

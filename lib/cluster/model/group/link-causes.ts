@@ -16,7 +16,7 @@ export interface CauseLink {
   readonly servers?: ReadonlySet<string>
 }
 
-/** A statement needs a cause for each of its services or VIPs. It is explained if all of them have one. */
+/** A problem needs a cause for each of its services or VIPs. It is explained if all of them have one. */
 export interface Need {
   readonly links: readonly CauseLink[]
   /** Each of these real servers needs a cause, unless one cause concerns them all. */
@@ -33,7 +33,7 @@ const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'ga
 /** Services and VIPs of one host. A broken agent must not keep the judge busy, so its further symptoms get no cause. */
 const mostFollowed = 5_000
 
-/** Finds the possible causes of each statement. */
+/** Finds the possible causes of each problem. */
 export function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
   const graph = new Graph(parts)
   const located = new Map<string, Problem[]>()
@@ -98,7 +98,7 @@ function listBroken(problem: Problem): Set<Part> {
   return isAside ? parts : parts.add('other')
 }
 
-/** A statement about real servers is explained server by server, and any other one by service or by VIP. */
+/** A problem about real servers is explained server by server, and any other one by service or by VIP. */
 function listShares(symptom: Problem): Subjects<Service>[] {
   const { servers, services, vips } = symptom
   if (servers !== undefined) return [symptom]

@@ -4,7 +4,7 @@ import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 /** Returns the test for problems that follow from planned work. It does not ask whether clients are hurt. */
-export function expectPlanned(parts: Parts): (statement: Problem) => boolean {
+export function expectPlanned(parts: Parts): (problem: Problem) => boolean {
   const { directors, planned: names, isOneHost, instances } = parts
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>

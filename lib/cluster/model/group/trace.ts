@@ -12,7 +12,7 @@ interface Origin {
   readonly hasOthersOnItsWay?: boolean
 }
 
-/** Follows each statement back to its causes. */
+/** Follows each problem back to its causes. */
 export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Problem, Origin> {
   const needs = linkCauses(problems, parts)
   const gapsOf = (problem: Problem) => needs.get(problem) ?? []

@@ -10,7 +10,7 @@ import type { Facts } from '../facts.ts'
 import { listHosts } from '../hosts.ts'
 import { findLeaderships } from '../leaderships.ts'
 import type { Parts } from '../parts.ts'
-import { makeServices } from '../services.ts'
+import { listGateways, makeServices } from '../services.ts'
 import { indexVips } from '../vips.ts'
 import { readFindings } from './findings.ts'
 import { applyRoles, type FloatingRole, listFloatingRoles } from './floating-roles.ts'
@@ -58,6 +58,7 @@ function makeParts(snapshot: Snapshot): Parts {
     trees,
     vips: layout.vips.map(findVip),
     services,
+    gateways: listGateways({ directors, services }),
     instances: layout.instances ?? [],
     index: new AddressIndex({ ...layout, services }),
   }

@@ -77,7 +77,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Sightin
   for (const { sighting } of listFailing(facts))
     if (sighting.observer === observer) own.set(identify(sighting), sighting)
   const harms: Problem[] = [
-    ...new Set(faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ statement }) => statement)))),
+    ...new Set(faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem)))),
   ]
   for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
     const key: string = identifySource(source)

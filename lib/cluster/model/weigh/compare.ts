@@ -4,7 +4,6 @@ import { ownRequests } from '../../../balancers/traffic/traffic.ts'
 import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
 import type { Basis } from '../../../core/rule.ts'
 import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
-import type { LocalService } from '../../wire/answer.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Target } from '../fault.ts'
@@ -57,7 +56,8 @@ function vipOf(target: Target): string | undefined {
 }
 
 function hasFailure(target: Target, { evidence }: Facts): boolean {
-  const record: readonly Entry[] = typeof target === 'string' ? evidence.ofVip(target) : evidence.ofService(target.key)
+  const record: readonly Entry[] =
+    typeof target === 'string' ? evidence.ofVip(target) : evidence.ofService(target.key)
   return record.some(({ result, covers }) => result === 'fails' && covers.path === 'VIP')
 }
 
@@ -104,14 +104,13 @@ function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target
 }
 
 /** Returns the entry that shows best whether clients reach this target. */
-function findDecisive(target: Target, { shows, check }: Problem, { evidence }: Facts): Entry | undefined {
-  // A ping shows that keepalived has set up a VIP, but not that a gateway works in its own network.
-  if (typeof target === 'string')
-    return evidence.ofVip(target).find(({ result }) => result === 'fails' || check === 'check_keepalived_config')
+function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | undefined {
+  if (typeof target === 'string') return findForVip(target, problem, facts)
+  const { evidence } = facts
   const known: Entry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
   // A tracked script may test more than a connection.
   const isDeepEnough = ({ result, covers }: Entry): boolean =>
-    result === 'fails' || covers.layer === 'answer' || shows !== 'tracker'
+    result === 'fails' || covers.layer === 'answer' || problem.shows !== 'tracker'
   const own: Entry[] = known.filter(
     each => each.source === 'our request' && each.covers.path === 'VIP' && isDeepEnough(each),
   )
@@ -125,12 +124,24 @@ function findDecisive(target: Target, { shows, check }: Problem, { evidence }: F
   )
 }
 
+/** A ping shows that keepalived has set up a VIP. Only the services with NAT show that it works as their gateway. */
+function findForVip(vip: string, problem: Problem, facts: Facts): Entry | undefined {
+  const [ping] = facts.evidence.ofVip(vip)
+  if (ping?.result === 'fails' || problem.check === 'check_keepalived_config') return ping
+  const entries = [...facts.gateways]
+    .filter(([, own]) => own.includes(vip))
+    .map(([service]) => findDecisive(service, problem, facts))
+  return entries.every(each => each?.result === 'works') ? entries[0] : undefined
+}
+
 /** Without root, an agent does not see that its packet filter forwards a port. The standby or the holder shows that it works. */
 function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
   const { role, reason } = values
   if (role !== 'standby' || !services?.size) return false
   const lacksSocket: boolean = hasTrait(reason, 'no socket')
-  const ofHolder: Problem[] = facts.findings.filter(each => each.rule === reason && each.values.role === 'holder')
+  const ofHolder: Problem[] = facts.findings.filter(
+    each => each.rule === reason && each.values.role === 'holder',
+  )
   const isHarmless = (same: Problem, service: Service): boolean => {
     const { result } = findDecisive(service, same, facts) ?? {}
     return same.isAssumed ? result !== 'fails' : lacksSocket && result === 'works'

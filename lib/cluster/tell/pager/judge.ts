@@ -149,7 +149,7 @@ function reportAlarms(
 function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summary): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause)) return whole
-  const shown = new Set(harms.map(({ statement }) => statement))
+  const shown = new Set(harms.map(({ problem }) => problem))
   const alike = cause.alike.filter(each => each.place === 'service' && shown.has(each))
   const [first] = alike
   if (first === undefined || alike.length === cause.alike.length) return whole

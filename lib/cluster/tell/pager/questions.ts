@@ -92,12 +92,12 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
   return new Map(hasWitness(ways, cluster) ? [] : [[fault, doubt]])
 }
 
-function levelsOfHarm({ target, state, part, statement, isSeen }: Harm): Levels {
+function levelsOfHarm({ target, state, part, problem, isSeen }: Harm): Levels {
   const key: string = keyOfTarget(target)
-  const { clients, values } = statement
+  const { clients, values } = problem
   // Some clients accept any certificate.
   const isTotal: boolean =
-    isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(statement)
+    isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(problem)
   const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
   const ofParts: string[] = parts.slice(0, maxParts).map(each => key + forPart + each)
   return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)

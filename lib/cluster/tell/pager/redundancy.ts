@@ -128,7 +128,7 @@ function isBehindOutage({ cause, alike, consequences }: Fault, all: readonly Fau
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
   const harms = all.flatMap(each => each.harms)
   const dead = new Set(
-    harms.flatMap(({ statement, part, target }) => (statement.clients === 'all fail' && !part ? target : [])),
+    harms.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
   )
   return [...alike, ...consequences].some(
     each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),

@@ -80,13 +80,13 @@ function judgeClients(answer: PagerAnswer, summary: Summary): Verdict {
 function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
   const { websites = [], pools = [] } = joinAbout(harms.map(({ part }) => part))
   const down: number = websites.length || pools.length
-  if (harms.every(({ part, statement }) => part !== undefined && !isMeasured(statement)) && down > 0)
+  if (harms.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
     return down === 1 ? 'A website is down' : 'Websites are down'
   const seen = harms.filter(({ isSeen }) => isSeen)
   if (seen.length === 0) return 'Clients are at risk'
-  if (seen.every(({ statement }) => statement.clients === 'slow')) return 'Clients wait too long'
+  if (seen.every(({ problem }) => problem.clients === 'slow')) return 'Clients wait too long'
   const lost = new Set(
-    seen.flatMap(({ statement, target }) => (statement.clients === 'all fail' ? [target] : [])),
+    seen.flatMap(({ problem, target }) => (problem.clients === 'all fail' ? [target] : [])),
   )
   return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
 }

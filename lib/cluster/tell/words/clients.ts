@@ -38,8 +38,8 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
     const targets: Target[] = [...new Set(own.map(({ target }) => target))]
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
-    const { state, statement } = own[0]
-    if (isMeasured(statement)) return { state, text: effect }
+    const { state, problem } = own[0]
+    if (isMeasured(problem)) return { state, text: effect }
     if (websites.length > 0) {
       const first: string | undefined = websites.find(each => !each.includes('*')) ?? websites[0]
       const brief = websites.length > 1 ? `${effect} ${first} and ${websites.length - 1} more` : undefined
@@ -70,9 +70,9 @@ export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
 
-function describeEffect({ statement, isSeen, part }: Harm): string {
-  const { rule, clients, values, state } = statement
-  if (isMeasured(statement)) return spell(statement.text)
+function describeEffect({ problem, isSeen, part }: Harm): string {
+  const { rule, clients, values, state } = problem
+  if (isMeasured(problem)) return spell(problem.text)
   if (rule === 'several-leaders') return 'Clients write to several leaders at'
   if (rule === 'no-back-end' && part !== undefined)
     return state === 'WARNING' ? 'Some clients may get no answer from' : 'Clients get errors from'

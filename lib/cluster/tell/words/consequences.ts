@@ -9,14 +9,14 @@ import type { VirtualService } from '../../wire/layout.ts'
 /** Consequences of one kind, in a few words. */
 export interface Brief {
   readonly text: string
-  readonly statements: readonly Problem[]
+  readonly problems: readonly Problem[]
   /** It belongs into the sentence about the cause. */
   readonly isHeadline: boolean
 }
 
 interface Kind {
-  readonly is: (statement: Problem) => boolean
-  readonly say: (statements: NonEmpty<Problem>, cluster: Cluster) => string
+  readonly is: (problem: Problem) => boolean
+  readonly say: (problems: NonEmpty<Problem>, cluster: Cluster) => string
 }
 
 const has =
@@ -108,7 +108,7 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map(({ own, kind }) => ({
       text: kind?.say(own, cluster) ?? shorten(describeProblem(own[0], cluster), 100),
-      statements: own,
+      problems: own,
       isHeadline: kind !== undefined && headlines.includes(kind),
     }))
 }

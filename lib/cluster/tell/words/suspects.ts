@@ -67,14 +67,12 @@ export function describeLead({ suspects }: Inquiry): string {
     : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`
 }
 
-const alibis = {
-  unchanged: 'this setting was the same in the last good look',
-  'less likely than the proxy': 'the proxy has changed',
-} as const
-
-export function describeWeak({ weak }: Inquiry, cause: string): string[] {
-  if (weak === undefined) return []
-  const reason: string = weak.is === 'the same' ? `${weak.on} works with the same setting` : alibis[weak.is]
+export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: string): string[] {
+  const ofSetting: string =
+    workingHost === undefined
+      ? 'this setting was the same in the last good look'
+      : `${workingHost} works with the same setting`
+  const reason: string = isProxyLikelier ? 'the proxy has changed' : ofSetting
   return [`a weak suspect, because ${reason}: ${cause}`]
 }
 

@@ -42,7 +42,7 @@ function describeStatus(status: Status): object {
       steps: steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
       stay: stay && { ...stay, reason: stay.reason && describeReason(stay.reason) },
       suspects: inquiry?.suspects.map(publishDifference),
-      isWeak: inquiry?.weak && true,
+      isWeak: inquiry?.isWeak || undefined,
       statements: each.alike.map(describe),
       consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
     }

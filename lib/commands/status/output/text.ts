@@ -88,7 +88,7 @@ function renderCause(cause: Fault, status: Status, { isVerbose }: TextStyle): st
   return [
     // Only a monitoring system takes a pipe for the start of perfdata.
     ...steps.map(({ label, text, command }) => cleanStep(`${label}: ${text}`, command)),
-    ...(details.inquiry?.weak
+    ...(details.inquiry?.isWeak
       ? []
       : [clean(`why, and what not to do: lvs-checks explain ${cause.cause.rule}`)]),
     ...more.map(clean),

@@ -122,7 +122,7 @@ function renderFault(cause: Fault, number: number, status: Status): Markup {
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
 ${lines.map(each => html`<p>${each}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
-${!details.inquiry?.weak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
+${!details.inquiry?.isWeak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
 ${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
 }

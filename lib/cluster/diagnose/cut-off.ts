@@ -24,7 +24,7 @@ export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | 
   return { hosts, from: hasTrait(cause.rule, 'silent host') ? undefined : cause.host, sign }
 }
 
-/** The hosts of which a statement does not know whether they are running. */
+/** The hosts of which a problem does not know whether they are running. */
 function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Problem): string[] {
   if (hasTrait(rule, 'silent host')) {
     const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
