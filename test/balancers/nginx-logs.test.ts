@@ -26,12 +26,19 @@ interface Disk {
   readonly available?: number
   readonly isOpenToAll?: true
   readonly noteSource?: NoteSource
+  /** The only file that nginx has open. */
+  readonly open?: string
   readonly onRead?: (bytes: number) => void
 }
 
-function makeProbes({ files, modified = now, available = 1e9, isOpenToAll, onRead }: Disk): Probes {
+function makeProbes({ files, modified = now, available = 1e9, isOpenToAll, onRead, open }: Disk): Probes {
   return {
     ...probesThatAnswer(failure('missing', 'no file')),
+    listFolder: async () => success(open ? ['5'] : []),
+    async describeFile(path) {
+      const name: string | undefined = path.endsWith('/fd/5') ? open : path
+      return open ? success({ type: 'file', inode: name?.length } as never) : failure('missing', 'no file')
+    },
     describeSpace: async () => success({ total: 1e9, free: 1e9, available }),
     async readFileEnd(path, bytes) {
       const text: string | undefined = files[path]
@@ -296,6 +303,9 @@ test.each<[string, Partial<Disk>, string | undefined]>([
   ['', { ...idle, available: 0 }, 'failed: its disk is full'],
   ['', { isOpenToAll: true }, 'failed: every user may write to it'],
   ['', { files: { [usualLog]: '{}\n'.repeat(9) } }, 'failed: its lines differ from its log_format'],
+  ['', { ...idle, open: usualLog }, undefined],
+  ['', { ...idle, open: `${usualLog}.1` }, undefined],
+  ['', { ...idle, open: '/old.log' }, 'failed: nginx writes to another file'],
   ['gzip', {}, 'failed: nginx writes no usable log for a.example'],
   ['buffer=16k', idle, 'readable: nginx keeps new lines in a buffer'],
   ['buffer=16k flush=2m', idle, 'readable: nginx keeps new lines in a buffer'],

@@ -53,6 +53,7 @@ test.each([
   [1, 22, 22],
   [40, 4, 4],
   [150, 4, undefined],
+  [650, undefined, undefined],
 ])('a proxy with %d failing pools loses traffic before its tree', (length, ofPool, ofServer) => {
   const draw = (): Traffic[] => {
     const stretches = borders.slice(1).map((_, at) => ({
@@ -70,7 +71,9 @@ test.each([
     return publishPool(makePool(`pool${at}`, services, servers, { traffic: draw() }))
   })
   const views = [{ host: 'd1', programs: [{ name: 'HAProxy', services, pools }] }]
-  const sent = readAnswer(writeAnswer({ ...whole, reports, views } as Snapshot))?.view?.programs?.[0]?.pools
+  const view = readAnswer(writeAnswer({ ...whole, reports, views } as Snapshot))?.view
+  const sent = view?.programs?.[0]?.pools
+  expect(view?.sources?.[0]?.name).toBe(ofPool === undefined ? 'the traffic' : undefined)
   expect(sent).toHaveLength(length)
   const parts = [sent?.[0], sent?.[0]?.servers[0]]
   expect(parts.map(each => each?.traffic?.[0]?.stretches.length)).toEqual([ofPool, ofServer])

@@ -62,7 +62,9 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const isForServices: boolean = calls.every(each => each.includes('--local-service'))
   // The check reads the proxies in the same moment, so this costs nothing.
   const proxies = isForServices ? findProxies(context.probes, context.deadline) : undefined
-  const followSegments = isForServices ? undefined : await watchSegments(context)
+  const sources: SourceReport[] = []
+  const noteSource: NoteSource = each => sources.push(each)
+  const followSegments = isForServices ? undefined : await watchSegments(context, noteSource)
   const checked = await runOwnChecks(calls, context)
   context.onChecked?.(host, checked)
   const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
@@ -90,8 +92,6 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     local?.sockets === undefined ? [] : local,
   )
   const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
-  const sources: SourceReport[] = []
-  const noteSource: NoteSource = each => sources.push(each)
   const followTraffic = async (): Promise<Pick<View, 'segments' | 'forwarded' | 'sources'>> => {
     const [segments, forwarded] = await Promise.all([
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),

@@ -1,5 +1,7 @@
 /** The TCP segments that this host has had to send again. If they are many, it finds out whether one client explains them. */
+
 import { findProxies } from '../../balancers/proxy/running.ts'
+import type { NoteSource } from '../../balancers/source.ts'
 import { followCounters, type Reading } from '../../balancers/traffic/counters.ts'
 import { findFailures } from '../../balancers/traffic/harm.ts'
 import { resentLimits, type Traffic } from '../../balancers/traffic/traffic.ts'
@@ -24,6 +26,7 @@ const reserve: number = 5_000
 /** Call it before the checks, and its result after them. So a first look has two readings without a pause. */
 export async function watchSegments(
   context: Context,
+  noteSource?: NoteSource,
 ): Promise<(realServers: readonly string[]) => Promise<Segments | undefined>> {
   const { probes, deadline } = context
   const readAgain = (): Promise<Reading | undefined> => readSegments(context)
@@ -31,7 +34,14 @@ export async function watchSegments(
   const earlier = before && { ...before, time: deadline.today() }
   return async realServers => {
     const first: Reading | undefined = await readAgain()
-    if (first === undefined) return undefined
+    if (first === undefined) {
+      noteSource?.({
+        name: 'the counters of TCP',
+        isReadable: false,
+        reason: '/proc/net/snmp and /proc/net/netstat do not show them',
+      })
+      return undefined
+    }
     const limit: number = resentLimits.withPings
     const source = {
       name: 'segments',

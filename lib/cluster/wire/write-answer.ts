@@ -1,4 +1,5 @@
 import { withoutTree } from '../../balancers/program.ts'
+import { limitSources, type SourceReport } from '../../balancers/source.ts'
 import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
 import { sumStretches, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { cutLists } from '../../core/finding.ts'
@@ -20,6 +21,13 @@ export const logNotes = {
 /** NRPE silently cuts an answer at 64 KiB. */
 const limit = 60_000
 
+const droppedTraffic: SourceReport = {
+  name: 'the traffic',
+  isReadable: false,
+  reason: `the answer of the agent would exceed the limit of ${limit} bytes`,
+  hidesRequests: true,
+}
+
 /**
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
  * the course of its traffic, its traffic, its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
@@ -39,7 +47,12 @@ export function writeAnswer(
   if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
-  const change = (parts: Partial<View>) => ({ ...whole, view: { ...view, forwarded: undefined, ...parts } })
+  const hasTraffic: boolean = (view?.programs ?? view?.served) !== undefined
+  const sources = limitSources([...(hasTraffic ? [droppedTraffic] : []), ...(view?.sources ?? [])])
+  const change = (parts: Partial<View>) => ({
+    ...whole,
+    view: { ...view, forwarded: undefined, sources, ...parts },
+  })
   const programs = view?.programs?.map(each => (each.pools.length === 0 ? each : withoutTree(each)))
   const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
   const brief = (most: number, longest: number) => ({
@@ -54,7 +67,10 @@ export function writeAnswer(
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
-  const restless = change({ forwarded: view?.forwarded && selectRestless(view.forwarded) })
+  const restless = change({
+    forwarded: view?.forwarded && selectRestless(view.forwarded),
+    sources: view?.sources,
+  })
   const shorter = [
     change({}),
     ...(counters ? [change({ counters }), change({ counters: undefined })] : []),

@@ -17,6 +17,13 @@ export interface UsableLog extends AccessLog {
   readonly sites: readonly Site[]
 }
 
+export interface EndsRequest {
+  readonly logs: readonly UsableLog[]
+  /** A process that writes them. */
+  readonly worker: number
+  readonly noteSource: NoteSource
+}
+
 export interface LogEnd {
   readonly log: UsableLog
   readonly lines: readonly AccessLine[]
@@ -27,6 +34,7 @@ export interface LogEnd {
 }
 
 const mostLogs: number = 500
+const maxDescriptors: number = 5_000
 const fewestBytes: number = 4_096
 /** Seconds that a look sees of the busiest log, and of one with failures. */
 const reach = { least: 2, most: 65 }
@@ -61,13 +69,9 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
 }
 
 /** A log without a line of the last minutes proves nothing, because nginx may be unable to write it. */
-export async function readLogEnds(
-  logs: readonly UsableLog[],
-  noteSource: NoteSource,
-  probes: Probes,
-  now: number,
-): Promise<LogEnd[]> {
-  const live: UsableLog[] = await selectLive(logs, noteSource, probes, now)
+export async function readLogEnds(request: EndsRequest, probes: Probes, now: number): Promise<LogEnd[]> {
+  const { noteSource } = request
+  const live: UsableLog[] = await selectLive(request, probes, now)
   const share: number = Math.max(fewestBytes, Math.floor(limits.proxyLog / live.length))
   const first: LogEnd[] = []
   for (const log of live) {
@@ -86,8 +90,7 @@ export async function readLogEnds(
 
 /** Returns the logs that have changed in the last minutes, and reports the state of all. */
 async function selectLive(
-  logs: readonly UsableLog[],
-  noteSource: NoteSource,
+  { logs, worker, noteSource }: EndsRequest,
   probes: Probes,
   now: number,
 ): Promise<UsableLog[]> {
@@ -96,9 +99,11 @@ async function selectLive(
     const space = await probes.describeSpace(folder)
     return space.ok && space.value.total > 0 && space.value.available < leastSpace
   }
+  const isClosed = prepareOpenFiles(worker, probes)
   const live: UsableLog[] = []
   for (const log of logs) {
     const current = await probes.readFileEnd(log.path, 0)
+    if (!current.ok && current.kind === 'missing' && log.hasVariable) continue
     if (!current.ok || current.value.isOpenToAll) {
       noteSource(reportLog(log, current.ok ? 'open to all' : current))
       continue
@@ -110,10 +115,34 @@ async function selectLive(
       noteSource(reportLog(log, 'disk full'))
       continue
     }
-    noteSource(reportLog(log, log.isDelayed && age > freshSeconds ? 'delayed' : undefined))
+    if (age <= freshSeconds) noteSource(reportLog(log, undefined))
+    else if (!log.hasVariable && (await isClosed(log.path))) noteSource(reportLog(log, 'closed'))
+    else noteSource(reportLog(log, log.isDelayed ? 'delayed' : undefined))
     if (age <= courseSeconds) live.push(log)
   }
   return live
+}
+
+/** Returns the test whether nginx is proven to have neither a log nor its previous file open. Only that tells a stopped log from an idle one. */
+function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Promise<boolean> {
+  const folder: string = `/proc/${worker}/fd`
+  const open = new Set<number>()
+  let unread: number[] | undefined
+  const findInode = async (path: string): Promise<number[]> => {
+    const about = await probes.describeFile(path)
+    return about.ok && about.value.type === 'file' ? [about.value.inode] : []
+  }
+  return async path => {
+    if (unread === undefined) {
+      const names = await probes.listFolder(folder, maxDescriptors)
+      // The logs usually come before the connections.
+      unread = names.ok ? names.value.map(Number).sort((one, other) => one - other) : []
+    }
+    const own = new Set([...(await findInode(path)), ...(await findInode(`${path}.1`))])
+    while (unread.length > 0 && open.isDisjointFrom(own))
+      for (const inode of await findInode(`${folder}/${unread.shift()}`)) open.add(inode)
+    return open.size > 0 && own.size > 0 && open.isDisjointFrom(own)
+  }
 }
 
 /** The bytes to read of each log. All of them reach back equally far, but one with failures shows the whole last minute. */

@@ -2,19 +2,16 @@
 
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { NoteSource } from '../../source.ts'
 import type { LoggedRequest } from '../../traffic/logged-request.ts'
 import { followRequests, type ReadLog } from '../../traffic/requests.ts'
 import { slowMs, type Traffic } from '../../traffic/traffic.ts'
-import { type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
+import { type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
 import { type Ending, type ErrorLine, isServerError, prepareBreaks, prepareEndings } from './failures.ts'
 import type { AccessLine } from './format.ts'
 import type { AccessLog } from './sites.ts'
 import { type PoolNames, prepareWays, type Way } from './ways.ts'
 
-export interface LogRequest extends Pick<ReadLog, 'name' | 'isOfRealServer'> {
-  readonly logs: readonly UsableLog[]
-  readonly noteSource: NoteSource
+export interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'isOfRealServer'> {
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
   /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
@@ -44,7 +41,7 @@ export async function followLogs(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const ends: LogEnd[] = await readLogEnds(request.logs, request.noteSource, probes, deadline.today())
+  const ends: LogEnd[] = await readLogEnds(request, probes, deadline.today())
   const read = new Set<AccessLog>(ends.map(({ log }) => log.origin))
   const bySubject = new Map<string, LogEnd[]>()
   const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))

@@ -16,6 +16,8 @@ export interface AccessLog {
   readonly isBuffered: boolean
   /** Its lines may wait in the buffer for more than a few seconds. */
   readonly isDelayed: boolean
+  /** nginx only opens such a path for a request. */
+  readonly hasVariable: boolean
 }
 
 /** One website of a server block. */
@@ -129,7 +131,13 @@ function prepareLogs(
     if (written.startsWith('syslog:') || /^\/(?:dev|proc|sys)\/|\$/.test(path)) return undefined
     const isBuffered: boolean = options.some(each => each.startsWith('buffer='))
     const isDelayed: boolean = isBuffered && !options.some(flushesSoon)
-    return known.getOrInsert(`${path} ${name}`, { path, format, isBuffered, isDelayed })
+    return known.getOrInsert(`${path} ${name}`, {
+      path,
+      format,
+      isBuffered,
+      isDelayed,
+      hasVariable: written.includes('$'),
+    })
   }
 }
 

@@ -7,8 +7,9 @@ import { reportSource, type SourceReport } from '../../source.ts'
 import { listPoolNames } from '../../tree.ts'
 import type { AccessLog, Site } from './sites.ts'
 
-type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed'
+type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed' | 'closed'
 
+const reopen: Hint = [fix('Reload nginx, so that it opens its logs again')]
 const addLog: Hint = [fix('Log all requests to a file, without gzip. See', 'lvs-checks docs traffic')]
 
 export function reportLog({ path }: AccessLog, problem: LogProblem | undefined): SourceReport {
@@ -29,14 +30,14 @@ function explain(problem: LogProblem, path: string): Failure {
       return failure('missing', 'its disk is full', [look('Free some space', `df -h ${path}`)])
     case 'other format':
       return failure('malformed', 'its lines differ from its log_format', [fix('Reload nginx')])
+    case 'closed':
+      return failure('closed', 'nginx writes to another file', reopen)
     case 'delayed':
       return failure('timeout', 'nginx keeps new lines in a buffer', [
         fix('Use flush=5s in its access_log line'),
       ])
     default:
-      return problem.kind === 'missing'
-        ? { ...problem, hint: [fix('Let nginx open its logs again', 'nginx -s reopen')] }
-        : problem
+      return problem.kind === 'missing' ? { ...problem, hint: reopen } : problem
   }
 }
 

@@ -70,6 +70,7 @@ export async function addTraffic(
   const request: LogRequest = {
     name: nameMemory({ proxy, services }, 'log'),
     logs,
+    worker: proxy.worker,
     noteSource,
     poolNames: listPoolNamesInLog([...config.pools, ...pools], spell),
     readErrors: async () => errors,
@@ -125,6 +126,7 @@ export async function readPortsTraffic(
     name: nameMemory({ proxy, services: ports.map(({ key }) => key) }, 'log'),
     isOfRealServer: true,
     logs,
+    worker: proxy.worker,
     noteSource,
     poolNames: listPoolNamesInLog(config.pools),
     readErrors,
