@@ -269,7 +269,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
 
   test.each<[string, Snapshot, RegExp]>([
     ['a director', lookWith({ d1: lossy }), /clients may wait .* d1 loses packets: it has resent 10 %/],
-    ['a standby', lookWith({ d2: lossy }), /served by d1\. d2 loses packets/],
+    ['a standby', lookWith({ d2: lossy }), /work via d1\. d2 loses packets/],
     ['a real server', lookWith({ r1: lossy, r2: resend(5_000, 0, {}) }), /r1 loses packets/],
     ['the way to many clients', lookWith({ d1: resend(5_000, 500, wide) }), /between d1 and others/],
     ['the way of all real servers', lookWith({ r1: lossy, r2: resend(5_000, 450, wide) }), /common way/],

@@ -65,7 +65,7 @@ function compareText(
     [isUnchanged, 'differs from the first line of the check'],
     [!/[\w-]{60}/.test(mail.body), 'has a line of base64'],
     [
-      !/ OK - (Some c|C)lients (may|wait|get (?!answers))| CRITICAL - Clients are/.test(info),
+      !/ OK - (Some c|C)lients (may|wait|get (?!answers))| CRITICAL - (Clients are|Our own)/.test(info),
       'contradicts its state',
     ],
     ...(expected.type === 'PROBLEM' ? listProblemRules(mail, expected, world) : []),
@@ -99,7 +99,10 @@ function listProblemRules(
   return [
     [state === expected, `is not ${expected}`],
     [info.length <= preview, `has a first line of more than ${preview} characters`],
-    [who.startsWith(`LVS CLUSTER ${expected} - Clients `), 'does not start with the clients'],
+    [
+      new RegExp(`^LVS CLUSTER ${expected} - (?:Clients|Our own requests) `).test(who),
+      'does not start with the clients',
+    ],
     ...incident.map(
       (each): Rule => [
         names('port' in each ? who : why.join('. '), each) || who.endsWith(` ${incident.length} services`),
