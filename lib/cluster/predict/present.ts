@@ -6,7 +6,7 @@ import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeProblem, nameService } from '../model/names.ts'
-import { type Concern, doClientsNotice, doesHurt, isOfWebsite, type Problem } from '../model/problem.ts'
+import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause } from './words.ts'
@@ -19,16 +19,13 @@ const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 const fatesAfter = new WeakMap<readonly Move[], Map<Problem, [Fate, culprit?: string]>>()
 
 /** What clients feel now. The failures that a connection has shown come first. */
-export function listHurting(cluster: Cluster): readonly Problem[] {
-  return known.getOrInsertComputed(cluster.problems, problems => {
-    // Ping is the only witness for a VIP whose services nobody asks.
-    const isUnasked = (vip: string) =>
-      cluster.services.every(each => each.vip !== vip || each.test !== 'asked')
-    const hasFailed = ({ place, shows, host, state, clients }: Problem) =>
-      state === 'CRITICAL' &&
-      (place === 'service' ? clients !== 'nothing yet' : shows === 'VIP' && isUnasked(host))
+export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
+  return known.getOrInsertComputed(problems, () => {
+    const felt = new Set(
+      faults.flatMap(({ hurting, harms }) => [...hurting, ...harms.map(({ statement }) => statement)]),
+    )
     return problems
-      .filter(each => hasFailed(each) || doesHurt(each, problems, cluster))
+      .filter(each => felt.has(each))
       .toSorted(
         (one, other) =>
           Number(other.place === 'service') - Number(one.place === 'service') ||

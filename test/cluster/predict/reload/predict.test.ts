@@ -32,6 +32,7 @@ describe('during an outage', () => {
     rule: 'no-answer',
     state: 'CRITICAL',
     text: 'no answer',
+    clients: 'all fail',
     mentions: [],
     about: {},
   } as const
