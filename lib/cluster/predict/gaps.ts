@@ -6,8 +6,10 @@ import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeProblem } from '../model/names.ts'
+import { hostsOf, type Problem } from '../model/problem.ts'
 import { listUnlogged } from '../model/situation.ts'
-import { fitToHost, makeGap } from './words.ts'
+import { hasTrait } from '../rules/rule-index.ts'
+import { findCause, fitToHost, makeGap } from './words.ts'
 
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
@@ -37,6 +39,30 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
     if (whyNoServices !== undefined) yield makeGap(`the services on ${name}`, whyNoServices)
     // The prediction for a silent director is in doubt anyway.
     if (instances.length > 0) yield* listUnread(name, cluster)
+  }
+  yield* listLostSources(cluster)
+}
+
+/** A prediction knows the present harm only from the checks and logs that have worked. Each kind gets one line. */
+function* listLostSources(cluster: Cluster): Generator<Gap> {
+  const unknown: Problem[] = cluster.problems.filter(
+    ({ host, state, rule }) =>
+      state === 'UNKNOWN' && host !== '' && !cluster.findDirector(host) && !hasTrait(rule, 'of monitoring'),
+  )
+  if (unknown[0] !== undefined)
+    yield makeGap(
+      `the state of ${joinWords(hostsOf(unknown), 3)}`,
+      describeProblem(unknown[0], cluster, 'short'),
+      findCause,
+    )
+  const logs = cluster.evidence.sources.filter(({ hidesRequests }) => hidesRequests)
+  if (logs[0] !== undefined) {
+    const hosts: string = joinWords([...new Set(logs.map(({ host }) => host))], 3)
+    yield makeGap(
+      `the requests of real clients on ${hosts}`,
+      logs[0].reason ?? `${logs[0].name} does not show them`,
+      findCause,
+    )
   }
 }
 
