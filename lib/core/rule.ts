@@ -19,7 +19,7 @@ export interface Links {
   readonly shows?: Part
   /** The parts that fail because of it; by default the one that it shows. An empty list: it cannot explain a symptom. */
   readonly breaks?: readonly Part[]
-  /** Problems that it explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
+  /** Problems and predictions that it explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
   readonly explains?: readonly string[]
 }
 
@@ -43,6 +43,7 @@ export type Trait =
   | 'guess' // it only counts while a VIP fails for no proven reason
   | 'certificate'
   | 'script cannot run'
+  | 'script misleads' // keepalived runs it, but its result may say nothing about what it should test
   | 'of back end' // each director reports it about the same servers behind its proxy
   | 'of database' // the server reports it about itself, whichever way a request has taken
   | 'of traffic' // real clients show it, so it only notifies once it has lasted

@@ -30,6 +30,8 @@ interface AddedValues {
   readonly stopper?: string
   /** The program that also changes the IPVS table. */
   readonly otherOwner?: string
+  /** The keywords that name a faulty script: `misc_path notify_master`. */
+  readonly keywords?: string
   readonly file?: string
   readonly line?: number
 }

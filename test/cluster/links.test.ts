@@ -14,6 +14,8 @@ test('rules explain only rules that exist', () => {
     ...rules.map(([id]) => id),
     ...troubleKinds.map(({ id }) => `log-errors:${id}`),
     'firewall-refuses:keepalived',
+    'vip-would-stay:finds itself',
+    'clients-would-stay:persistence',
   ])
   expect(links.flatMap(({ explains = [] }) => explains).filter(id => !known.has(id))).toEqual([])
 })

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'
 import { findOwnCalls } from '../../lib/cluster/agent/own-calls.ts'
+import { assessStart, changeDirector } from '../../lib/cluster/predict/assess.ts'
 import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import { listServices } from '../../lib/cluster/site/plan/layout.ts'
@@ -21,6 +22,7 @@ import { makeStore } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
 import { makeFileHost } from './boot/file-host.ts'
 import { instance } from './description/support.ts'
+import { replaceKey } from './laws/support/snapshots.ts'
 
 type Texts = Record<string, string>
 
@@ -212,6 +214,21 @@ describe('what-if, with a table that an unknown program fills', () => {
     const reports = look.reports.filter(({ check }) => check !== 'check_vip_service')
     expect(predict({ reports }, 'lvs2 dies')).toEqual(['OK'])
     expect(predict({ reports }, 'lvs1 dies')).toEqual(['UNKNOWN'])
+  })
+
+  test('doubts the table after a start of keepalived only if a notify script may fill it', () => {
+    const start = (snapshot: typeof look) => {
+      const { cluster } = new Views(snapshot)
+      const situation = changeDirector(cluster.situation, 'lvs2', { keepalived: 'stopped', instances: {} })
+      return assessStart({ ...cluster, situation }, { kind: 'restart', host: 'lvs1' }).concerns.map(
+        ({ values }) => values?.reason,
+      )
+    }
+    const notify = { keyword: 'notify_master', program: '/opt/fill-table' }
+    expect(start(look)).not.toContain('other program')
+    expect(start(replaceKey(look, 'candidate', (each: object) => ({ ...each, notify })))).toContain(
+      'other program',
+    )
   })
 
   test('cannot tell whether a standby without keepalived fills its empty table', () => {

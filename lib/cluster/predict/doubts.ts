@@ -117,8 +117,9 @@ export function describeSilence(host: string, silence: Director['silence']): str
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
-function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
-  if (place !== 'director' || state !== 'CRITICAL') return false
+export function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
+  const isSerious: boolean = state === 'CRITICAL' || (state === 'WARNING' && breaks.includes('keepalived'))
+  if (place !== 'director' || !isSerious) return false
   return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
 }
 

@@ -3,12 +3,14 @@
 import { elsewhere } from '../../core/action.ts'
 import { familyOf, isOfLoopback } from '../../core/address.ts'
 import { joinWords } from '../../core/text.ts'
+import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
-import { listTracked } from '../../simulation/vrrp/trackers.ts'
+import { isSameTracker, listTracked, listWatches } from '../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
 import type { Concern } from '../model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
+import { blame, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
@@ -32,19 +34,23 @@ export function predictFailures(cluster: Cluster): Prediction[] {
     ...listFailures(director).map(each => predictFailure(cluster, [each])),
     ...predictUntracked(director.name, cluster),
   ])
-  const both = new Set(
-    cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
-  )
-  const ofServers = listSubjects(cluster).flatMap(each =>
-    both.has(each.name) ? [] : predictServerFailure(cluster, each),
-  )
   // Each failure would end a split brain, but the cluster is not safe.
   const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
   return [
     ...(stateOf(present) === 'CRITICAL' ? [present] : []),
     ...ofDirectors,
-    ...addDirectors(ofServers, cluster),
+    ...addDirectors(predictServerFailures(cluster), cluster),
   ]
+}
+
+/** The failures of the servers alone, without the state of the directors. */
+export function predictServerFailures(cluster: Cluster): Prediction[] {
+  const both = new Set(
+    cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
+  )
+  return listSubjects(cluster).flatMap(each =>
+    both.has(each.name) ? [] : predictServerFailure(cluster, each),
+  )
 }
 
 function listFailures(director: Director): Failure[] {
@@ -63,7 +69,8 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     if (tracker === undefined) return [{ kind: 'dies', director }]
     // keepalived does not notice this failure, so the event changes nothing.
     const isUnnoticed = unnoticed.some(
-      ({ about }) => about.host === director && about.trackers?.includes(tracker.name),
+      ({ state, about }) =>
+        state === 'CRITICAL' && about.host === director && about.trackers?.includes(tracker.name),
     )
     return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
   })
@@ -129,7 +136,7 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern |
     )
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
-  if (users[0] === undefined) return []
+  if (users[0] === undefined) return judgeBrokenTracker({ host, tracker }, cluster)
   const { name: instance, found } = users[0]
   const vips = users.flatMap(({ held }) => held)
   const kind = found.state === 'not run' ? 'not-run' : 'finds-itself'
@@ -143,6 +150,29 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern |
     about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
     values: { reason: kind === 'not-run' ? 'not run' : 'finds itself' },
   }
+}
+
+/** The log does not show each script that cannot do its job. */
+function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Concern | [] {
+  const director = findSimulated(cluster.situation, host)
+  if (tracker?.kind !== 'script' || director === undefined) return []
+  const findWatch = (instance: DescribedInstance) =>
+    listWatches(instance).find(each => isSameTracker(each, tracker))
+  const users = director.model.instances.filter(
+    each => director.instances[each.name]?.role === 'MASTER' && findWatch(each),
+  )
+  const watch = users[0] && findWatch(users[0])
+  const problem =
+    watch &&
+    findBrokenScript(cluster, host, { keyword: 'script', tracker: watch.name, program: watch.program })
+  if (problem === undefined) return []
+  const vips: string[] = users.flatMap(each => each.vips.map(({ address }) => address))
+  const instances: string[] = users.map(({ name }) => name)
+  const common = { ...blame(problem, cluster), about: { host, vips, instances, trackers: [tracker.name] } }
+  if (!isCertain(problem))
+    return { ...common, rule: 'cannot-predict', state: 'UNKNOWN', text: 'keepalived may not notice it' }
+  const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
+  return { ...common, rule: 'vip-would-stay', state: 'CRITICAL', text }
 }
 
 /** The death of a host is rare. That of its program is not. A known program has a prediction of its own. */

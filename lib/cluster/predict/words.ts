@@ -79,3 +79,9 @@ export function cannotPredict(because: string, actions: readonly Action[], more:
 export function lowerFirst(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1)
 }
+
+export function addHost(action: Action, host: string): Action {
+  if (action.isElsewhere) return action
+  const text = `On ${host}, ${lowerFirst(action.text)}`
+  return elsewhere({ ...action, isSelfEvident: undefined, text })
+}

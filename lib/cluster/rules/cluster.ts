@@ -127,6 +127,7 @@ export const clusterRules = {
     state: 'WARNING',
     basis: 'risk',
     values: declareValues<{ isHarmful?: boolean }>(),
+    explains: ['service-would-be-missing'],
     when: 'a standby serves a VIP itself, and fails the request that the director with the VIP passes',
     breaks: [],
   },

@@ -4,11 +4,18 @@ import { failChecks, isOverloaded, serve } from './outcome.ts'
 import { addressesOf, countOpen, hasFlows, isDown, isServing, type Member } from './pool.ts'
 import { timeToNotice } from './timing.ts'
 
-/** What happens to a virtual server if the real server with these addresses stops answering. */
-export function loseServer(placed: Placed, addresses: ReadonlySet<string>): ServiceCourse {
+/**
+ * What happens to a virtual server if the real server with these addresses stops answering.
+ * @param isBlind tells whether the health checks of a real server are broken
+ */
+export function loseServer(
+  placed: Placed,
+  addresses: ReadonlySet<string>,
+  isBlind: (member: Member) => boolean = () => false,
+): ServiceCourse {
   const { director, pool } = placed
   const isLost = ({ address }: Member) => addresses.has(address)
-  const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
+  const isChecked = (member: Member) => (member.real?.checkers.length ?? 0) > 0 && !isBlind(member)
   const lost = pool.members.filter(isLost)
   const serving = lost.filter(isServing)
   const { after: before, outcome: was } = serve(pool)

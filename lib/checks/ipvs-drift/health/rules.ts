@@ -26,6 +26,7 @@ export const healthRules = {
     clients: 'some fail',
     shows: 'health check',
     breaks: ['choice'],
+    explains: ['failure-would-go-unnoticed'],
     when: 'a real server fails its health check, but keepalived still sends clients to it',
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },

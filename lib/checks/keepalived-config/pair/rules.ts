@@ -24,6 +24,11 @@ const differing = <S extends Level>(state: S, when: string, links: Links = { bre
     reads: ['keepalived.conf', 'peer and backups'],
   }) as const
 
+const otherServers: Links = {
+  breaks: [],
+  explains: ['fewer-servers-would-remain', 'drained-server-would-be-used'],
+}
+
 /** Where the configurations of two directors do not fit together. */
 export const differenceRules = {
   'pair-instance': differing(
@@ -88,6 +93,7 @@ export const differenceRules = {
   'pair-sync-group': differing(
     'WARNING',
     'only one director has these instances in one sync group: only some of them move at a failover',
+    { breaks: [], explains: ['gateway-would-part'] },
   ),
   'pair-weight': differing(
     'advice',
@@ -104,7 +110,11 @@ export const differenceRules = {
   'pair-virtual-server': differing('CRITICAL', 'only one director has a virtual server', {
     breaks: ['entry'],
   }),
-  'pair-real-server': differing('WARNING', 'only one director has a real server in a virtual server'),
+  'pair-real-server': differing(
+    'WARNING',
+    'only one director has a real server in a virtual server',
+    otherServers,
+  ),
   'pair-forwarding': differing(
     'CRITICAL',
     'the forwarding method (DR, NAT, TUN) of a real server differs: it can work behind one director only',
@@ -113,10 +123,12 @@ export const differenceRules = {
   'pair-setting': differing(
     'WARNING',
     'scheduler, persistence, quorum, sorry server or a weight of a virtual server differs',
+    otherServers,
   ),
   'pair-sync-daemon': differing(
     'WARNING',
     'only one director has lvs_sync_daemon, or they use another id, group or network: a failover breaks all connections',
+    { breaks: [], explains: ['sync-would-not-help'] },
   ),
 } as const satisfies Rules
 

@@ -51,7 +51,7 @@ const troubleLinks: Readonly<Record<string, Links>> = {
   'conntrack-full': { shows: 'forwarding' },
   'neighbours-full': { breaks: ['way'] },
   'no-sockets': { breaks: ['health check'] },
-  'sync-daemon-failed': { breaks: [], explains: ['sync-daemon-missing'] },
+  'sync-daemon-failed': { breaks: [], explains: ['sync-daemon-missing', 'sync-would-not-help'] },
   // These are over, and may have moved the VIPs.
   ...linkAll({ shows: 'interface', breaks: ['roles'] }, 'link-down', 'nic-stalled'),
   'host-stalled': { breaks: ['roles'] },

@@ -11,7 +11,10 @@ const blocking = {
     'for adverts that may not be needed yet': 'WARNING',
   },
   breaks: ['arrival'],
-  variants: { adverts: { breaks: ['adverts'] }, 'sync-daemon': { breaks: [] } },
+  variants: {
+    adverts: { breaks: ['adverts'] },
+    'sync-daemon': { breaks: [], explains: ['sync-would-not-help'] },
+  },
 } as const
 
 /** What the packet filter of a director does to clients, health checks and adverts. */

@@ -15,6 +15,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { findBrokenCheck } from '../broken.ts'
 import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'
 import { findWebsites, isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
@@ -32,7 +33,11 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
     ({ pool }) => !cluster.unusedPools.includes(pool.name),
   )
   const simulated = listActivePlaces(cluster, subject).map(place => {
-    const course: ServiceCourse = loseServer(place, new Set(subject.addresses))
+    const course: ServiceCourse = loseServer(
+      place,
+      new Set(subject.addresses),
+      member => findBrokenCheck(cluster, place.director.name, place.pool.key, member) !== undefined,
+    )
     const own = memberships.find(
       ({ tree, pool }) => tree.director === course.director && pool.services.includes(course.key),
     )

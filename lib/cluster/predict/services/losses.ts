@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Concern } from '../../model/problem.ts'
+import { blame, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { addUp, type Prediction } from '../prediction.ts'
 import { aboutServices, cannotPredict, setOnDirectors } from '../words.ts'
@@ -26,7 +27,10 @@ export function judgeLosses(
   const explain = (course: ServiceCourse): ServiceCourse => {
     const { director, from = '', loss, broken, young = 0 } = course
     const isFailing =
-      (stopped.has(director) || stopped.has(from)) && (loss === undefined || loss === 'not copied')
+      (stopped.has(director) ||
+        stopped.has(from) ||
+        findBrokenSync(cluster, [director, from]) !== undefined) &&
+      (loss === undefined || loss === 'not copied')
     return isFailing && from !== ''
       ? { ...course, loss: 'sync fails', broken: broken && broken + young }
       : course
@@ -37,6 +41,7 @@ export function judgeLosses(
     const [{ director, from = '', loss = 'no sync' }] = group
     const broken = addUp(group, each => each.broken)
     if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
+    const problem = loss === 'sync fails' ? findBrokenSync(cluster, [director, from]) : undefined
     const [because, ...actions] = describeLoss(loss, from, director, cluster)
     return {
       rule: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
@@ -44,6 +49,7 @@ export function judgeLosses(
       text: `${broken === 0 ? 'open connections' : count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
       because,
       actions: actions.map(elsewhere),
+      ...(problem && blame(problem, cluster)),
       about: aboutServices(group, director),
       values: { broken, loss },
     }

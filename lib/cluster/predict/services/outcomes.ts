@@ -8,10 +8,11 @@ import { joinWords, plural } from '../../../core/text.ts'
 import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
 import type { OutcomeReason, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Concern } from '../../model/problem.ts'
+import type { Concern, Problem } from '../../model/problem.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
 import { toSiteKey } from '../../site/file/service-key.ts'
 import { aboutServices, checkDrift, expireTemplates, formatPlace, nameServices } from '../words.ts'
+import { findBlindness, judgeRemaining, reportBlindness } from './broken-parts.ts'
 import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'
@@ -79,10 +80,13 @@ export function judgeOutcomes(
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(course, cluster, server),
       course.pool === undefined,
+      findBlindness(course, cluster)?.rule,
     ].join()
   }
-  return judgeGroups(courses, keyOf, group => {
+  const outcomes: Concern[] = judgeGroups(courses, keyOf, group => {
     const [{ outcome, cause, quorum }] = group
+    const blindness: Problem | undefined = findBlindness(group[0], cluster)
+    if (blindness !== undefined) return reportBlindness(group, blindness, cluster)
     return {
       ...describe(group, cluster, server),
       state: outcome === 'served' ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL',
@@ -95,6 +99,7 @@ export function judgeOutcomes(
       },
     }
   })
+  return [...outcomes, ...judgeRemaining(courses, cluster)]
 }
 
 /** Judges the courses with the same director and key together, and skips those without a key. */

@@ -1,4 +1,5 @@
 /** How the director that takes over differs from the one that has the clients. No request passes a gateway, so only that shows its faults. */
+
 import { setSysctls } from '../../../checks/lasting.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
@@ -13,7 +14,8 @@ import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
-import { addHost, groupArrivals } from './handicaps.ts'
+import { addHost } from '../words.ts'
+import { groupArrivals } from './handicaps.ts'
 
 interface Handover {
   readonly holder: string

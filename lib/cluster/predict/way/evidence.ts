@@ -15,6 +15,7 @@ import { describeProblem } from '../../model/names.ts'
 import type { Director, Service } from '../../model/parts.ts'
 import { findTableScript } from '../../model/table-scripts.ts'
 import type { ReasonId } from '../../rules/concerns.ts'
+import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
 import { checkDrift, fitToHost } from '../words.ts'
@@ -108,7 +109,14 @@ const withoutSocket: Readonly<Record<string, string>> = {
 export function checkService(visit: Visit, course: ServiceCourse | undefined): Hop {
   const { cluster, service, director, after, isProven } = visit
   const { name, sockets, whyNoServices } = director
-  if (service === undefined || isProven) return yes
+  if (service === undefined) return yes
+  // At a restart, a notify script may empty the table and fill it again. An earlier answer does not prove that.
+  const isRefilled: boolean =
+    service.origin === 'table' &&
+    findSimulated(cluster.situation, name)?.keepalived === 'stopped' &&
+    after.keepalived === 'running' &&
+    findScript(director.model.instances) !== undefined
+  if (isProven && !isRefilled) return yes
   if (service.scheduler === undefined) {
     if (cluster.isFilesOnly || hasAnswered(service, name)) return yes
     const { socket = 'unknown' } = sockets.find(({ key }) => key === service.key) ?? {}
@@ -120,7 +128,8 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
   const table = findTable(director, after, service)
   // A notify script or Pacemaker may fill the table at a failover.
   const mayGetEntry = findScript(director.model.instances) ?? director.description?.withoutKeepalived
-  const staysAsItIs: boolean = visit.from.includes(name) && hasEntry(table, service)
+  const staysAsItIs: boolean =
+    !isRefilled && director.isActive && visit.from.includes(name) && hasEntry(table, service)
   if (service.origin === 'table' && !staysAsItIs && (hasEntry(table, service) || mayGetEntry)) {
     const because: string = `the checks do not know which program fills the IPVS table of ${name}`
     return cannotTest(name, 'other program', because)
@@ -174,10 +183,10 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
     return cannotTest(name, 'SNAT unseen', because)
   }
   if (service.answers.or(false)) return yes
-  const isSeen = ({ real, address }: Member): boolean =>
-    (real?.checkers.length ?? 0) > 0 ||
+  const isSeen = (member: Member): boolean =>
+    ((member.real?.checkers.length ?? 0) > 0 && !findBrokenCheck(cluster, name, service.key, member)) ||
     [...cluster.realServers, ...cluster.directors].some(
-      ({ addresses, listens }) => addresses.includes(address) && listens.or(false),
+      ({ addresses, listens }) => addresses.includes(member.address) && listens.or(false),
     )
   const serving: readonly Member[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
   if (serving.length === 0 || serving.some(isSeen)) return yes

@@ -13,7 +13,7 @@ import { judgeServices } from '../services/judge.ts'
 import { judgeTakeover } from '../services/takeover.ts'
 import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
-import { judgeHandicaps } from './handicaps.ts'
+import { judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
 
 /** The cluster after some events, as the simulation has played them. */
@@ -130,7 +130,7 @@ function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Obj
   return {
     holder: judgeVips(vips, cluster),
     filter: judgeStaleDrops(vips, after, cluster),
-    service: [...judgeHandicaps(vips, cluster), ...entries],
+    service: [...judgeHandicaps(vips, cluster), ...judgeNotifyScripts(vips, after, cluster), ...entries],
     server: [...servers, ...judgeTakeover(vips, cluster)],
   }
 }

@@ -1,16 +1,18 @@
 /** The faults of a standby that its clients would feel after a failover. */
 
-import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Part } from '../../../core/part.ts'
 import { joinWords } from '../../../core/text.ts'
+import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeProblem, nameService } from '../../model/names.ts'
 import { type Concern, lacksPool, type Problem } from '../../model/problem.ts'
-import { findRule } from '../../rules/rule-index.ts'
-import { findSimulated, hasMoved, type Move } from '../moves.ts'
-import { lowerFirst, makeGap } from '../words.ts'
+import { findRule, hasTrait } from '../../rules/rule-index.ts'
+import { blame, findBrokenScript } from '../broken.ts'
+import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
+import { addHost, makeGap } from '../words.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -29,9 +31,12 @@ export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Concer
 }
 
 function isHandicap(problem: Problem): boolean {
-  const { rule, check, place, state, breaks = [] } = problem
+  const { rule, check, place, state, shows, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
   if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(problem)) return true
+  if (hasTrait(rule, 'of own host')) return findRule(check, rule)?.clients !== undefined
+  // The simulation reads which entries and weights a table has, but not how they forward.
+  if (shows === 'loaded file') return breaks.includes('forwarding') || breaks.includes('choice')
   // The election knows about interfaces and sync groups.
   return (
     check === 'check_lvs_director' &&
@@ -56,7 +61,8 @@ function judgeHandicap(
     rule === 'standby-failed'
       ? (values.isHarmful ??
         concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt)))
-      : rule === 'standby-unready' || findRule(check, rule)?.state === 'CRITICAL'
+      : rule === 'standby-unready' ||
+        (findRule(check, rule)?.state === 'CRITICAL' && !hasTrait(rule, 'of own host'))
   const names = joinWords(
     problem.about.websites ?? (concerned.length > 0 ? concerned.map(nameService) : vips),
     3,
@@ -75,10 +81,33 @@ function judgeHandicap(
   }
 }
 
-export function addHost(action: Action, host: string): Action {
-  if (action.isElsewhere) return action
-  const text = `On ${host}, ${lowerFirst(action.text)}`
-  return elsewhere({ ...action, isSelfEvident: undefined, text })
+/** The evidence for each hop does not show what a notify script must do, and an earlier test was made with a working one. */
+export function judgeNotifyScripts(moves: readonly Move[], after: Situation, cluster: Cluster): Concern[] {
+  const found = moves
+    .filter(each => hasMoved(each) && !each.doubt)
+    .flatMap(move => {
+      const [host = ''] = move.after
+      const own = findSimulated(after, host)?.model.instances.find(
+        ({ name, vips }) => name === move.instance || vips.some(({ address }) => move.vips.includes(address)),
+      )
+      const script = own?.candidate?.notify
+      const problem = script && findBrokenScript(cluster, host, { ...script, instance: own.name })
+      return problem ? { move, host, problem, keyword: script.keyword } : []
+    })
+  return groupAlike(found, ({ problem }) => problem).map(same => {
+    const [{ host, problem, keyword }] = same
+    const names: string = joinWords(
+      same.flatMap(({ move }) => listNames(move)),
+      3,
+    )
+    return {
+      rule: 'cannot-predict',
+      state: 'UNKNOWN',
+      text: `it is unknown whether ${host} serves ${names} without its ${keyword} script`,
+      about: { host, vips: same.flatMap(({ move }) => move.vips) },
+      ...blame(problem, cluster),
+    }
+  })
 }
 
 /** A notify script only runs at a failover. The evidence for each hop does not depend on it. */

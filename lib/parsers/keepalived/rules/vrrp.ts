@@ -174,6 +174,7 @@ export const vrrpRules = {
     state: 'CRITICAL',
     basis: 'lint',
     breaks: ['tracker', 'health check'],
+    traits: ['script misleads'],
     when: 'arguments of a script are outside of the quotes, so that it does not get them',
     silence:
       'keepalived -t does not report it. It runs a vrrp_script or misc_path without them. For notify and quorum scripts it reads them as a user and runs nothing.',

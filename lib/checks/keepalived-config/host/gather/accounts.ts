@@ -6,6 +6,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { HostDiagnostic } from '../rules.ts'
+import { listKeywords } from './scripts.ts'
 
 type AccountFile = 'passwd' | 'group'
 
@@ -69,7 +70,8 @@ async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise
   const subject = `${noun} ${quote(name)}`
   const found = await has(table, name)
   const mark = account.mark ?? script.mark
-  const facts = { mark, affected: uses.map(each => each.script.mark), values: { [noun]: name } }
+  const keywords: string = listKeywords(uses.map(each => each.script))
+  const facts = { mark, affected: uses.map(each => each.script.mark), values: { [noun]: name, keywords } }
   if (!found.ok) {
     const text = `cannot find out whether ${subject} exists: ${found.text}`
     return [{ rule: 'script-user-unseen', text, ...facts }]

@@ -50,8 +50,13 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
     mark: first?.mark,
     related: others.slice(0, 5).map(({ mark }) => ({ mark, text: 'the same script' })),
     affected: scripts.map(({ mark }) => mark),
-    values: { script: first?.words[0] ?? '' },
+    values: { script: first?.words[0] ?? '', keywords: listKeywords(scripts) },
   }
+}
+
+/** The monitoring host does not know the programs of health checks, so a prediction needs these keywords. */
+export function listKeywords(scripts: readonly Script[]): string {
+  return [...new Set(scripts.map(({ keyword }) => keyword))].join(' ')
 }
 
 /** @param usesRoot whether keepalived runs it with the user or the group root */

@@ -5,6 +5,7 @@ import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
+import { findBrokenCheck } from '../../broken.ts'
 import { addUp, addUpKnown } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
 import { findWebsites, listMemberships, type Membership, type Subject } from '../subjects.ts'
@@ -170,18 +171,20 @@ function findRemembered(
 }
 
 function readAgent(
-  { services, isFilesOnly }: Cluster,
+  cluster: Cluster,
   host: Subject,
   active: readonly Share[],
 ): Pick<Progress, 'service' | 'vips' | 'binding'> {
+  const { services, isFilesOnly } = cluster
   const isDirect = ({ real, isSorry }: Member, { pool }: Share) =>
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
   const marks = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
   const vips = [...new Set(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))]
-  const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
+  const isChecked = (member: Member, { director, pool }: Share) =>
+    (member.real?.checkers.length ?? 0) > 0 && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
-    !isFilesOnly && active.some(({ own }) => own.some(each => isChecked(each) && isServing(each)))
+    !isFilesOnly && active.some(share => share.own.some(each => isChecked(each, share) && isServing(each)))
   const listens = host.listens?.or(undefined) ?? (passes || undefined)
   return {
     service: listens === undefined ? 'unknown' : listens ? 'runs' : 'stopped',

@@ -1,0 +1,109 @@
+/** The parts that `status` reports as broken. A prediction asks here before it relies on a part that the simulation takes from the configuration. */
+
+import { isNamed } from '../../checks/dependencies.ts'
+import type { Action } from '../../core/action.ts'
+import type { Part } from '../../core/part.ts'
+import type { Member } from '../../simulation/ipvs/pool.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { describeProblem } from '../model/names.ts'
+import type { Concern, Problem } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
+import { addHost } from './words.ts'
+
+/** One use of a script on a director. */
+interface ScriptUse {
+  /** `script`, `misc_path`, `notify_master` */
+  readonly keyword: string
+  /** Absent if the director has not described it. */
+  readonly program?: string | undefined
+  readonly tracker?: string
+  readonly instance?: string
+  readonly service?: string
+  readonly server?: string
+}
+
+/** Each failure asks for the problems of some hosts. */
+const byHost = new WeakMap<Cluster['problems'], ReadonlyMap<string, readonly Problem[]>>()
+
+function listProblems({ problems }: Cluster, host: string): readonly Problem[] {
+  const index = byHost.getOrInsertComputed(problems, () =>
+    Map.groupBy(
+      problems.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL'),
+      each => each.host,
+    ),
+  )
+  return index.get(host) ?? []
+}
+
+/** A problem without such a list may concern anything. */
+export function covers(names: readonly string[] | undefined, name: string | undefined): boolean {
+  return !names?.length || (name !== undefined && names.includes(name))
+}
+
+export function findBrokenScript(cluster: Cluster, host: string, use: ScriptUse): Problem | undefined {
+  const found: Problem[] = listProblems(cluster, host).filter(each => breaksScript(each, use))
+  return found.find(isCertain) ?? found[0]
+}
+
+function breaksScript({ rule, about, values }: Problem, use: ScriptUse): boolean {
+  if (!hasTrait(rule, 'script cannot run') && !hasTrait(rule, 'script misleads')) return false
+  return (
+    covers(values.keywords?.split(' '), use.keyword) &&
+    (values.script === undefined || use.program === undefined || values.script === use.program) &&
+    covers(about.trackers, use.tracker) &&
+    covers(about.instances, use.instance) &&
+    covers(about.services, use.service) &&
+    covers(about.realServers, use.server)
+  )
+}
+
+/** False if the part may still work. Agents before 0.13.0 do not report what a script is used for. */
+export function isCertain({ rule, about, values }: Problem): boolean {
+  if (hasTrait(rule, 'script cannot run')) return (values.keywords ?? about.trackers) !== undefined
+  return !hasTrait(rule, 'script misleads')
+}
+
+/** Finds the reason why none of the health checks of a real server would notice its death. */
+export function findBrokenCheck(
+  cluster: Cluster,
+  host: string,
+  service: string,
+  { address: server, real }: Member,
+): Problem | undefined {
+  if (!real?.checkers.length) return undefined
+  const blind: Problem | undefined = listProblems(cluster, host).find(
+    each =>
+      isNamed(each, { rule: 'failure-would-go-unnoticed' }) &&
+      covers(each.about.services, service) &&
+      covers(each.about.realServers, server),
+  )
+  if (blind !== undefined || real.checkers.some(({ type }) => type !== 'MISC_CHECK')) return blind
+  return findBrokenScript(cluster, host, { keyword: 'misc_path', service, server })
+}
+
+/** Clients need these parts of a real server or a sorry server. */
+const ofServer: ReadonlySet<Part> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
+
+export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
+  return listProblems(cluster, cluster.index.nameOf(address)).find(
+    ({ place, state, services, vips, breaks = [] }) =>
+      place === 'real server' &&
+      state === 'CRITICAL' &&
+      breaks.some(part => ofServer.has(part)) &&
+      cluster.index
+        .findServices(service)
+        .some(each => services?.has(each) ?? vips?.has(each.vip ?? '') ?? true),
+  )
+}
+
+export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Problem | undefined {
+  return hosts
+    .flatMap(host => listProblems(cluster, host))
+    .find(each => isNamed(each, { rule: 'sync-would-not-help' }))
+}
+
+/** The reason and the advice of a concern that follows from a problem. */
+export function blame(problem: Problem, cluster: Cluster): Pick<Concern, 'because' | 'actions' | 'values'> {
+  const actions: Action[] = problem.actions.map(each => addHost(each, problem.host))
+  return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }
+}
