@@ -4,127 +4,125 @@ import { isPaused } from '../../balancers/tree.ts'
 import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
-import { findPriority } from '../../simulation/vrrp/priority.ts'
+import { gatewaysOf } from '../../simulation/ipvs/gateways.ts'
 import { type Cluster, hasConfiguration } from '../model/cluster.ts'
-import type { Fault } from '../model/fault.ts'
-import { isDoubt } from '../model/group/harms.ts'
-import { findRole } from '../model/hosts.ts'
 import type { Director } from '../model/parts.ts'
 import type { Concern } from '../model/problem.ts'
 import { listProxyTrees } from '../model/trees.ts'
-import { predictFailures } from '../predict/failures.ts'
-import { makeOutlook, type Outlook } from '../predict/outlook/outlook.ts'
+import { contradictsRoles, listGeneralDoubts } from '../predict/doubts.ts'
+import { predictFailures, predictServerFailures } from '../predict/failures.ts'
+import { makeOutlook, type Outlook, type Weakness } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
+import { makeGap } from '../predict/words.ts'
 import { hasTrait } from '../rules/rule-index.ts'
+import { repeatsFault } from './repeats.ts'
+import { listMovingVips, listUnrest, type Unrest } from './unrest.ts'
 
 /** Only the weaknesses that alarm. */
 export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
   /** Keys of weaknesses that this run can neither show nor rule out. */
   readonly undecided?: readonly string[] | 'all'
+  /** Somebody works on a director, so a new weakness may be over in a moment. */
+  readonly isChanging?: boolean
 }
 
 const subject = 'the next failover'
 const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
 
-/**
- * The weaknesses of a cluster in which nothing is wrong, and nothing is changing. Otherwise undefined: a prediction would
- * only repeat a fault in other words, or would be over in a moment.
- */
-export function foreseeAtRest(cluster: Cluster, faults: readonly Fault[]): RestingOutlook | undefined {
-  const { directors, isLate } = cluster
-  if (!hasConfiguration(cluster) || cluster.isOnlyConfiguration) return undefined
+/** The weaknesses that do not follow from a fault. undefined if the snapshot has nothing to predict from. */
+export function foreseeAtRest(observed: Cluster): RestingOutlook | undefined {
+  const { directors, isLate, problems, accepted } = observed
+  if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
-  if (isDisturbed(cluster, faults)) return undefined
   if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
-  const older = directors.flatMap(each => (hasDescribedTrackers(each) ? [] : each.name))
+  const older = directors.flatMap(each => (isOlder(each, observed) ? each.name : []))
   if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(joinWords(older, 3))] }
 
-  const hasRoles = directors.every(({ instances }) => instances.or(undefined) !== undefined)
-  if ((hasRoles && !isSettled(cluster)) || isTakeoverDue(cluster)) return undefined
-  const accepted = new Set(cluster.accepted)
-  const { weaknesses } = makeOutlook(
-    predictAsConfigured(cluster).map(each => ({
-      ...each,
-      concerns: each.concerns.filter(({ rule }) => !accepted.has(rule)),
-    })),
+  // Such problems would leave each prediction in doubt. listUnrest() limits that to their VIPs.
+  const cluster: Cluster = { ...observed, problems: problems.filter(each => !contradictsRoles(each)) }
+  const unrest: Unrest[] = [...listUnrest(observed)]
+  const played: Prediction[] = selectConcerns(
+    predictAsConfigured(cluster, unrest),
+    ({ rule }) => !accepted.includes(rule),
   )
+  const repeated = new Set(
+    played.flatMap(({ concerns }) => concerns.filter(each => repeatsFault(each, problems))),
+  )
+  const { weaknesses } = makeOutlook(selectConcerns(played, each => !repeated.has(each)))
+  const doubts: Weakness[] = weaknesses.filter(({ state }) => state === 'UNKNOWN')
+  const isChanging: boolean = directors.some(each => isWorkedOn(each, observed))
+  const mayHide: boolean =
+    isChanging ||
+    unrest.length + repeated.size > 0 ||
+    problems.some(
+      ({ place, state, rule }) =>
+        place === 'director' && state === 'UNKNOWN' && !hasTrait(rule, 'of monitoring'),
+    ) ||
+    (problems.length > 0 && doubts.some(({ isByDesign }) => !isByDesign))
+  const isSyncOpen: boolean = isSyncUnproven(cluster) && !accepted.includes('sync-would-not-help')
   return {
-    undecided: isSyncUnproven(cluster) && !accepted.has('sync-would-not-help') ? ['sync-would-not-help'] : [],
+    isChanging,
+    undecided: mayHide ? 'all' : isSyncOpen ? ['sync-would-not-help'] : [],
     weaknesses: weaknesses.filter(
       ({ state, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(state),
     ),
-    unseen: weaknesses
-      .filter(({ state }) => state === 'UNKNOWN')
-      .slice(0, 1)
-      .map(({ text, because = text, actions }) => ({
-        subject: cluster.instances.length === 0 ? 'the loss of a director' : subject,
-        reason: because,
-        actions: actions.slice(0, 1),
-      })),
+    unseen: listUnseen(unrest, doubts, cluster),
   }
 }
 
-/** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. A request without a result hides no weakness. */
-function isDisturbed({ directors }: Cluster, faults: readonly Fault[]): boolean {
-  const isChanging = ({ isPlanned, description, next }: Director) =>
-    isPlanned || description?.loaded === 'no' || next !== undefined
-  return (
-    directors.some(isChanging) ||
-    faults.some(
-      ({ isPlanned, cause }) =>
-        !isPlanned &&
-        !hasTrait(cause.rule, 'of monitoring') &&
-        !(isDoubt(cause) && cause.place === 'service'),
+function selectConcerns(
+  predictions: readonly Prediction[],
+  isKept: (concern: Concern) => boolean,
+): Prediction[] {
+  return predictions.map(each => ({ ...each, concerns: each.concerns.filter(isKept) }))
+}
+
+/** Only the first reason. */
+function listUnseen([unrest]: readonly Unrest[], [doubt]: readonly Weakness[], cluster: Cluster): Gap[] {
+  const name: string = cluster.instances.length === 0 ? 'the loss of a director' : subject
+  if (unrest !== undefined) return [makeGap(name, unrest.reason)]
+  if (doubt === undefined) return []
+  const { text, because = text, actions, values } = doubt
+  // A fault already shows why a host is silent, and what helps.
+  const silent = cluster.problems.find(({ host, state }) => host === values?.director && state === 'UNKNOWN')
+  return [silent ? makeGap(name, `${silent.host} was not fully checked`) : makeGap(name, because, actions[0])]
+}
+
+/** Somebody works on this director. An edited file only counts until its missing reload is a fault. */
+function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): boolean {
+  const isOverdue: boolean = weighed.some(
+    ({ host, breaks }) => host === name && breaks?.includes('loaded file'),
+  )
+  return isPlanned || (next !== undefined && !isOverdue)
+}
+
+/** Its agent works, but does not describe the trackers. */
+function isOlder({ name, description, model, isUp }: Director, { problems }: Cluster): boolean {
+  if (description !== undefined)
+    return model.instances.some(({ candidate }) => candidate?.conduct === undefined)
+  return isUp.or(true) && !problems.some(({ host, state }) => host === name && state === 'UNKNOWN')
+}
+
+/** The loss of a server does not depend on the election, so it is played for all VIPs. */
+function predictSettled(cluster: Cluster, unrest: readonly Unrest[]): Prediction[] {
+  if (unrest.length === 0) return predictFailures(cluster)
+  const ofServers: Prediction[] = listGeneralDoubts(cluster).length > 0 ? [] : predictServerFailures(cluster)
+  if (unrest.some(({ vips }) => !vips?.length)) return ofServers
+  const moving: ReadonlySet<string> = listMovingVips(unrest, cluster)
+  // With NAT, a service also needs the VIP of its gateway.
+  const hasMovingGateway = (key: string): boolean =>
+    cluster.directors.some(({ model }) =>
+      gatewaysOf(model)
+        .get(key)
+        ?.some(vip => moving.has(vip)),
     )
-  )
-}
-
-function hasDescribedTrackers({ description, model }: Director): boolean {
-  return (
-    description !== undefined && model.instances.every(({ candidate }) => candidate?.conduct !== undefined)
-  )
-}
-
-/** Each instance runs, no tracker fails by accident, and each VIP has been on one director for the whole run. */
-function isSettled({ situation, directors, leaderships }: Cluster): boolean {
-  const instances = directors.flatMap(each => each.instances.or([]))
-  const held = instances.flatMap(each => each.held)
-  const distinct = new Set(held)
-  return (
-    situation.directors.every(
-      ({ keepalived, failing }) =>
-        keepalived === 'running' &&
-        failing.every(({ name }) => leaderships.some(({ script }) => script === name)),
-    ) &&
-    instances.every(each => findRole(each) !== 'FAULT') &&
-    distinct.size === held.length &&
-    instances.every(({ isJustTaken, notHeld }) => !isJustTaken && notHeld.every(vip => distinct.has(vip)))
-  )
-}
-
-/** A director has come back, and takes its VIPs when its preempt_delay has ended. */
-function isTakeoverDue({ situation: { directors } }: Cluster): boolean {
-  const seats = directors.flatMap(({ model, instances }) =>
-    model.instances.flatMap(({ name, vips, candidate }) =>
-      candidate === undefined
-        ? []
-        : { key: vips[0]?.address ?? name, role: instances[name]?.role, candidate },
-    ),
-  )
-  const masters = new Map(
-    seats.flatMap(({ key, role, candidate }) => (role === 'MASTER' ? [[key, findPriority(candidate)]] : [])),
-  )
-  return seats.some(
-    ({ key, role, candidate }) =>
-      role === 'BACKUP' &&
-      candidate.preemptDelay &&
-      !candidate.nopreempt &&
-      findPriority(candidate) > (masters.get(key) ?? 255),
-  )
+  const isSettled = ({ about: { vips = [], services = [] } }: Concern): boolean =>
+    vips.some(vip => !moving.has(vip)) && !services.some(hasMovingGateway)
+  return [...selectConcerns(predictFailures(cluster), isSettled), ...ofServers]
 }
 
 /** check_ipvs_drift reports each table that differs from its configuration. It knows when that is only a matter of seconds. */
-function predictAsConfigured(cluster: Cluster): Prediction[] {
+function predictAsConfigured(cluster: Cluster, unrest: readonly Unrest[]): Prediction[] {
   const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
@@ -139,10 +137,7 @@ function predictAsConfigured(cluster: Cluster): Prediction[] {
       (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&
       services.every(key => draining.has(key))
     )
-  return predictFailures({ ...cluster, situation: { directors } }).map(each => ({
-    ...each,
-    concerns: each.concerns.filter(isLasting),
-  }))
+  return selectConcerns(predictSettled({ ...cluster, situation: { directors } }, unrest), isLasting)
 }
 
 /** Only connections show whether their copies arrive. A quiet hour must not end the alarm. */

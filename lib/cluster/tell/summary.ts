@@ -35,7 +35,7 @@ export interface Summary {
   readonly remarks: readonly string[]
   /** More remarks, about the directors whose configuration is unknown. */
   readonly unknowns: readonly string[]
-  /** The next failover. Only for a cluster at rest: otherwise it would repeat a fault. */
+  /** The next failover. It omits what would only repeat a fault. */
   readonly outlook: RestingOutlook | undefined
   /** Returns the words for one of these faults. They are written once, at the first call. */
   explain(fault: Fault): Explanation
@@ -44,7 +44,7 @@ export interface Summary {
 const maxPlanned = 10
 const maxInquiries: number = 10
 
-/** @param foresees also play each single failure, if the cluster is at rest */
+/** @param foresees also play each single failure */
 export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   const { faults } = cluster
   const { causes = [], planned = [] } = Object.groupBy(faults, each =>
@@ -62,7 +62,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
         fault === first ? describeWell(cluster, faults) : undefined,
       )
     })
-  const outlook = foresees ? foreseeAtRest(cluster, faults) : undefined
+  const outlook = foresees ? foreseeAtRest(cluster) : undefined
   return {
     cluster,
     state: worst(['OK', ...causes.map(({ state }) => state)]),

@@ -2,36 +2,23 @@ import { describe, expect, test } from 'vitest'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { withoutSecrets } from '../../../lib/parsers/keepalived/without-secrets.ts'
-import { examine, readCall } from '../../../lib/runtime/run.ts'
-import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { modelOf } from '../../cluster/description/support.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { ask } from '../../cluster/pager/support.ts'
-import { reportOf, show } from '../../cluster/support.ts'
+import { reportOf, show, withReports } from '../../cluster/support.ts'
 import {
   balancing,
   type Director,
   deafTrio,
   instance,
   pair,
-  probesOf,
   script,
   siteFile,
   stopped,
   synced,
   tracking,
 } from './cluster.ts'
-
-/** One run of check_lvs_cluster. */
-async function gather(
-  directors: readonly Director[],
-  { site = '', words = [] as string[], asked = [] as string[] } = {},
-) {
-  const call = readCall(check, ['--site', siteFile, '-t', '600', ...words])
-  if ('exitCode' in call) throw new Error(call.stdout)
-  const probes = probesOf(directors, site, asked)
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
-}
+import { gather } from './gather.ts'
 
 const askAbout = async (...given: Parameters<typeof gather>) =>
   ask(await gather(...given), '--about', 'redundancy')
@@ -95,6 +82,15 @@ describe('Redundancy stays OK', () => {
       'options: { check_lvs_failover: { state: vip-would-stay=ok } }',
     ],
     ['with one real server', pair(balancing({ servers: 1 }))],
+    ['while a standby fills its table', pair(balancing(), {}, { view: { table: [] } })],
+    ['while keepalived.conf drains a real server', pair(drained)],
+  ])('%s', async (_, directors, site) => {
+    const { outlook } = makeStatus(await gather(directors, { site }))
+    expect(outlook?.weaknesses ?? []).toEqual([])
+    expect(outlook?.unseen ?? []).toEqual([])
+  })
+
+  test.each<[string, readonly Director[]]>([
     ['while a director waits for its preempt_delay', pair(slowToReturn, ...swapped)],
     ['while no director has the VIP yet', pair(weak, { role: 'BACKUP' })],
     ['while the VIP arrives', pair(weak, { instance: { isJustTaken: true } })],
@@ -102,12 +98,10 @@ describe('Redundancy stays OK', () => {
       'before the reload of an edited file',
       pair(sound, { config: weak(150), description: { loaded: 'no' } }),
     ],
-    ['while a standby fills its table', pair(balancing(), {}, { view: { table: [] } })],
-    ['while keepalived.conf drains a real server', pair(drained)],
-  ])('%s', async (_, directors, site) => {
-    const { outlook } = makeStatus(await gather(directors, { site }))
-    expect(outlook?.weaknesses ?? []).toEqual([])
-    expect(outlook?.unseen ?? []).toEqual([])
+  ])('%s, but the failover is not checked', async (_, directors) => {
+    const text: string = show(await gather(directors))
+    expect(text).toContain('not checked: the next failover')
+    expect(text).not.toContain('not safe')
   })
 
   test('with an older agent, but says what it has not checked', async () => {
@@ -131,6 +125,52 @@ test('a preference that no director tracks is reported like another mistake in t
   expect((await askAbout(pair(instance), { site: 'preferences: [chk]' })).mail).toContain(
     'no director tracks chk',
   )
+})
+
+describe('a fault does not hide an independent weakness', () => {
+  const other = (priority: number): string =>
+    script('chk_mail') +
+    instance(priority, 'track_script {\nchk_mail\n}', { name: 'MAIL', id: 52, address: '192.0.2.11' })
+  const withMail = (priority: number): string => weak(priority) + other(priority)
+  const failsForMail = {
+    failing: ['chk_mail'],
+    reports: [problem('script-failed', { about: { trackers: ['chk_mail'], instances: ['MAIL'] } })],
+  }
+  const quorum = balancing({ lines: 'quorum 3', servers: 3 })
+  const missing = reportOf(
+    { host: '', check: 'check_ipvs_drift' },
+    'real-server-missing',
+    'web2 is missing',
+    {
+      state: 'WARNING',
+      about: { services: ['TCP 192.0.2.10:80'], realServers: [web2] },
+    },
+  )
+  const lacksWeb2 = { weights: { [web2]: null }, reports: [missing] }
+  const listUnsafe = (snapshot: Snapshot) => show(snapshot).match(/^not safe: .*/gm)
+
+  test.each<[string, typeof weak, Partial<Director>, Partial<Director>]>([
+    ['a failed tracker of another instance', withMail, {}, failsForMail],
+    ['a dead real server', quorum, lacksWeb2, lacksWeb2],
+    ['a stopped standby', balancing({ each: '' }), {}, stopped],
+    ['a failed door', weak, {}, { reports: [problem('door-failed', { state: 'UNKNOWN' })] }],
+  ])('%s', async (_, config, first, second) => {
+    const before = listUnsafe(await gather(pair(config)))
+    expect(before).toHaveLength(1)
+    expect(listUnsafe(await gather(pair(config, first, second)))).toEqual(before)
+  })
+
+  test('beside a lasting typo, a weakness has its own alarm and recovery', async () => {
+    const typo = reportOf({ host: 'lvs1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
+      state: 'WARNING',
+    })
+    const monitor = new Monitor('redundancy')
+    const settle = async (config: typeof weak) =>
+      monitor.settle(withReports(await gather(pair(config)), typo))
+    expect(await settle(sound)).toEqual([expect.stringMatching(/^PROBLEM 1 .*a typo/)])
+    expect(await settle(weak)).toEqual([expect.stringMatching(/^PROBLEM 2 .*If chk_haproxy/)])
+    expect(await settle(sound)).toEqual([expect.stringMatching(/^RECOVERY 2/)])
+  })
 })
 
 describe('mails', () => {

@@ -17,7 +17,9 @@ describe('each scene of the lab', () => {
   test('has one alarm for one incident, and none without', () => {
     for (const { name, facts, answers } of scenes) {
       const { causes } = diagnose(facts)
-      const expected = [causes.some(each => each.hurtsUsers), causes.some(each => !each.hurtsUsers)]
+      // These scenes also remove the sync group, so the gateway would part from the VIP.
+      const isWeak: boolean = /(advert-interval|auth-\w+|vrrp-version)-differs/.test(name)
+      const expected = [causes.some(each => each.hurtsUsers), isWeak || causes.some(each => !each.hurtsUsers)]
       expect(
         answers.map(({ state }) => state !== 'OK'),
         name,

@@ -5,6 +5,7 @@ import { describeAge } from '../../../core/days.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { overload } from '../../../probe/overload.ts'
 import { isAftermath } from '../../diagnose/aftermath.ts'
+import type { RestingOutlook } from '../../diagnose/at-rest.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isDoubt } from '../../model/group/harms.ts'
@@ -82,6 +83,9 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   return {
     alarms,
     held: [
+      ...(outlook?.weaknesses ?? [])
+        .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
+        .map(each => `no alarm yet: ${describeWeakness(each)}`),
       ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
       ...[...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
     ],
@@ -151,17 +155,21 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
 const ofWeakness = '\tweakness '
 
 /**
- * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
+ * A weakness does not end while a fault may hide it: each fault would cause two more mails.
  * @param notified the keys with an alarm
  */
 function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause, Levels][] {
   const command = writeCommandLine('what-if', cluster.naming)
   const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const found = weaknesses.map((each): [Cause, Levels] => {
-    const keys: string[] = each.keys.map(key => ofWeakness + key)
-    const actions: Action[] = adviseWeakness(each, command)
-    return [{ ...each, state: 'WARNING', text: describeWeakness(each), actions }, toLevels(keys, 'WARNING')]
-  })
+  const found = weaknesses
+    .filter(({ keys }) => keys.some(key => isDue(key, outlook, notified)))
+    .map((each): [Cause, Levels] => {
+      const keys: string[] = each.keys
+        .filter(key => isDue(key, outlook, notified))
+        .map(key => ofWeakness + key)
+      const actions: Action[] = adviseWeakness(each, command)
+      return [{ ...each, state: 'WARNING', text: describeWeakness(each), actions }, toLevels(keys, 'WARNING')]
+    })
   const isUndecided = (key: string) =>
     undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
   const kept = [...notified.keys()].filter(key => isUndecided(key) && !found.some(([, own]) => own.has(key)))
@@ -173,4 +181,9 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
     actions: [look('See each failure on the monitoring host', command)],
   }
   return [...found, [unknown, toLevels(kept, 'WARNING')]]
+}
+
+/** A new weakness waits while somebody works on a director. */
+function isDue(key: string, outlook: RestingOutlook | undefined, notified: Levels): boolean {
+  return !outlook?.isChanging || notified.has(ofWeakness + key)
 }

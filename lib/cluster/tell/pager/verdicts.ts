@@ -131,7 +131,7 @@ function judgeReserve(
     )
   if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
-  if (outlook === undefined && hasConfiguration(cluster))
+  if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
   const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
   const rest =
