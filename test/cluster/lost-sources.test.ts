@@ -87,7 +87,7 @@ describe('a lost source', () => {
     const watch = await startWith(healthy)
     expect(await watch.see(lost, 3)).toEqual([])
     expect(await watch.see(lost)).toEqual(
-      mails(/^Redundancy PROBLEM 1 UNKNOWN: .*the log of HAProxy.*permission denied/),
+      mails(/^Redundancy PROBLEM 1 UNKNOWN: .*log of HAProxy.*permission denied/),
     )
     const byHand: Snapshot = openLook(writeSavedLook({ look: await watch.call(lost) }))
     expect(show(byHand)).toMatch(/chmod g\+r \/log.*--forget-sources/s)
@@ -147,6 +147,18 @@ describe('no mail comes for', () => {
     expect(await (await startWith(healthy)).see(snapshot)).toEqual([])
   })
 
+  test('a host that has left the cluster, and returns without its log', async () => {
+    const directors = pair.layout.directors.slice(0, 1)
+    const alone: Snapshot = {
+      ...healthy,
+      layout: { ...pair.layout, directors },
+      views: without('d2', healthy),
+    }
+    const watch = await startWith(healthy, alone)
+    const views = [...without('d2', healthy), ...without('d1', lost)]
+    expect(await watch.see({ ...healthy, views })).toEqual([])
+  })
+
   test('a source behind a door that has failed', async () => {
     const doors = ['d1', 'd2'].map(host =>
       reportOf({ host, check: 'check_lvs_director' }, 'door-failed', 'the door is closed', {
@@ -176,6 +188,12 @@ describe('an alarm of Clients that rests on a log', () => {
       (await watch.see(each)).filter(mail => mail.startsWith('Clients'))
     expect(await seeClients(snapshot)).toEqual(mails(/^Clients PROBLEM 1 UNKNOWN: The check cannot tell/))
     expect(await seeClients(healthy)).toEqual(mails(/^Clients RECOVERY/))
+  })
+
+  test('gives one mail, although both directors lose their logs', async () => {
+    expect(await (await startWith(failing)).see(lost)).toEqual(
+      mails(/^Clients .*served\. The log of HAProxy on d1 has/),
+    )
   })
 
   test('ends although another source is lost', async () => {

@@ -18,11 +18,17 @@ export function judgeLostSources(facts: Facts): Problem[] {
   const failing: Failing[] = listFailing(facts).filter(
     ({ source }) => !(ignoresTraffic && isOnlyForTraffic(source)),
   )
+  const doubted: Failing[] = failing.filter(each => listUnproven(each, facts).length > 0)
+  // One change often takes a source from all hosts. An older alarm must not end because of that.
+  const repeatsDoubt = ({ source, sighting }: Failing): boolean =>
+    doubted.some(
+      each => each.source.name === source.name && Number(each.sighting.after) <= Number(sighting.after),
+    )
   return [...Map.groupBy(failing, ({ source }) => source.host).values()].flatMap(same => {
-    const needed: Failing | undefined = same.find(each => listUnproven(each, facts).length > 0)
+    const needed: Failing | undefined = same.find(each => doubted.includes(each))
     if (needed !== undefined) return reportDoubt(needed, facts)
     const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
-    return lost === undefined ? [] : reportLoss(lost, facts)
+    return lost === undefined || repeatsDoubt(lost) ? [] : reportLoss(lost, facts)
   })
 }
 
@@ -42,7 +48,7 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
   const { host, name, reason = 'it is not readable', actions = [] } = source
   const command: string = `${writeCommandLine('status', facts.snapshot.naming ?? [])} --forget-sources`
   const forget = elsewhere(fix('If you have removed it on purpose, run on the monitoring host', command))
-  const finding = report('source-lost', say`the check has lost ${name} on ${thisHost}: ${reason}`, {
+  const finding = report('source-lost', say`${name} on ${thisHost} is lost: ${reason}`, {
     actions: [...actions.slice(0, 1), forget],
   })
   return toProblem(host, finding, facts)
@@ -50,12 +56,12 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
 
 /** An UNKNOWN about a service keeps the question about clients from becoming OK. It cannot wait for further runs. */
 function reportDoubt(failing: Failing, facts: Facts): Problem {
-  const { host, name, reason = 'it is not readable' } = failing.source
+  const { name, reason = 'it is not readable' } = failing.source
   const services: Service[] = listUnproven(failing, facts)
   const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
   return {
     ...reportLoss(failing, facts),
-    text: `${name} on ${host} has shown harm to clients, but is lost now: ${reason}`,
+    text: say`${name} on ${thisHost} has shown harm to clients, but is lost now: ${reason}`,
     place: 'service',
     about: { vips, services: services.map(({ key }) => key) },
     vips: new Set(vips),
