@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { formatCount, formatSize, limits, outputLimits } from '../../lib/core/limits.ts'
+import { storedFiles } from '../../lib/probe/files/stored-files.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
 const rows = read('docs/reference/limits.md').split('\n')
@@ -13,7 +14,7 @@ function findNumbers(place: string): number[] {
   const [, code] =
     new RegExp(`const ${name}(?:: number)? = (\\{[^}]*\\}|.*)`).exec(read(`lib/${file}.ts`)) ?? []
   return Object.values<number>(
-    runInNewContext(`(value => typeof value === 'number' ? [value] : value)(${code})`),
+    runInNewContext(`(value => typeof value === 'number' ? [value] : value)(${code})`, { storedFiles }),
   )
 }
 

@@ -48,6 +48,16 @@ need('netns', 'nrpe')('the store', () => {
     expect(await call(host, 'nobody', all, group)).toEqual([null, true, []])
   })
 
+  test('root and the monitoring system continue a common file, and an unreadable one is a failure', async () => {
+    await using host = await makeBareHost()
+    const group: number = Number(await host.shell('id -g nagios'))
+    await call(host, 'nagios', "await remember('a', 'first')")
+    await call(host, 'root', "await remember('a', await text('a') + ' second')")
+    expect(await call(host, 'nagios', "await text('a')", group)).toBe('first second')
+    const close = "process.getBuiltinModule('fs').chmodSync((await store.write('b', 'text')).value, 0)"
+    expect(await call(host, 'nagios', `(${close}, (await store.read('b', 100)).kind)`)).toBe('denied')
+  })
+
   test('closes the files that 0.11.0 has left open, but not for the monitoring system', async () => {
     await using host = await makeBareHost()
     const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n').map(Number)
