@@ -48,7 +48,7 @@ test('the place of a risk stays out of its sentence', () => {
 
 test("a request through the MASTER shows nothing about a standby's settings", () => {
   expect(show(withClaim(healthy, 'd2', 'check_lvs_director', 'ip-forward-off'))).not.toContain(
-    'is served, although',
+    'works, although',
   )
 })
 

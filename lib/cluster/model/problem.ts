@@ -1,11 +1,11 @@
 import type { Action } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import type { Phrase } from '../../core/phrase.ts'
-import type { Impact, Links, RuleId } from '../../core/rule.ts'
+import type { Basis, Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import type { KnownValues } from '../../core/values.ts'
 import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
-import { findLinks } from '../rules/rule-index.ts'
+import { findLinks, findRule } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { TrafficFinding } from './evaluate/traffic/findings.ts'
@@ -111,4 +111,11 @@ export function withRule(problem: Problem, rule: RuleId, variant?: string): Prob
 
 export function shareService({ services }: Problem, other: Problem): boolean {
   return services !== undefined && other.services?.isDisjointFrom(services) === false
+}
+
+/** A check joins a cause with its effects, so a finding may claim more than its rule. Only a later agent knows some rules. */
+export function findBasis(problem: Problem): Basis {
+  const { check, rule, place } = problem
+  const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
+  return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }

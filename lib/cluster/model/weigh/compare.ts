@@ -9,6 +9,7 @@ import type { Facts } from '../facts.ts'
 import type { Target } from '../fault.ts'
 import type { Director, Parts, Service, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { findBasis } from '../problem.ts'
 import { listUnused } from './unused.ts'
 
 export type Support =
@@ -134,17 +135,22 @@ function findForVip(vip: string, problem: Problem, facts: Facts): Entry | undefi
   return entries.every(each => each?.result === 'works') ? entries[0] : undefined
 }
 
-/** Without root, an agent does not see that its packet filter forwards a port. The standby or the holder shows that it works. */
+/**
+ * The holder may work with the same setting. And without root, an agent does not see that its packet filter forwards a
+ * port, but an answer or the other agent shows that.
+ */
 function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
-  const { role, reason } = values
+  const { role, reason, filterRule } = values
   if (role !== 'standby' || !services?.size) return false
   const lacksSocket: boolean = hasTrait(reason, 'no socket')
   const ofHolder: Problem[] = facts.findings.filter(
-    each => each.rule === reason && each.values.role === 'holder',
+    each => each.rule === reason && each.values.role === 'holder' && each.values.filterRule === filterRule,
   )
   const isHarmless = (same: Problem, service: Service): boolean => {
-    const { result } = findDecisive(service, same, facts) ?? {}
-    return same.isAssumed ? result !== 'fails' : lacksSocket && result === 'works'
+    const { support } = compareWithEvidence({ ...same, services: new Set([service]) }, findBasis(same), facts)
+    return (
+      support === 'contradicts' || support === 'disproves' || (support === 'none' && same.isAssumed === true)
+    )
   }
   const isOwnAnswer = ({ source, result, covers }: Entry): boolean =>
     source === 'our request' && result === 'works' && covers.director === host

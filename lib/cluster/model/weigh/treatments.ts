@@ -31,12 +31,27 @@ function doubt(problem: Problem, { against }: Comparison): Problem {
   const edits: Action[] = fixes.filter(({ command }) => command === undefined)
   const doubted: Problem = { ...problem, state: 'WARNING', isDoubted: true }
   if (check === 'check_keepalived_config')
-    return { ...doubted, clients: 'nothing yet', variant: nextStart, text: describeRisk(text), actions: [...edits, ...looks] }
+    return {
+      ...doubted,
+      clients: 'nothing yet',
+      variant: nextStart,
+      text: describeRisk(text),
+      actions: [...edits, ...looks],
+    }
   const next: Action =
     place === 'service'
-      ? fix(edits[0]?.text ?? 'If clients do not need this page, give the service another url in the site file')
-      : look(`Test it from the network of your clients. If they are served too, use --state ${rule}=ok`)
-  return { ...doubted, clients: 'some fail', text: showBoth(text, against), actions: [elsewhere(next), ...looks] }
+      ? fix(
+          edits[0]?.text ?? 'If clients do not need this page, give the service another url in the site file',
+        )
+      : look(
+          `Test it from the network of your clients. If it works there too, add to the site file: options: { ${check}: { state: [${rule}=ok] } }`,
+        )
+  return {
+    ...doubted,
+    clients: 'some fail',
+    text: showBoth(text, against),
+    actions: [elsewhere(next), ...looks],
+  }
 }
 
 /** Only `status -v` shows a dismissed problem. */

@@ -2,10 +2,10 @@
 
 import type { Basis } from '../../../core/rule.ts'
 import type { State } from '../../../core/state.ts'
-import { findRule, hasTrait } from '../../rules/rule-index.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
 import type { Harm } from '../fault.ts'
-import { doClientsNotice, type Problem } from '../problem.ts'
+import { findBasis, type Problem } from '../problem.ts'
 import { type Comparison, compareWithEvidence, type Support } from './compare.ts'
 import { type Treatment, treatments } from './treatments.ts'
 
@@ -38,13 +38,6 @@ export function weigh(
     const final: Problem = { ...treated, state: chosen ?? treated.state }
     return { ...final, harm: { state: rateHarm(final, basis, chosen), targets: comparison.targets } }
   })
-}
-
-/** A check joins a cause with its effects, so a finding may claim more than its rule. Only a later agent knows some rules. */
-function findBasis(problem: Problem): Basis {
-  const { check, rule, place } = problem
-  const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
-  return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
 
 /** Returns the state of the service Clients, if they feel this problem. */
