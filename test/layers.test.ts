@@ -135,6 +135,17 @@ describe('dependencies point one way', () => {
     ).toEqual([])
   })
 
+  test('the stages of the model only use earlier ones, and weighing knows no rule by its id', () => {
+    const stages = ['normalize', 'evaluate', 'weigh', 'group']
+    const stageOf = (file: string) => stages.findIndex(each => file.startsWith(`lib/cluster/model/${each}/`))
+    expect(
+      imports.filter(({ from, to }) => stageOf(from) >= 0 && stageOf(to) > stageOf(from)).map(show),
+    ).toEqual([])
+    const weighing = sources.filter(file => stages[stageOf(file)] === 'weigh')
+    expect(weighing.length).toBeGreaterThan(2)
+    expect(weighing.filter(file => /\brule [!=]== '|'[a-z]+(?:-[a-z]+)+'/.test(code(file)))).toEqual([])
+  })
+
   test('look/ reports no problem, and nothing above it asks a host', () => {
     const judging = imports.filter(
       ({ from, to }) => /^lib\/cluster\/look\//.test(from) && /rules\/cluster/.test(to),

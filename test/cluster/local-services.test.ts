@@ -4,6 +4,8 @@ import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { fix } from '../../lib/core/action.ts'
+import { Views } from './agreement/views.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 import { reportOf } from './support.ts'
@@ -93,6 +95,48 @@ const scriptFails = (values: SentProblem['values']): Report =>
     values,
   })
 const deadStandby: Situation = { sockets: ['open', 'closed'], answers: ['well', 'none'], reports: [unready] }
+
+describe('a rule of the packet filter, on both directors', () => {
+  const actions = [fix('Remove the rule', 'iptables -D INPUT 2')]
+  const check = 'check_lvs_realserver'
+  const onHolder = reportOf({ host: 'd1', check }, 'firewall-refuses', 'the packet filter blocks port 80', {
+    about,
+    actions,
+    clients: 'all fail',
+    values: { role: 'holder', filterRule: 'drop 80' },
+  })
+  const onStandby = (filterRule: string): Report =>
+    reportOf({ host: 'd2', check }, 'standby-unready', 'the packet filter blocks port 80', {
+      about,
+      actions,
+      state: 'WARNING',
+      values: { role: 'standby', reason: 'firewall-refuses', filterRule },
+    })
+  const view = (...reports: Report[]): Views => new Views(factsOf({ reports }))
+
+  test('beside an answer, it is one WARNING with both facts, and without the command', () => {
+    const views = view(onHolder, onStandby('drop 80'))
+    expect([views.check('clients').state, views.check('redundancy').state]).toEqual(['WARNING', 'OK'])
+    expect(views.status.sentence).toContain('our request works, although the packet filter blocks')
+    expect(views.text).toMatch(/^no alarm: on d2, .*blocks port 80/m)
+    expect(views.text).not.toContain('iptables -D')
+  })
+
+  test('another rule on the standby is a fault of its own', () => {
+    expect(view(onHolder, onStandby('drop all')).check('redundancy').state).toBe('WARNING')
+  })
+
+  test('beside a failed request, it is the cause, with its command', () => {
+    const views = view(refused, onHolder, onStandby('drop 80'))
+    expect([views.check('clients').state, views.check('redundancy').state]).toEqual(['CRITICAL', 'WARNING'])
+    expect(views.text).toContain('fix it on d1: Remove the rule: iptables -D')
+  })
+
+  test('--state of its check has the last word', () => {
+    const views = view({ ...onHolder, states: [{ rule: 'firewall-refuses', state: 'CRITICAL' }] })
+    expect(views.check('clients').state).toBe('CRITICAL')
+  })
+})
 
 describe('the director with the VIP', () => {
   test('its dead service is the cause of the outage, but that of the standby is not', () => {

@@ -112,3 +112,13 @@ export function listGateways<Own extends VirtualService>({
     }),
   )
 }
+
+/** The services that were asked through their VIP, with or without success. */
+export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
+  return services.filter(each => each.test === 'asked' && !isLeftOver(each))
+}
+
+/** An entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */
+export function isLeftOver({ isUnused, answers }: Service): boolean {
+  return isUnused === true && !answers.or(true)
+}

@@ -22,7 +22,7 @@ const fatesAfter = new WeakMap<readonly Move[], Map<Problem, [Fate, culprit?: st
 export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
     const felt = new Set(
-      faults.flatMap(({ hurting, harms }) => [...hurting, ...harms.map(({ statement }) => statement)]),
+      faults.flatMap(({ hurting, harms }) => [...hurting, ...harms.map(({ problem }) => problem)]),
     )
     return problems
       .filter(each => felt.has(each))

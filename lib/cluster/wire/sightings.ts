@@ -10,6 +10,7 @@ const kinds = [
   'fault', // of a director or a service, by its rule
   'problem', // each single one, for the changes of settings before it
   'outage', // of a service, or of one of its pools
+  'unused page', // that fails for our request, although real clients are served
   'replica', // that does not follow its primary
   'source', // that a host could read
 ] as const

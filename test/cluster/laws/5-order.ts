@@ -1,5 +1,8 @@
 /** The order of hosts, services and rules changes no state and no cause. */
 
+import { isDeepStrictEqual } from 'node:util'
+import { evaluate, rules } from '../../../lib/cluster/model/evaluate/rules.ts'
+import { normalize } from '../../../lib/cluster/model/normalize/normalize.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import type { Dice } from './support/dice.ts'
@@ -9,8 +12,9 @@ import { Output } from './support/output.ts'
 export const order: Law = {
   title: '5: the order changes no state and no cause',
   needs: [],
-  minTrials: { hosts: [3, 500], services: [3, 500], reports: [3, 500], problems: [3, 500] },
+  minTrials: { hosts: [3, 500], services: [3, 500], reports: [3, 500], problems: [3, 500], rules: [3, 500] },
   *tryOn(before, { dice }) {
+    if (before.status.state !== 'OK') yield shuffleRules(before.snapshot, dice)
     // A healthy cluster has few decisions that an order could change.
     for (const [kind, shuffle] of dice.choose(Object.entries(shuffles), before.status.state === 'OK' ? 1 : 3))
       yield compare(kind, before, new Output({ ...before.snapshot, ...shuffle(before.snapshot, dice) }))
@@ -45,6 +49,13 @@ const shuffles: Readonly<Record<string, (snapshot: Snapshot, dice: Dice) => Part
   problems: ({ reports }, dice) => ({
     reports: reports.map(each => ({ ...each, problems: dice.shuffle(each.problems) })),
   }),
+}
+
+/** The later stages only get these problems. */
+function shuffleRules(snapshot: Snapshot, dice: Dice): Trial {
+  const facts = normalize(snapshot)
+  const isSame: boolean = isDeepStrictEqual(evaluate(facts), evaluate(facts, dice.shuffle(rules)))
+  return { kind: 'rules in another order', subject: '', demands: { 'the problems stay': isSame } }
 }
 
 function compare(kind: string, before: Output, after: Output): Trial {

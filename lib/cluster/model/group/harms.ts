@@ -1,6 +1,7 @@
 import type { Fault, Harm, Target } from '../fault.ts'
-import type { Parts, Service } from '../parts.ts'
+import type { Parts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
+import { listAsked } from '../services.ts'
 
 /** Lists the worst harm of a fault to each target. What a request has shown comes before what a check expects. */
 export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>, parts: Parts): Harm[] {
@@ -32,16 +33,6 @@ export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>
   for (const each of [...alike, ...consequences])
     if (each.shows === 'VIP' && each.state === 'CRITICAL' && isUnasked(each.host)) add(each, 'CRITICAL')
   return [...harms.values()]
-}
-
-/** The services that were asked through their VIP, with or without success. */
-export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
-  return services.filter(each => each.test === 'asked' && !isLeftOver(each))
-}
-
-/** An entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */
-export function isLeftOver({ isUnused, answers }: Service): boolean {
-  return isUnused === true && !answers.or(true)
 }
 
 /** True if this problem leaves open whether the clients of a service are served. */

@@ -11,7 +11,7 @@ import type { Fault } from '../fault.ts'
 import type { Problem } from '../problem.ts'
 import { listPresentOutages } from './outages.ts'
 import { continueSources } from './sources.ts'
-import { findFamily, gracePeriods, identifyProblem, listTroubles } from './troubles.ts'
+import { findFamily, gracePeriods, identifyPage, identifyProblem, listTroubles } from './troubles.ts'
 
 interface Present extends Facts {
   readonly problems: readonly Problem[]
@@ -56,6 +56,9 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Prese
     ...planned.filter(findDirector).map((subject): Seen => ({ kind: 'downtime', subject })),
     ...problems.flatMap(listTroubles),
     ...problems.map((each): Seen => ({ kind: 'problem', subject: identifyProblem(each) })),
+    ...problems
+      .filter(({ isDoubted, place }) => isDoubted && place === 'service')
+      .map((each): Seen => ({ kind: 'unused page', subject: identifyPage(each) })),
     ...listPresentOutages(snapshot),
     ...replicas.map((each): Seen => ({ kind: 'replica', subject: identifyReplica(each) })),
   ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))

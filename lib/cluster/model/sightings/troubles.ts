@@ -42,6 +42,11 @@ export function identifyProblem(problem: Problem): string {
   return `${doClientsNotice(problem) ? 'harm' : rule} ${checksum(subjects).toString(16)}`
 }
 
+/** Another status is another failure. */
+export function identifyPage(problem: Problem): string {
+  return `${identifyProblem(problem)} ${problem.values.status ?? problem.values.symptom}`
+}
+
 export function findFamily({ subject }: Seen): string | undefined {
   return subject.split(' ', 1)[0]
 }

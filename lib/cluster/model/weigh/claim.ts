@@ -3,8 +3,8 @@
 import type { Cluster } from '../cluster.ts'
 import { type Entry, isSuspicious } from '../evidence/evidence.ts'
 import type { Target } from '../fault.ts'
-import { isLeftOver, listAsked } from '../group/harms.ts'
 import type { Service } from '../parts.ts'
+import { isLeftOver, listAsked } from '../services.ts'
 
 /** The weakest comes first. */
 export const strengths = ['not tested', 'connections', 'own requests', 'served'] as const

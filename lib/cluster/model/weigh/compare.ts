@@ -1,6 +1,5 @@
 /** Compares what a problem claims with the evidence of the same run. */
 
-import { ownRequests } from '../../../balancers/traffic/traffic.ts'
 import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
 import type { Basis } from '../../../core/rule.ts'
 import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
@@ -11,6 +10,7 @@ import type { Director, Parts, Service, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { findBasis } from '../problem.ts'
 import { listUnused } from './unused.ts'
+import { findServedClients } from './unused-page.ts'
 
 export type Support =
   | 'agrees' // one of its services fails
@@ -31,7 +31,11 @@ export interface Comparison {
 export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts): Comparison {
   const unused: Service[] = listUnused(problem, facts)
   if (unused.length > 0) return { support: 'noClients', targets: unused }
-  if (problem.place === 'service') return compareRequest(problem, facts)
+  if (problem.place === 'service') {
+    const against: Entry | undefined = findServedClients(problem, facts)
+    const targets: Target[] = problem.services?.size ? [...problem.services] : [problem.host]
+    return { support: against ? 'contradicts' : 'agrees', against, targets }
+  }
   const all: readonly Target[] = listClaimed(problem, facts)
   const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
@@ -161,35 +165,4 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
     (lacksSocket && isHidden(service)) ||
     (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
   return services.values().every(works)
-}
-
-/** Many real clients outweigh our request, but only if their log would show the same error. */
-function compareRequest(problem: Problem, facts: Facts): Comparison {
-  const { host, services, servers, rule, values } = problem
-  const targets: Target[] = services?.size ? [...services] : [host]
-  const isErrorPage: boolean = hasTrait(values.reason ?? rule, 'error answer') && servers === undefined
-  const records: Entry[][] = (isErrorPage ? listRecordsOfPage(problem, facts) : []).map(all =>
-    all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
-  )
-  const isServed = ({ result, counts }: Entry): boolean =>
-    result === 'works' && Number(counts?.failed) <= ownRequests
-  return records.length > 0 && records.every(own => own.length > 0 && own.every(isServed))
-    ? { support: 'contradicts', targets, against: records[0]?.[0] }
-    : { support: 'agrees', targets }
-}
-
-/** The user has chosen a page of the site file because it matters. So the clients of other pages do not cover it. */
-function listRecordsOfPage(
-  { about, services = new Set() }: Problem,
-  { evidence, snapshot }: Facts,
-): (readonly Entry[])[] {
-  const isListed = (name: string): boolean =>
-    snapshot.websites?.visits.some(each => each.name === name && each.kind === 'listed') === true
-  const isStartPage = ({ request, pools }: Service): boolean => request?.path === '/' && pools.length <= 1
-  return (
-    about.websites?.map(name => (isListed(name) ? [] : evidence.ofWebsite(name))) ??
-    [...services].map(each =>
-      isStartPage(each) && each.websites.length <= 1 ? evidence.ofService(each.key) : [],
-    )
-  )
 }

@@ -66,11 +66,16 @@ function dismiss(problem: Problem, { against }: Comparison): Problem {
 }
 
 function showBoth(claim: Phrase, against: Entry | undefined): Phrase {
-  const { requests = 0, failed = 0 } = against?.counts ?? {}
-  const ofOurs: string = against === undefined ? 'no request fails' : 'our request works'
-  const fact: string =
-    requests > 0 ? `${formatCount(requests - failed)} requests of clients have worked` : ofOurs
-  return say`${fact}, although ${withoutForecast(claim)}`
+  return say`${describeEntry(against)}, although ${withoutForecast(claim)}`
+}
+
+function describeEntry(entry: Entry | undefined): string {
+  if (entry === undefined) return 'no request fails'
+  const { source, counts } = entry
+  if (source === 'our request') return 'our request works'
+  return counts
+    ? `${formatCount(counts.requests - counts.failed)} requests of clients have worked`
+    : 'the last clients were served'
 }
 
 /** A postponed mistake keeps its state, but hurts nobody until keepalived uses the file. */
