@@ -217,3 +217,15 @@ describe('an alarm of Clients that rests on a log', () => {
     expect(sent.filter(each => each.startsWith('Clients'))).toEqual([])
   })
 })
+
+test('a check that times out during an alarm sends no RECOVERY', async () => {
+  const late = reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'not-checked', 'no result in time', {
+    state: 'UNKNOWN',
+  })
+  const watch = new Watch()
+  const see = async (snapshot: Snapshot) =>
+    (await watch.see(snapshot)).filter(each => each.startsWith('Clients'))
+  await see(failing)
+  expect(await see(withReports(withSources([]), late))).toEqual([expect.stringContaining('UNKNOWN')])
+  expect(await see(healthy)).toEqual([expect.stringContaining('RECOVERY')])
+})

@@ -69,7 +69,7 @@ function reportDoubled(vips: readonly Vip[]): Problem[] {
     const [{ holders: hosts }] = same
     const own: string[] = same.map(({ address }) => address)
     const text = `${joinWords(hosts)} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
-    return report('split-brain', text, [checkAdverts], hosts[0] ?? '', own)
+    return report('split-brain', text, [checkAdverts], hosts.toSorted()[0] ?? '', own)
   })
 }
 

@@ -19,12 +19,16 @@ export function listHostSources(snapshot: Snapshot, { directors, realServers }: 
     const view: View | undefined = views.get(host)
     const reports: readonly Report[] = reportsOf.get(host) ?? []
     const ofTable: Report[] = reports.filter(({ check }) => check === 'check_ipvs_drift')
+    const unfinished: Report[] = reports.filter(({ problems }) =>
+      problems.some(({ rule }) => rule === 'not-checked'),
+    )
     const sent: SourceReport[] = [view, ...(view?.programs ?? [])].flatMap(each => each?.sources ?? [])
     return [
       ...(agent.or(undefined) === undefined ? [] : [readChecks(agentName, agent.or(false), reports)]),
       ...(view && ofTable.length > 0
         ? [readChecks('the IPVS table', view.table !== undefined, ofTable)]
         : []),
+      ...(view ? [readChecks('a check', unfinished.length === 0, unfinished)] : []),
       ...sent,
     ].map(each => ({ host, ...each }))
   })

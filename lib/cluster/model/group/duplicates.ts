@@ -27,6 +27,8 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Pa
       )
     case 'vip-not-routed':
       return hasOnHost(isSuspect)
+    case 'source-lost':
+      return isHarmStillSeen(problem, all)
     case 'status':
       return false
     // An error page lacks the expected text too.
@@ -73,6 +75,16 @@ function isLossKnown(
   const isInEmptyPool = (name: string): boolean =>
     all.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
   return !variant && servers?.values().every(name => isOnDeadDirector(name) || isInEmptyPool(name)) === true
+}
+
+/** The doubt after a lost source only keeps an alarm from ending. A request that fails does the same. */
+function isHarmStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
+  const seen: Problem[] = all.filter(
+    each => each.check === 'check_vip_service' && each.clients === 'all fail',
+  )
+  return (
+    place === 'service' && services.values().every(service => seen.some(each => each.services?.has(service)))
+  )
 }
 
 /** The agent of the standby knows why a request to it fails. */

@@ -139,6 +139,10 @@ function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { fi
     findVip(vip).holders.length > 0 &&
     (cause.peer !== undefined || !findVip(vip).holders.includes(cause.host))
   if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
+  // A mistake in a script only matters to a VIP whose instance is known to track it.
+  const isOfScript: boolean =
+    cause.check === 'check_keepalived_config' && !!cause.trackers && !cause.instances
+  if (isOfScript && isShared(symptom.shows) && subjects.trackers === undefined) return false
   // The instances of a problem already tell which VIPs need its interface or tracker.
   const isTracked =
     cause.place === 'director' &&

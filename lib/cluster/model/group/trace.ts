@@ -51,7 +51,11 @@ export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Pr
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
     const causesOf = (each: Problem) =>
       gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
-    const ranked = open.toSorted((one, other) => places.indexOf(other.place) - places.indexOf(one.place))
+    const ranked = open.toSorted(
+      (one, other) =>
+        places.indexOf(other.place) - places.indexOf(one.place) ||
+        Number(one.host > other.host) - Number(one.host < other.host),
+    )
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
     for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)
   }

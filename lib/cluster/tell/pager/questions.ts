@@ -4,7 +4,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault, Harm, Target } from '../../model/fault.ts'
 import { isDoubt } from '../../model/group/harms.ts'
-import { isOfWebsite } from '../../model/problem.ts'
+import { hostsOf, isOfWebsite, type Problem } from '../../model/problem.ts'
 import { listAsked } from '../../model/services.ts'
 import { findClaim } from '../../model/weigh/claim.ts'
 import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
@@ -48,6 +48,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
   // The memory lists all harms before the doubts.
   const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
+  const unseen: string[] = listUnseenHosts(summary)
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -62,6 +63,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
       describeAsked(cluster) +
       mentionGaps([
         ...(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
+        ...(unseen.length === 0 ? [] : [`the state of ${joinWords(unseen, 3)}`]),
         ...findClaim(cluster).uncheckedWebsites,
         ...listHiddenTraffic(cluster).map(({ subject }) => subject),
       ]),
@@ -74,6 +76,15 @@ export function askAboutClients(summary: Summary): PagerAnswer {
         : `Clients get answers from ${names} again. Not over yet: ${who}`
     },
   }
+}
+
+/** A check without a result may have missed harm to clients. A director that is down has none. */
+function listUnseenHosts({ cluster, causes }: Summary): string[] {
+  const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
+    state === 'UNKNOWN' &&
+    rule !== 'source-lost' &&
+    (place === 'real server' || cluster.findDirector(host)?.isUp.or(true) === true)
+  return hostsOf(causes.flatMap(({ alike, consequences }) => [...alike, ...consequences]).filter(isUnseen))
 }
 
 /** What both questions need to know: the harms to clients, and what leaves them in doubt. */
