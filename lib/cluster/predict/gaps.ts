@@ -37,7 +37,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
     const allow = grant ? runCommand(grant, 'Run there as root') : undefined
     if (grant !== undefined) yield makeGap(`the packet filter of ${name}`, 'its agent cannot read it', allow)
     if (whyNoServices !== undefined) yield makeGap(`the services on ${name}`, whyNoServices)
-    // The prediction for a silent director is in doubt anyway.
+    // listLostSources() has one line for the other directors.
     if (instances.length > 0) yield* listUnread(name, cluster)
   }
   yield* listLostSources(cluster)
@@ -47,7 +47,10 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
 function* listLostSources(cluster: Cluster): Generator<Gap> {
   const unknown: Problem[] = cluster.problems.filter(
     ({ host, state, rule }) =>
-      state === 'UNKNOWN' && host !== '' && !cluster.findDirector(host) && !hasTrait(rule, 'of monitoring'),
+      state === 'UNKNOWN' &&
+      host !== '' &&
+      !cluster.findDirector(host)?.instances.or([]).length &&
+      !hasTrait(rule, 'of monitoring'),
   )
   if (unknown[0] !== undefined)
     yield makeGap(

@@ -90,7 +90,12 @@ const parts: readonly Part[] = [
       question.kind === 'fail' &&
       listAddresses(snapshot, question.host).some(each => about.realServers?.includes(each)) &&
       services.some(
-        ({ key, director, after }) => director === host && about.services?.includes(key) && after.length > 0,
+        // A server that gets no clients needs no health check.
+        ({ key, director, before, after }) =>
+          director === host &&
+          about.services?.includes(key) &&
+          after.length > 0 &&
+          listAddresses(snapshot, question.host).some(each => before.includes(each)),
       ),
   },
   {
