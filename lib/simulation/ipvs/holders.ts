@@ -58,7 +58,11 @@ function listHeld({ model, instances }: Director): ReadonlySet<string> {
 
 /** No instance shows who has the clients. Any MASTER may have them, or else any director. The busiest one comes first. */
 function guessActive(sides: DirectorPool[], held: Holders['held']): DirectorPool[] {
-  sides.sort((one, other) => countEntries(other.pool) - countEntries(one.pool))
+  // An unread table may have clients, but an idle one has none.
+  const isUnread = ({ director }: DirectorPool): number => Number(director.table === undefined)
+  sides.sort(
+    (one, other) => countEntries(other.pool) - countEntries(one.pool) || isUnread(other) - isUnread(one),
+  )
   const masters = sides.filter(({ director }) => (held.get(director)?.size ?? 0) > 0)
   return masters.length > 0 ? masters : sides
 }
