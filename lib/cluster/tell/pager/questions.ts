@@ -48,7 +48,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
   // The memory lists all harms before the doubts.
   const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
-  const unseen: string[] = listUnseenHosts(summary)
+  const unseen: string[] = listUnseenHosts(cluster)
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -79,12 +79,12 @@ export function askAboutClients(summary: Summary): PagerAnswer {
 }
 
 /** A check without a result may have missed harm to clients. A director that is down has none. */
-function listUnseenHosts({ cluster, causes }: Summary): string[] {
+function listUnseenHosts(cluster: Cluster): string[] {
   const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
     state === 'UNKNOWN' &&
     rule !== 'source-lost' &&
     (place === 'real server' || cluster.findDirector(host)?.isUp.or(true) === true)
-  return hostsOf(causes.flatMap(({ alike, consequences }) => [...alike, ...consequences]).filter(isUnseen))
+  return hostsOf(cluster.problems.filter(isUnseen))
 }
 
 /** What both questions need to know: the harms to clients, and what leaves them in doubt. */
