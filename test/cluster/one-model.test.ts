@@ -39,3 +39,11 @@ test('other facts or other states get a model of their own', () => {
   expect(makeCluster({ ...refused, reports: healthy.reports }).faults).toEqual([])
   expect(makeCluster(refused, new Map([['refused', 'OK']])).faults).toEqual([])
 })
+
+test('a snapshot keeps its model when status names the clusters of all site files', () => {
+  const refused = withPorts({ 80: 'refused' })
+  const { faults } = keepCluster(refused)
+  const rename = (name: string) => makeCluster({ ...refused, layout: { ...refused.layout, name } })
+  expect(rename(refused.layout.name).faults).toBe(faults)
+  expect(rename('other').name).toBe('other')
+})

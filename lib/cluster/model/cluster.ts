@@ -73,8 +73,8 @@ export interface Cluster
 /** Seconds: enough for the reboot of a server. */
 const usualGrace: number = 300
 
-/** Only a snapshot passes from gathering to judging. Its layout leads to the model that the same run has built. */
-const kept = new WeakMap<Snapshot['layout'], { readonly from: Snapshot; readonly cluster: Cluster }>()
+/** Only a snapshot passes from gathering to judging. Its copies share their views, which lead to the model of the run. */
+const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly cluster: Cluster }>()
 
 /** A run adds these keys after it has built its model. No stage reads them. */
 const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
@@ -82,14 +82,18 @@ const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'm
 /** Builds the model of a new snapshot, and keeps it for the history and the judge. */
 export function keepCluster(from: Snapshot): Cluster {
   const cluster: Cluster = buildCluster(from, readStates(from))
-  if (cluster.failure === undefined) kept.set(from.layout, { from, cluster })
+  if (cluster.failure === undefined) kept.set(from.views, { from, cluster })
   return cluster
 }
 
-/** @param states from --state */
+/**
+ * Returns the model of this run, unless the caller has other facts. All services share the sightings and the history, so
+ * their model lacks the outdated objects and the ignored certificates of one service, and the failure to save them.
+ * @param states from --state
+ */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
   const chosen = new Map([...readStates(taken), ...states])
-  const known = kept.get(taken.layout)
+  const known = kept.get(taken.views)
   if (
     known === undefined ||
     !hasSameFacts(known.from, taken) ||
