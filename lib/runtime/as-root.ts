@@ -15,6 +15,7 @@ export async function runAsRoot(
   if (process.getuid?.() === 0 || !process.getBuiltinModule('node:sea').isSea()) return undefined
   using deadline = startDeadline(seconds, signal)
   const run = await runSudo(['-n', process.execPath, check, ...words], deadline, 'the agent')
+  // `unsaved` hides no fault: the next run only asks sudo again. After a failure, the check runs without root, and names its gaps.
   if (!run.ok || run.value.stdout === '') return undefined
   const exitCode = ([0, 1, 2, 3] as const).find(each => each === run.value.exitCode)
   return exitCode === undefined ? undefined : { exitCode, stdout: run.value.stdout }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
 import { reader } from '../../lib/balancers/haproxy/reader.ts'
+import { readErrors } from '../../lib/balancers/nginx/observe.ts'
 import { findAbsentVips } from '../../lib/balancers/proxy/absent-vips.ts'
 import { testChange } from '../../lib/balancers/proxy/change.ts'
 import type { RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
@@ -112,4 +113,47 @@ test('the leader is not a standby of its replicas, and a member that fails both 
     ['leader', 'follower', 'unknown'],
     ['leader', 'follower', 'unknown'],
   ])
+})
+
+const broken = failure('malformed', 'input/output error')
+
+function collectGaps(changes: Partial<Probes>): { probes: Probes; gaps: string[] } {
+  const gaps: string[] = []
+  return { gaps, probes: { ...probesWith({}), ...changes, noteGap: gap => gaps.push(gap.subject) } }
+}
+
+test.each([
+  [broken, ['the proxies']],
+  [success([]), []],
+])('the process list %j leaves the gaps %j', async (list, expected) => {
+  const { probes, gaps } = collectGaps({ listFolder: async () => list })
+  await within(30, deadline => findProxies(probes, deadline))
+  expect(gaps).toEqual(expected)
+})
+
+test.each([
+  [broken, 'file', ['the error log of nginx']],
+  [broken, 'other', []],
+  [missing, 'file', []],
+])('an error log with %j and the type %s leaves the gaps %j', async (end, type, expected) => {
+  const { probes, gaps } = collectGaps({
+    readFileEnd: async () => end,
+    describeFile: async () => success({ type }) as never,
+  })
+  await readErrors(['/var/log/nginx/error.log'], probes)
+  expect(gaps).toEqual(expected)
+})
+
+test.each([
+  [5, ['the queues and limits of HAProxy']],
+  [0, []],
+])('HAProxy with %i queued requests answers only once, and leaves the gaps %j', async (queued, expected) => {
+  const config = parseHaproxyConfig(
+    'global\n stats socket /run/a.sock\nlisten web\n server a 192.0.2.21:80 check',
+  )
+  const answers = [success(`# pxname,svname,status,qcur,\nweb,a,UP,0,\nweb,BACKEND,UP,${queued},\n`)]
+  const { probes, gaps } = collectGaps({ statistics: async () => answers.pop() ?? broken })
+  const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
+  await within(30, deadline => reader.observe(request, probes, deadline))
+  expect(gaps).toEqual(expected)
 })

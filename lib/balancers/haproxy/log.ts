@@ -25,6 +25,7 @@ export async function readFileMessages(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Message[]> {
+  // Most hosts lack some of these files. findDenial() reports the one that surely belongs to HAProxy.
   for (const path of logFiles) {
     const end = await probes.readFileEnd(path, bytes)
     // The first line may be the end of a request, and the last one may be incomplete.

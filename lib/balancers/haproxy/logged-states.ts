@@ -105,6 +105,7 @@ function selectSinceStart(
 async function readLogFile({ worker }: RunningProxy, probes: Probes): Promise<LogLine[]> {
   for (const path of logFiles) {
     const end = await probes.readFileEnd(path, limits.proxyLog)
+    // Without a log, the states stay unknown, and the agent connects to the servers itself.
     const lines = end.ok ? end.value.bytes.toString('latin1').split('\n') : []
     const own = lines.flatMap(line => line.split(` haproxy[${worker}]: `, 2)[1] ?? [])
     if (own.length > 0) return own.toReversed().map(text => ({ text }))

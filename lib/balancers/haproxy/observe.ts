@@ -34,6 +34,8 @@ import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 /** Each busy proxy has a queue for a moment. */
 const secondLookMs: number = 1_500
 
+const queuesGap: string = 'the queues and limits of HAProxy'
+
 const offerStatistics: Hint = [
   fix('Give HAProxy a stats socket, and reload it. See', 'lvs-checks docs back-ends'),
 ]
@@ -52,7 +54,7 @@ export async function observeHaproxy(
   const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
   request.noteSource?.(reportStatistics(problem))
   if (first === undefined) {
-    if (refusal !== undefined) noteGap('the queues and limits of HAProxy', refusal, probes)
+    if (refusal !== undefined) noteGap(queuesGap, refusal, probes)
     const [pools, traffic] = await Promise.all([
       readLoggedStates(request, refusal, probes, deadline).then(complete),
       followLogAlone(request, probes, deadline),
@@ -62,8 +64,14 @@ export async function observeHaproxy(
   }
   const readAgain = async (): Promise<HaproxyState | undefined> =>
     (await readStatistics(request.config, probes, deadline)).state
+  const confirmQueues = async (): Promise<HaproxyState | undefined> => {
+    await pause(secondLookMs, deadline)
+    const later = await readStatistics(request.config, probes, deadline)
+    if (later.problem !== undefined) noteGap(queuesGap, later.problem, probes)
+    return later.state
+  }
   const watch = async (): Promise<Watched> => {
-    const second = isBusy(first) ? await pause(secondLookMs, deadline).then(readAgain) : undefined
+    const second = isBusy(first) ? await confirmQueues() : undefined
     const pools = await complete(applyStatistics(request, first, second, probes, deadline))
     return { pools, ...(second && compareLimits(first, second)) }
   }

@@ -19,7 +19,8 @@ export interface ConnectionList {
   readonly time: number
   /** Only for a sample: it contains one of so many connections. */
   readonly oneIn: number | undefined
-  readAgain(): Promise<readonly Connection[]>
+  /** Returns undefined after a failure. An empty list would mean that all connections have ended. */
+  readAgain(): Promise<readonly Connection[] | undefined>
 }
 
 /** Milliseconds between two readings, and for all that follows the last one. */
@@ -88,7 +89,9 @@ async function followLifetimes(
   for (let at = 0; at < mostReadings && watched.size > 0 && remaining(deadline) > interval + reserve; at++) {
     if (at > 0) await pause(interval, deadline)
     const seconds: number = (deadline.elapsed() - began) / 1000
-    for (const pool of sortEntries(services, await readAgain())) {
+    const connections: readonly Connection[] | undefined = await readAgain()
+    if (connections === undefined) break
+    for (const pool of sortEntries(services, connections)) {
       const glimpses: Glimpse[] | undefined = watched.get(pool.key)
       glimpses?.push({ seconds, pool })
       const found = glimpses && compareLifetimes(glimpses, known.has(pool.key))

@@ -66,13 +66,22 @@ export async function readErrors(paths: readonly string[], probes: Probes): Prom
   const [main, ...others] = paths
   const chosen: string[] =
     others.length < mostLogs ? [...paths] : [main ?? '', ...(await selectNewest(others, probes))]
-  const ends = await Promise.all(chosen.map(path => probes.readFileEnd(path, limits.proxyLog)))
-  const denied = ends.find(end => !end.ok && end.kind === 'denied')
-  if (denied?.ok === false)
-    noteGap('the error log of nginx', probes.door ? denied : { ...denied, hint: advisePermissions() }, probes)
-  return ends
-    .flatMap(end => parseNginxErrors(end.ok && !end.value.isOpenToAll ? end.value.bytes.toString() : ''))
-    .toSorted((one, other) => one.time - other.time)
+  const texts: string[] = await Promise.all(chosen.map(path => readErrorLog(path, probes)))
+  return texts.flatMap(parseNginxErrors).toSorted((one, other) => one.time - other.time)
+}
+
+async function readErrorLog(path: string, probes: Probes): Promise<string> {
+  const subject: string = 'the error log of nginx'
+  const end = await probes.readFileEnd(path, limits.proxyLog)
+  if (end.ok) return end.value.isOpenToAll ? '' : end.value.bytes.toString()
+  if (end.kind === 'denied') {
+    noteGap(subject, probes.door ? end : { ...end, hint: advisePermissions() }, probes)
+  } else if (end.kind !== 'missing') {
+    // A healthy nginx may have no such file: the default path is a guess, and containers link it to /dev/stderr.
+    const about = await probes.describeFile(path)
+    if (about.ok && about.value.type === 'file') noteGap(subject, end, probes)
+  }
+  return ''
 }
 
 async function selectNewest(paths: readonly string[], probes: Probes): Promise<string[]> {

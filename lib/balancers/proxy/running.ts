@@ -5,6 +5,7 @@ import { parseContainerName, parseStarter } from '../../parsers/host/cgroup.ts'
 import { isAlive, type Process } from '../../parsers/host/processes.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { refuseSight } from '../../probe/distrust.ts'
+import { noteGap } from '../../probe/gaps.ts'
 import {
   isStartedByRoot,
   listProcesses,
@@ -39,8 +40,12 @@ const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
 const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
 
 /** Those of this network namespace. Checks that run together share the result. */
-export function findProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
-  return readShared('proxies', () => readProxies(probes, deadline), probes)
+export async function findProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
+  const found = await readShared('proxies', () => readProxies(probes, deadline), probes)
+  if (found.ok) return found.value
+  // Without /proc, the checks of the sockets already fail.
+  if (found.kind !== 'missing') noteGap('the proxies', found, probes)
+  return []
 }
 
 export async function listEntrances(probes: Probes, deadline: Deadline): Promise<Entrance[]> {
@@ -57,9 +62,10 @@ export function listProxiedPorts(all: readonly Entrance[]): number[] {
   return [...new Set(ports)]
 }
 
-async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
+async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<FoundProxy[]>> {
   const read = await listProcesses(probes)
-  const all: Process[] = (read.ok ? read.value : []).filter(isAlive)
+  if (!read.ok) return read
+  const all: Process[] = read.value.filter(isAlive)
   const known = new Map<number, Balancer>(await findRenamed(all, probes))
   for (const { pid, name } of all) {
     const balancer: Balancer | undefined = balancers.find(({ proxy }) => proxy?.process === name)
@@ -68,8 +74,9 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundPro
   const own: Process[] = all
     .filter(({ pid }) => known.has(pid))
     .toSorted((one, other) => other.started - one.started)
-  const uptime = own.length === 0 ? undefined : await readUptime(probes)
-  if (!uptime?.ok) return []
+  if (own.length === 0) return success([])
+  const uptime = await readUptime(probes)
+  if (!uptime.ok) return uptime
   const boot: number = deadline.today() - uptime.value * 1000
   const pids = new Set(own.map(({ pid }) => pid))
   const masters: Master[] = []
@@ -92,7 +99,7 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<FoundPro
     if (proxy !== undefined)
       found.getOrInsert(proxy.paths.join(), { ...proxy, family: toFamily(master), others })
   }
-  return [...found.values()]
+  return success([...found.values()])
 }
 
 /** The processes of a proxy under another name, such as OpenResty. Only root may start one, because each user can choose a title. */

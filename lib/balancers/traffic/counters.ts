@@ -79,6 +79,7 @@ export async function followCounters(
     if (!needsMore(taken, memory, leastShare) || remaining(deadline) < milliseconds + reserve) break
     await pause(milliseconds, deadline)
     const next: Reading | undefined = await readAgain?.()
+    // A failed reading loses no request, because the next run counts from the last good one.
     if (next?.run !== first.run) break
     last = { ...next, time: deadline.today() }
     taken.unshift(last)

@@ -127,7 +127,8 @@ export async function gatherTraffic(
   const { list, sample, time, problem } = isElsewhere
     ? { ...(await readKernel(pid, probes)), time: deadline.today() }
     : own
-  if (services.length > 0) noteSource(reportSource('the connections of IPVS', problem))
+  const source: string = 'the connections of IPVS'
+  if (services.length > 0) noteSource(reportSource(source, problem))
   if (list === undefined || list.connections.length === 0) return undefined
   const takeovers = (director?.log?.ok ? director.log.value.instances : []).flatMap(({ last }) =>
     last?.to === 'MASTER' && last.time <= time ? last.time : [],
@@ -137,9 +138,11 @@ export async function gatherTraffic(
     .flatMap(({ servers }) => servers)
     .reduce((sum, { active = 0, inactive = 0 }) => sum + active + inactive, 0)
   const oneIn = sample?.isWhole ? undefined : Math.max(1, Number((total / list.entries).toFixed(1)))
-  const readAgain = async (): Promise<Connection[]> => {
+  const readAgain = async (): Promise<Connection[] | undefined> => {
     const text: Outcome<string> = await readList(pid, probes)
-    return text.ok ? parseConnections(text.value) : []
+    if (text.ok) return parseConnections(text.value)
+    noteSource(reportSource(source, text))
+    return undefined
   }
   const { followConnections } = await import('../../balancers/ipvs/traffic.ts')
   const all = await followConnections({ services, connections, time, oneIn, readAgain }, probes, deadline)

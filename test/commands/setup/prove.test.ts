@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
-import { type Agent, awaitResults } from '../../../lib/commands/setup/proof/prove.ts'
+import { type Agent, awaitResults, prove } from '../../../lib/commands/setup/proof/prove.ts'
 import type { LastResult } from '../../../lib/commands/setup/proof/results.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import { deafProbes, makeStore } from '../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {
   const now: number = Math.floor(Date.now() / 1000)
@@ -26,4 +28,20 @@ test('only a new OK proves an agent', async () => {
     'silent: no answer',
     'lost: its service Agent is missing',
   ])
+})
+
+test('an earlier result that cannot be removed fails the proof', async () => {
+  const store = { ...makeStore(), remove: async () => failure('denied', 'read-only') }
+  const { failures } = await prove(
+    {
+      format: 'nagios',
+      source: '/missing.cfg',
+      site: '/shop.yaml',
+      agents: [{ name: 'lvs1', address: '192.0.2.1', mayLackService: false }],
+      seconds: 1,
+    },
+    { ...deafProbes, store },
+    new AbortController().signal,
+  )
+  expect(failures).toEqual(['lvs1: cannot remove its earlier result: read-only'])
 })

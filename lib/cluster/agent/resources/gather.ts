@@ -116,6 +116,7 @@ async function askProxyLog(
     paths.map(path => limitSight(probes, distrust).readFileEnd(path, logEnd.bytes)),
   )
   const now: number = deadline.today()
+  // On a director, readErrors() reports an unreadable log.
   const all: Complaint[] = ends.flatMap(end =>
     end.ok && !end.value.isOpenToAll && end.value.modified > now - recentMs
       ? parseComplaints(end.value.bytes.toString('latin1'))

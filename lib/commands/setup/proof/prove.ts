@@ -36,8 +36,12 @@ const repeatSeconds: number = 15
 export async function prove(order: ProofOrder, probes: Probes, signal: AbortSignal): Promise<Proof> {
   const { format, source, site, agents, seconds } = order
   // Otherwise a service would repeat what an earlier look has seen.
-  for (const { address } of agents)
-    await openStored('shared', findOutputs({ site, 'ssh-option': [] }, address).name, probes).remove()
+  for (const { name, address } of agents) {
+    const file = openStored('shared', findOutputs({ site, 'ssh-option': [] }, address).name, probes)
+    await file.remove()
+    if (file.failure !== undefined)
+      return { hosts: [], failures: [`${name}: cannot remove its earlier result: ${file.failure.text}`] }
+  }
   const results: Results = format === 'nagios' ? openNagios(source) : openIcinga(source)
   return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
 }
