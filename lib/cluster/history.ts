@@ -2,8 +2,9 @@
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
+import { storeGap } from '../core/gap.ts'
 import { worst } from '../core/state.ts'
-import { listKeys, openStored, storeGap } from '../probe/files/stored-file.ts'
+import { listKeys, openStored } from '../probe/files/stored-file.ts'
 import { noteGap } from '../probe/gaps.ts'
 import { failure } from '../probe/outcome.ts'
 import type { Probes } from '../probe/probes.ts'

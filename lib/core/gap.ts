@@ -10,6 +10,9 @@ export interface Gap {
   readonly actions: readonly Action[]
 }
 
+/** A failure of the store has this subject. The check has still seen the present state of its host. */
+export const storeGap: string = 'changes since earlier runs'
+
 /** The most gaps in one result. */
 export const gapLimit = 10
 

@@ -1,7 +1,7 @@
 import { type Action, spellHint } from './action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { addPlace, type Folded, fold, longestFirstLine, separateBrackets, tidy } from './fold.ts'
-import { mentionGaps } from './gap.ts'
+import { type Gap, mentionGaps, storeGap } from './gap.ts'
 import { formatSize } from './limits.ts'
 import { formatMetric, type Metric } from './metric.ts'
 import { type Phrase, spell, spellBriefly } from './phrase.ts'
@@ -167,7 +167,7 @@ function renderSentence(finding: Finding): string {
     const excused = statements.find(each => each.restated === true) ?? finding
     const advice = statements.filter(each => each.advice === true).length
     const more = advice === 0 ? '' : ` (${count(advice, 'piece of advice', 'pieces of advice')})`
-    const gaps = shorten(clean(mentionGaps((finding.unchecked ?? []).map(({ subject }) => subject))), 200)
+    const gaps = shorten(clean(mentionGaps(listMainGaps(finding).map(({ subject }) => subject))), 200)
     return separateBrackets(shorten(describe(excused), sentenceLimit) + gaps + more)
   }
   const [worst, more] = findWorst(finding)
@@ -227,8 +227,14 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
 }
 
-function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
-  return unchecked.flatMap(({ subject, reason, actions }) => [
+/** Many healthy hosts run their checks on a read-only file system. So only -v shows a failure of the store. */
+function listMainGaps({ unchecked = [] }: Finding): Gap[] {
+  return unchecked.filter(({ subject }) => subject !== storeGap)
+}
+
+function renderGaps(finding: Finding, style: Style): string[] {
+  const gaps: readonly Gap[] = style.verbosity > 0 ? (finding.unchecked ?? []) : listMainGaps(finding)
+  return gaps.flatMap(({ subject, reason, actions }) => [
     shorten(clean(`not checked: ${subject}: ${reason}`), lineLimit),
     ...actions.map(action => `${indent(1)}${renderHint(action, style)}`),
   ])

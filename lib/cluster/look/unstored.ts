@@ -1,6 +1,6 @@
 import { spellHint } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
-import { storeGap } from '../../probe/files/stored-file.ts'
+import { storeGap } from '../../core/gap.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Snapshot } from '../wire/look.ts'

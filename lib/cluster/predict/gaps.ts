@@ -2,6 +2,7 @@
 
 import { type Action, daemon, elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
+import { storeGap } from '../../core/gap.ts'
 import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -90,7 +91,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     }))
   // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.
   const unchecked = cluster.gaps.filter(
-    ({ host, check }) => host === director && check !== 'check_ipvs_drift',
+    ({ host, check, subject }) => host === director && check !== 'check_ipvs_drift' && subject !== storeGap,
   )
   return groupAlike([...unknown, ...unchecked], ({ subject }) => subject).map(([first]) => ({
     subject: `${first.subject} on ${director}`,

@@ -12,7 +12,10 @@ export const diskStore: Store = {
     const { writeOutside, writeStored } = await import('./store-write.ts')
     return area === 'outside' ? writeOutside(name, text) : writeStored(name, text)
   },
-  list: async prefix => (await import('./store.ts')).listStored(prefix),
+  async list(prefix, onFailure) {
+    const { listStored, listOwnPlaces } = await import('./store.ts')
+    return listStored(prefix, listOwnPlaces(), onFailure)
+  },
   async remove(name, area) {
     const { listOwnPlaces } = await import('./store.ts')
     return (await import('./store-write.ts')).removeStored(name, listOwnPlaces(area))

@@ -40,8 +40,8 @@ export interface Store {
   write(name: string, text: string, area?: Area): Promise<Outcome<string>>
   /** An empty file is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
   read(name: string, limit: number, area?: Area): Promise<Outcome<StoredText>>
-  /** The private files, sorted by name. */
-  list(prefix: string): Promise<readonly ListedFile[]>
+  /** The private files, sorted by name. `onFailure` gets each folder that cannot be listed. */
+  list(prefix: string, onFailure?: (problem: Failure) => void): Promise<readonly ListedFile[]>
   remove(name: string, area?: Area): Promise<Failure | undefined>
 }
 
@@ -183,7 +183,11 @@ export function readStored(
 /** Our own stores are far smaller. */
 const mostFiles = 100_000
 
-export function listStored(prefix: string, places: readonly Place[] = listPlaces()): ListedFile[] {
+export function listStored(
+  prefix: string,
+  places: readonly Place[],
+  onFailure?: (problem: Failure) => void,
+): ListedFile[] {
   const sizes = new Map<string, number>()
   const add = (place: Place, path: string): void => {
     const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))
@@ -194,7 +198,14 @@ export function listStored(prefix: string, places: readonly Place[] = listPlaces
         sizes.set(name, Math.max(about.size, sizes.get(name) ?? 0))
     }
   }
-  for (const place of places) attempt(() => enter(place, path => add(place, path)))
+  // A folder that this user cannot enter gets no files, and a write reports that.
+  for (const place of places.filter(each => attempt(() => enter(each, () => true)))) {
+    try {
+      enter(place, path => add(place, path))
+    } catch (error) {
+      onFailure?.(explainSystemError(`cannot list ${place.folder}`, error))
+    }
+  }
   return [...sizes]
     .map(([name, bytes]) => ({ name, bytes }))
     .sort((one, other) => (one.name < other.name ? -1 : 1))

@@ -1,4 +1,6 @@
 /** All code loads and saves its state through openStored(). Each failure becomes a gap, so no caller can drop one. */
+
+import { storeGap } from '../../core/gap.ts'
 import { formatSize } from '../../core/limits.ts'
 import { type Noting, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
@@ -17,9 +19,6 @@ export interface Parser<Value> {
 export type KindWith<Schema> = {
   [Kind in FileKind]: (typeof storedFiles)[Kind]['schema'] extends Schema ? Kind : never
 }[FileKind]
-
-/** The subject of the gap. */
-export const storeGap: string = 'changes since earlier runs'
 
 export function openStored(kind: KindWith<'text'>, key: string, probes: Storing): StoredFile<string>
 export function openStored<Value>(kind: KindWith<object>, key: string, probes: Storing): StoredFile<Value>
@@ -42,10 +41,11 @@ export function openStored(
 export async function listKeys(
   kind: 'history' | 'pager',
   start: string,
-  { store }: Storing,
+  probes: Storing,
 ): Promise<ListedFile[]> {
   const prefix: string = nameFile(kind, '')
-  return (await store.list(prefix + start)).map(each => ({ ...each, name: each.name.slice(prefix.length) }))
+  const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
+  return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
 }
 
 export function nameFile(kind: FileKind, key: string): string {
@@ -57,6 +57,7 @@ export class StoredFile<Value> {
   savedAt: number | undefined
   /** The last failure. A missing file is not one, and neither is a store that the user has switched off. */
   failure: Failure | undefined
+  #isForeign: boolean = false
   readonly #declared: Declaration
   readonly #name: string
   readonly #probes: Storing
@@ -73,7 +74,8 @@ export class StoredFile<Value> {
   async load(): Promise<Value | undefined> {
     const read = await this.#probes.store.read(this.#name, this.#maxBytes, this.#area)
     if (!read.ok) return this.#note(read)
-    if (read.value.isForeign && this.#declared.readers !== 'monitoring') return undefined
+    this.#isForeign = read.value.isForeign === true
+    if (this.#isForeign && this.#declared.readers !== 'monitoring') return undefined
     const value: Value | undefined = this.#parse(read.value.text)
     if (value === undefined) await this.discard()
     else this.savedAt = read.value.time
@@ -90,8 +92,11 @@ export class StoredFile<Value> {
             `the stored file ${this.#name} would exceed the limit of ${formatSize(this.#maxBytes)}`,
           )
         : await this.#probes.store.write(this.#name, text, this.#area)
-    if (!written.ok) this.#note(written)
-    return written.ok
+    if (written.ok) return true
+    const { gap } = this.#declared
+    if (written.kind === 'missing' && gap !== undefined) noteGap(gap, written, this.#probes)
+    else this.#note(written)
+    return false
   }
 
   async remove(): Promise<void> {
@@ -101,7 +106,8 @@ export class StoredFile<Value> {
   /** Reports the file as damaged, and removes it, so that the gap ends with this run. */
   async discard(): Promise<void> {
     this.#note(failure('malformed', `the stored file ${this.#name} was damaged`))
-    await this.remove()
+    // remove() only reaches the file of this user, which may be intact.
+    if (!this.#isForeign) await this.remove()
   }
 
   /** Whether an entry of this time still counts. */

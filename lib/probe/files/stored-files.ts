@@ -31,7 +31,7 @@ export interface Declaration {
   readonly maxBytes?: number
   /** The file is in /var/tmp, even if the store is switched off. */
   readonly isOutsideStore?: true
-  /** What a run cannot check without the file, if the general words are too weak. */
+  /** Without the file, a run misses this lasting fault. So it always shows the gap, even if the store is switched off. */
   readonly gap?: string
 }
 

@@ -1,4 +1,5 @@
 import { fix, type Hint } from '../../core/action.ts'
+import { storeGap } from '../../core/gap.ts'
 import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import { hasRefused, isConfined, isOfSudo } from '../../parsers/host/sudo-messages.ts'
 import type { Deadline } from '../deadline.ts'
@@ -47,7 +48,7 @@ export async function askSudo(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const run: CommandOutcome = await probes.command('sudo', argv, deadline)
-  if (run.ok && run.value.unsaved) noteGap('the earlier answers of sudo', run.value.unsaved, probes)
+  if (run.ok && run.value.unsaved) noteGap(storeGap, run.value.unsaved, probes)
   return run
 }
 

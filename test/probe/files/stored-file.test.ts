@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { Store } from '../../../lib/probe/files/store.ts'
 import { makeReadOnly, openStored } from '../../../lib/probe/files/stored-file.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
@@ -68,4 +68,20 @@ test('an entry expires after its lifetime, and if the clock has been set back', 
     true,
     false,
   ])
+})
+
+test('a store that is switched off is a gap if it hides lost real servers', async () => {
+  const subjects: string[] = []
+  const store: Store = makeReadOnly(makeStore())
+  await openStored('ipvsEntries', '', { store, noteGap: gap => subjects.push(gap.subject) }).save('text')
+  expect(subjects).toEqual(['real servers that have left the IPVS table'])
+})
+
+test('a damaged file of the monitoring system does not make root remove its own', async () => {
+  const remove = vi.fn()
+  const store: Store = makeTimedStore(new Map([['a', { text: '[', time: 0, isForeign: true }]]))
+  const { file, gaps } = openCounters({ ...store, remove })
+  await file.load()
+  expect(gaps).toHaveLength(1)
+  expect(remove).not.toHaveBeenCalled()
 })

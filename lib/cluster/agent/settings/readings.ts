@@ -1,5 +1,5 @@
 /** The checks of a host read most of its settings. The agent keeps that, so that it reads nothing twice. */
-import { storeGap } from '../../../probe/files/stored-file.ts'
+import { storeGap } from '../../../core/gap.ts'
 import type { FirewallReading } from '../../../probe/host/firewall-reading.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'

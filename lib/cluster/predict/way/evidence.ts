@@ -3,6 +3,7 @@
 import { hasServer, type Pool } from '../../../balancers/tree.ts'
 import { findScript } from '../../../checks/standby-script.ts'
 import { type Action, daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
+import { storeGap } from '../../../core/gap.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
@@ -210,7 +211,9 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
   const because: string = unread
     ? `${unread.name} on ${name} has not shown all its pools`
     : `no check on ${name} shows a working server of ${joinWords(open, 3)}`
-  const gap = cluster.gaps.find(each => each.host === name && each.check === 'check_lvs_realserver')
+  const gap = cluster.gaps.find(
+    each => each.host === name && each.check === 'check_lvs_realserver' && each.subject !== storeGap,
+  )
   return doubt(name, 'pools unseen', because, {
     actions: gap?.actions.slice(0, 1) ?? [],
     isUntestable: true,

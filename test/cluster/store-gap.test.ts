@@ -1,0 +1,33 @@
+/** A healthy host has a read-only store. */
+import { expect, test } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { judgeFailover } from '../../lib/cluster/tell/failover-check.ts'
+import { describeUnchecked } from '../../lib/cluster/tell/words/gaps.ts'
+import { state } from '../../lib/core/finding.ts'
+import { type Gap, storeGap } from '../../lib/core/gap.ts'
+import { renderText } from '../../lib/core/render.ts'
+import { healthy } from './support.ts'
+
+const gap: Gap = { subject: storeGap, reason: 'the file system is read-only', actions: [] }
+
+test('a single check only shows it with -v', () => {
+  const render = (verbosity: number): string =>
+    renderText({ ...state('OK', 'it works'), unchecked: [gap] }, { service: 'LVS', verbosity, colour: false })
+  expect(render(0)).toBe('LVS OK - it works\n')
+  expect(render(1)).toContain(gap.reason)
+})
+
+test('the cluster shows it, but does not doubt the failover', () => {
+  const withGap = (subject: string) =>
+    makeCluster({
+      ...healthy,
+      reports: healthy.reports.map(each =>
+        each.check === 'check_lvs_director' ? { ...each, unchecked: [{ ...gap, subject }] } : each,
+      ),
+    })
+  const listReasons = (subject: string): string[] =>
+    (judgeFailover(withGap(subject)).unchecked ?? []).map(({ reason }) => reason)
+  expect(describeUnchecked(withGap(storeGap)).join()).toContain(gap.reason)
+  expect(listReasons(storeGap)).not.toContain(gap.reason)
+  expect(listReasons('the routes')).toContain(gap.reason)
+})
