@@ -229,3 +229,17 @@ test('a check that times out during an alarm sends no RECOVERY', async () => {
   expect(await see(withReports(withSources([]), late))).toEqual([expect.stringContaining('UNKNOWN')])
   expect(await see(healthy)).toEqual([expect.stringContaining('RECOVERY')])
 })
+
+test.each([
+  [
+    'an unreadable file',
+    { isReadable: false, hidesRequests: true, reason: 'permission denied' },
+    ['Redundancy'],
+  ],
+  ['a readable file', { isReadable: true }, []],
+] as const)('a log moves to %s', async (_, next, mails) => {
+  const watch = new Watch()
+  await watch.see(withSources([{ name: 'the access log /old', isReadable: true }], 0))
+  const sent = await watch.see(withSources([{ name: 'the access log /new', ...next }]))
+  expect(sent.map(each => each.split(' ')[0])).toEqual(mails)
+})

@@ -20,15 +20,21 @@ function makeApi({
   failed = 0,
   status = 500,
   isListed = false,
+  hasWorked = false,
+  logged = name,
   isBrokenOff = false,
 }): Snapshot {
   const traffic = [{ source: 'log', stretches: [{ age: 0, seconds: 60, requests, failed }] }] as const
-  const websites = [{ names: [name], services: [service], routes: [{ pool: 'api' }] }]
+  const websites = [
+    { names: [logged, name], services: [service], routes: [{}] },
+    { names: [logged], services: [service], routes: [{ pool: 'api' }] },
+  ]
   const pools = [publishPool(makePool('api', [service], [{}, {}], { traffic }))]
   const answer = {
     time: pair.ended,
     isProven: true,
-    ...(isBrokenOff ? { failure: 'no answer' } : { status }),
+    hasWorked: hasWorked || undefined,
+    ...(isBrokenOff ? { failure: 'redirect loop', status: 301 } : { status }),
   } as const
   const visit = { service, vip: '192.0.2.10', port: 80, name, path: '/', answer }
   return {
@@ -47,6 +53,10 @@ function makeApi({
 
 test.each([
   ['many clients are served', {}, 'WARNING'],
+  ['a few of very many fail', { requests: 20_000, failed: 11 }, 'WARNING'],
+  ['it has worked before', { hasWorked: true }, 'CRITICAL'],
+  ['the proxy has answered', { status: 502 }, 'CRITICAL'],
+  ['only another website has clients', { logged: 'shop.example.com' }, 'CRITICAL'],
   ['nobody has come', { requests: 0 }, 'CRITICAL'],
   ['clients fail too', { failed: 150 }, 'CRITICAL'],
   ['the site file lists the page', { isListed: true }, 'CRITICAL'],

@@ -5,7 +5,6 @@ import type { State } from '../../core/state.ts'
 import { worst } from '../../core/state.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
-import { hasTrait } from '../rules/rule-index.ts'
 import { toSiteKey } from '../site/file/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Certificate } from '../wire/certificate.ts'
@@ -19,6 +18,7 @@ import { type Grouped, groupByCause } from './group/group.ts'
 import { normalize } from './normalize/normalize.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Problem } from './problem.ts'
+import { isBrief } from './problem.ts'
 import { ClusterSettings } from './settings/settings.ts'
 import { continueSightings } from './sightings/continue.ts'
 import { addFollowers, makeSituation } from './situation.ts'
@@ -169,14 +169,8 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
   })
 }
 
-/** Seconds. Two looks in a row prove so many. */
-const shortestForMail: number = 45
-
 /** A stranger's short burst must wake nobody. */
 export function waitForLasting(cluster: Cluster): Cluster {
-  // Agents before 0.12.0 do not measure that.
-  const isBrief = ({ rule, values: { lasted = shortestForMail } }: Problem): boolean =>
-    hasTrait(rule, 'of traffic') && lasted < shortestForMail
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster
   const lasting: Problem[] = cluster.weighed.filter(each => !isBrief(each))

@@ -5,7 +5,7 @@ import type { Basis, Impact, Links, RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import type { KnownValues } from '../../core/values.ts'
 import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
-import { findLinks, findRule } from '../rules/rule-index.ts'
+import { findLinks, findRule, hasTrait } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
 import type { TrafficFinding } from './evaluate/traffic/findings.ts'
@@ -45,7 +45,7 @@ export interface Problem
   readonly report?: Report | undefined
   /** The rule of that check, if the cluster knows a more exact one. `--state` accepts both. */
   readonly reportedRule?: RuleId
-  /** It is inferred from an assumption too, so it only counts while one of its services fails. */
+  /** It is inferred from an assumption too, so one answer is enough to dismiss it. */
   readonly isAssumed?: boolean
   /** Evidence contradicts it, so nobody should change a host because of it. */
   readonly isDoubted?: true
@@ -118,4 +118,12 @@ export function findBasis(problem: Problem): Basis {
   const { check, rule, place } = problem
   const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
+}
+
+/** Seconds. Two snapshots in a row prove so many. */
+const minSecondsForMail: number = 45
+
+/** The harm to real clients is too new for a mail. Agents before 0.12.0 do not measure that. */
+export function isBrief({ rule, values: { lasted = minSecondsForMail } }: Problem): boolean {
+  return hasTrait(rule, 'of traffic') && lasted < minSecondsForMail
 }

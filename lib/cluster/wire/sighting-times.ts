@@ -21,7 +21,6 @@ export function isCurrent(
       // After a longer pause, the same state may be a new one.
       return after === undefined && now - last < 15 * minuteMs
     case 'problem':
-    case 'unused page':
       return after === undefined
     case 'source':
       return true

@@ -20,6 +20,8 @@ export const answerSchema = z.object({
   trusted: time.optional(),
   /** Each failure counts, because an answer has been good, or has counted. */
   isProven: flag,
+  /** It has once answered with a status below 400. */
+  hasWorked: flag,
   /** When it has last answered with 4xx. */
   rejected: time.optional(),
   /** That of its visit, when the answer came. */

@@ -146,6 +146,10 @@ function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): Website
     ...sent,
     ...common,
     isProven: ratePage({ ...visit, answer: sent }) !== 'unproven' || earlier?.isProven,
+    hasWorked:
+      earlier?.hasWorked ||
+      [sent, earlier].some(each => !each?.failure && Number(each?.status) < 400) ||
+      undefined,
     rejected: status >= 400 && status < 500 ? time : undefined,
   }
 }

@@ -53,7 +53,10 @@ export function judgeWebsites(facts: Facts): Problem[] {
   const failing: Visit[] = atVip.filter(each => ratePage(each) === 'bad')
   const rejected: Visit[] = atVip.filter(each => findLoss(each) && !isReported(each, facts))
   return [
-    ...report(group(failing, describeFailure), own => reportFailure(own, facts)),
+    ...report(
+      group(failing, each => `${describeFailure(each)} ${each.answer?.hasWorked}`),
+      own => reportFailure(own, facts),
+    ),
     ...report(group(rejected, findLoss), own => reportLoss(own, facts)),
     ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, facts)),
     ...report(

@@ -141,16 +141,20 @@ export function listUnseenServers(pool: Pool): Server[] {
 
 /** A website only gets traffic that cannot belong to another one. Its worst part decides. */
 export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
-  const byName = Map.groupBy(tree.websites, ({ names }) => names[0])
+  const hasPool = (block: Website): boolean => listPoolNames([block]).length > 0
+  const pooled = new Set(tree.websites.filter(hasPool).flatMap(({ names }) => names))
+  // The redirects of port 80 succeed although a website fails, and one block may have them for several websites.
+  const serving: Website[] = tree.websites.filter(
+    each => hasPool(each) || !each.names.some(name => pooled.has(name)),
+  )
+  const byName = Map.groupBy(serving, ({ names }) => names[0])
   const uses = Map.groupBy([...byName.values()].flatMap(listPoolNames), name => name)
   const pools = new Map(tree.pools.map(each => [each.name, each]))
   const findTraffic = (blocks: readonly Website[]): Traffic[] => {
     const names: string[] = listPoolNames(blocks)
-    // The redirects of port 80 succeed although the website fails.
-    const serving = blocks.filter(each => names.length === 0 || listPoolNames([each]).length > 0)
     const isOnlyUser: boolean = names.every(name => uses.get(name)?.length === 1)
     const choices: Traffic[][] = [
-      serving.flatMap(each => chooseTraffic(each.traffic) ?? []),
+      blocks.flatMap(each => chooseTraffic(each.traffic) ?? []),
       isOnlyUser ? names.flatMap(name => pools.get(name) ?? []).flatMap(listPoolTraffic) : [],
       byName.size === 1 ? [chooseTraffic(tree.traffic) ?? []].flat() : [],
     ]

@@ -68,6 +68,8 @@ function rateAnswer(
   const rating = isPage || !certificate ? ratePage(visit) : findLoss(visit) || end < time ? 'bad' : 'good'
   if (rating === 'bad') return { result: 'fails', time, detail }
   if (rating === 'unproven') return { result: 'unknown', reason: 'never worked', time, detail }
+  if (isPage && answer.hasWorked && Number(status) >= 400)
+    return { result: 'unknown', reason: 'refused', time, detail }
   const isOld: boolean = now - time > 2 * intervals[isPage ? 'page' : 'certificate']
   return isOld || generation !== visit.generation || end < now
     ? { result: 'unknown', reason: 'expired', time, detail }

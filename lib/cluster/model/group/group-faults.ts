@@ -113,7 +113,8 @@ function keyOf(problem: Problem): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
   if (['agent-silent', 'not-checked', 'description-missing', 'door-failed'].includes(rule))
     return `${rule} ${values.reason}`
-  if (isOfWebsite(problem)) return `${rule} ${variant} ${problem.host} ${values.downtime}`
+  if (isOfWebsite(problem))
+    return `${rule} ${variant} ${problem.host} ${values.downtime} ${problem.isDoubted}`
   if (place === 'real server') return `${place} ${rule}`
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`

@@ -4,7 +4,7 @@ import { severity } from '../../../core/state.ts'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { Subjects } from '../../site/plan/address-index.ts'
 import type { Parts, Service } from '../parts.ts'
-import { doClientsNotice, isOutage, type Problem } from '../problem.ts'
+import { doClientsNotice, findBasis, isOutage, type Problem } from '../problem.ts'
 import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 
 /** A problem on something that a symptom depends on. */
@@ -139,10 +139,7 @@ function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { fi
     findVip(vip).holders.length > 0 &&
     (cause.peer !== undefined || !findVip(vip).holders.includes(cause.host))
   if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
-  // A mistake in a script only matters to a VIP whose instance is known to track it.
-  const isOfScript: boolean =
-    cause.check === 'check_keepalived_config' && !!cause.trackers && !cause.instances
-  if (isOfScript && isShared(symptom.shows) && subjects.trackers === undefined) return false
+  if (subjects.trackers === undefined && needsKnownTracker(cause, symptom)) return false
   // The instances of a problem already tell which VIPs need its interface or tracker.
   const isTracked =
     cause.place === 'director' &&
@@ -154,6 +151,13 @@ function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { fi
     ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
     ...(isTracked ? (['interfaces', 'trackers'] as const) : []),
   ])
+}
+
+/** A mistake in a script only matters to what tracks it. But a grave one also explains an error in the log that names no script. */
+function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
+  const { check, trackers, instances, state } = cause
+  if (check !== 'check_keepalived_config' || trackers === undefined || instances !== undefined) return false
+  return isShared(symptom.shows) || (state === 'WARNING' && findBasis(cause) === 'lint')
 }
 
 /** keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL. */

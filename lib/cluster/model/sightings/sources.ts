@@ -1,5 +1,7 @@
 /** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
+
 import type { TrafficSource } from '../../../balancers/traffic/traffic.ts'
+import { longestLookSeconds } from '../../../balancers/traffic/traffic.ts'
 import { shorten } from '../../../core/text.ts'
 import { isCurrent } from '../../wire/sighting-times.ts'
 import type { Sighting } from '../../wire/sightings.ts'
@@ -7,6 +9,7 @@ import type { HostSource } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
 import type { Problem } from '../problem.ts'
+import { isBrief } from '../problem.ts'
 
 /** A source is lost once it has failed in so many runs. A reload or the rotation of a log only disturbs one. */
 export const minMisses: number = 3
@@ -21,7 +24,8 @@ export interface Failing {
 }
 
 /** A service only trusts its own sightings, because a person may have more rights. A person also sees what a service has lost. */
-export function listFailing({ snapshot, evidence, findings, planned }: Facts): Failing[] {
+export function listFailing(facts: Facts): Failing[] {
+  const { snapshot, evidence, findings, planned } = facts
   const { sightings, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
   const reporting = new Set(evidence.sources.flatMap(each => (each.hasOwnAlarm ? [] : each.host)))
@@ -33,7 +37,9 @@ export function listFailing({ snapshot, evidence, findings, planned }: Facts): F
     const isOwn: boolean = earlier.observer === observer
     if (kind !== 'source' || !(isOwn || isBorrowed(earlier))) return []
     const source =
-      reported.get(identify(earlier)) ?? (reporting.has(host) ? assumeStillLost(earlier) : undefined)
+      reported.get(identify(earlier)) ??
+      findSuccessor(earlier, facts) ??
+      (reporting.has(host) ? assumeStillLost(earlier) : undefined)
     if (source === undefined || (source.isReadable && !(source.isPartial && alarms))) return []
     const isExcused: boolean =
       source.hasOwnAlarm === true || planned.includes(host) || withoutDoor.includes(host)
@@ -48,6 +54,19 @@ export function listFailing({ snapshot, evidence, findings, planned }: Facts): F
 
 function isService(observer: string | undefined): boolean {
   return observer?.startsWith('service ') === true
+}
+
+/** A log that has left the configuration is only lost if requests have no readable log since then. */
+function findSuccessor(
+  { host, subject: name, last, after }: Sighting,
+  { snapshot, evidence }: Facts,
+): HostSource | undefined {
+  const isRecent: boolean = after !== undefined || snapshot.ended - last < longestLookSeconds * 1000
+  if (!isRecent || !name.startsWith('the access log ')) return undefined
+  const blind = evidence.sources.find(
+    each => each.host === host && each.hidesRequests && (each.isPartial || !each.isReadable),
+  )
+  return blind && { ...blind, name, isReadable: false }
 }
 
 /** A night without visitors must not end the alarm about a silent log. */
@@ -82,7 +101,9 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Sightin
   for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
     const key: string = identifySource(source)
     const services = new Set(
-      harms.filter(each => restsOn(each, source)).flatMap(each => [...(each.services ?? [])]),
+      harms
+        .filter(each => !isBrief(each) && restsOn(each, source))
+        .flatMap(each => [...(each.services ?? [])]),
     )
     const alarms: string[] | undefined =
       services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(each => each.key)

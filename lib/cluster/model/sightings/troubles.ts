@@ -44,7 +44,7 @@ export function identifyProblem(problem: Problem): string {
 
 /** Another status is another failure. */
 export function identifyPage(problem: Problem): string {
-  return `${identifyProblem(problem)} ${problem.values.status ?? problem.values.symptom}`
+  return `${identifyProblem(problem)} ${problem.values.status}`
 }
 
 export function findFamily({ subject }: Seen): string | undefined {

@@ -1,5 +1,6 @@
 /** Compares what a problem claims with the evidence of the same run. */
 
+import { shareOf } from '../../../balancers/traffic/traffic.ts'
 import { nextStart } from '../../../checks/keepalived-config/running/claims.ts'
 import type { Basis } from '../../../core/rule.ts'
 import { hasTrait, isMisreading } from '../../rules/rule-index.ts'
@@ -41,6 +42,13 @@ export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
   const against: Entry | undefined = entries.get(works[0] ?? '')
   if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
+  // The only witnesses of an assumption are our requests and pings.
+  if (
+    problem.isAssumed &&
+    fails.length === 0 &&
+    all.every(each => typeof each === 'string' || each.test === 'none')
+  )
+    return { support: 'contradicts', targets: all, against }
   const support: Support = fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
   if (problem.services === undefined && !problem.vips?.size) {
     // The evidence shows which services a problem of a whole host reaches.
@@ -72,8 +80,9 @@ function rateAnswers(problem: Problem, basis: Basis, facts: Facts): Support {
   if (state === 'UNKNOWN' || basis === 'observed') return 'none'
   if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
   if (values.role === 'holder' && hasTrait(rule, 'no socket')) return 'disproves'
+  if (isAssumed) return 'contradicts'
   // The monitoring host often needs no router, but the clients do.
-  if (hasTrait(rule, 'way back') && !isAssumed) return 'none'
+  if (hasTrait(rule, 'way back')) return 'none'
   return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
 }
 
@@ -122,10 +131,22 @@ function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | u
   return (
     // If IPVS does not forward, an answer comes from another program.
     known.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
+    known.find(losesMostClients) ??
     own.find(({ result }) => result === 'works') ??
     own[0] ??
     known.find(({ source, covers }) => source === 'real clients' && covers.layer === 'answer') ??
     evidence.ofVip(target.vip ?? '').find(({ result }) => result === 'fails')
+  )
+}
+
+/** Many clients without a connection outweigh one request of ours. */
+function losesMostClients({ source, result, covers, counts }: Entry): boolean {
+  return (
+    source === 'real clients' &&
+    result === 'fails' &&
+    covers.layer === 'connection' &&
+    !!counts &&
+    shareOf(counts) > 0.5
   )
 }
 
@@ -152,9 +173,7 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   )
   const isHarmless = (same: Problem, service: Service): boolean => {
     const { support } = compareWithEvidence({ ...same, services: new Set([service]) }, findBasis(same), facts)
-    return (
-      support === 'contradicts' || support === 'disproves' || (support === 'none' && same.isAssumed === true)
-    )
+    return support === 'contradicts' || support === 'disproves'
   }
   const isOwnAnswer = ({ source, result, covers }: Entry): boolean =>
     source === 'our request' && result === 'works' && covers.director === host

@@ -1,39 +1,39 @@
-/** The checks ask for the start page, but an API may have none. */
+/** The checks ask for the start page, but an API may never have had one. */
 
-import { ownRequests } from '../../../balancers/traffic/traffic.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { isCurrent } from '../../wire/sighting-times.ts'
+import type { Sighting } from '../../wire/sightings.ts'
+import type { Visit } from '../../wire/websites.ts'
 import type { Entry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Service } from '../parts.ts'
-import type { Problem } from '../problem.ts'
-import { identifyPage } from '../sightings/troubles.ts'
+import { isOfWebsite, type Problem } from '../problem.ts'
+import { identifyPage, identifyProblem } from '../sightings/troubles.ts'
 
 /** Many real clients outweigh our failed request, but only if their log would show the same error. Returns their entry. */
 export function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
-  const { rule, values, servers } = problem
-  if (!hasTrait(values.reason ?? rule, 'error answer') || servers !== undefined) return undefined
-  const records: Entry[][] = listRecordsOfPage(problem, facts).map(all =>
+  const {
+    rule,
+    servers,
+    values: { reason = rule, status = 0 },
+  } = problem
+  // With 502 to 504, the application has not answered.
+  const isOfApplication: boolean = hasTrait(reason, 'error answer') && status >= 400 && status < 502
+  if (!isOfApplication || servers !== undefined) return undefined
+  const records: Entry[][] = listRecords(problem, facts).map(all =>
     all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
   )
   const entries: Entry[] = records.flat()
-  const hasFailures = ({ result, reason, counts }: Entry): boolean =>
-    result === 'fails' || reason === 'some fail' || Number(counts?.failed) > ownRequests
-  if (entries.some(hasFailures)) return undefined
+  if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
   const served = records.map(own => own.find(({ result }) => result === 'works'))
   // Our request may have met a server whose log nobody reads.
   const isComplete: boolean = entries.every(
     ({ result, reason }) => result === 'works' || reason === 'no visitors',
   )
-  return isComplete && !served.includes(undefined) ? served[0] : findEarlier(problem, facts)
-}
-
-/** The same failure does not become an outage because the visitors sleep. */
-function findEarlier(problem: Problem, { snapshot }: Facts): Entry | undefined {
-  const subject: string = identifyPage(problem)
-  const earlier = snapshot.sightings?.list.find(
-    each => each.kind === 'unused page' && each.subject === subject && isCurrent(each, snapshot.ended),
-  )
+  const earlier: Sighting | undefined = findSighting('unused page', identifyPage(problem), facts)
+  if (records.length === 0 || (earlier === undefined && hasWorkedBefore(problem, facts))) return undefined
+  if (isComplete && !served.includes(undefined)) return served[0]
+  // The same failure does not become an outage because the visitors sleep.
   return (
     earlier && {
       source: 'real clients',
@@ -44,18 +44,31 @@ function findEarlier(problem: Problem, { snapshot }: Facts): Entry | undefined {
   )
 }
 
-/** The user has chosen a page of the site file because it matters. So the clients of other pages do not cover it. */
-function listRecordsOfPage(
+function findSighting(kind: Sighting['kind'], subject: string, { snapshot }: Facts): Sighting | undefined {
+  return snapshot.sightings?.list.find(
+    each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
+  )
+}
+
+/** A service stores no answers. But if an earlier run lacked this problem, its page has worked. */
+function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
+  if (isOfWebsite(problem) || facts.snapshot.sightings?.run === undefined) return false
+  const own: Sighting | undefined = findSighting('problem', identifyProblem(problem), facts)
+  return own === undefined || own.before !== undefined
+}
+
+/** Empty for a page that matters, because the site file lists it, or because it has worked. */
+function listRecords(
   { about, services = new Set() }: Problem,
   { evidence, snapshot }: Facts,
 ): (readonly Entry[])[] {
-  const isListed = (name: string): boolean =>
-    snapshot.websites?.visits.some(each => each.name === name && each.kind === 'listed') === true
-  const isStartPage = ({ request, pools }: Service): boolean => request?.path === '/' && pools.length <= 1
-  return (
-    about.websites?.map(name => (isListed(name) ? [] : evidence.ofWebsite(name))) ??
-    [...services].map(each =>
-      isStartPage(each) && each.websites.length <= 1 ? evidence.ofService(each.key) : [],
-    )
-  )
+  if (about.websites === undefined) {
+    const isStartPage = ({ request, pools, websites }: Service): boolean =>
+      request?.path === '/' && pools.length <= 1 && websites.length <= 1
+    return services.values().every(isStartPage) ? [...services].map(({ key }) => evidence.ofService(key)) : []
+  }
+  const names = new Set(about.websites)
+  const matters = ({ name, kind, answer }: Visit): boolean =>
+    names.has(name) && (kind === 'listed' || (answer?.hasWorked === true && Number(answer.status) >= 500))
+  return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
 }

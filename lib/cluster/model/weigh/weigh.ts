@@ -13,7 +13,7 @@ import { type Treatment, treatments } from './treatments.ts'
 const table: Readonly<Record<Basis | 'assumed', Readonly<Record<Support, Treatment>>>> = {
   observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire' },
   inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire' },
-  assumed:  { agrees: 'keep', none: 'dismiss', contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire' },
+  assumed:  { agrees: 'keep', none: 'keep',    contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire' },
   risk:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'dismiss', notLoaded: 'keep',     noClients: 'retire' },
   lint:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'keep',    notLoaded: 'postpone', noClients: 'retire' },
 }

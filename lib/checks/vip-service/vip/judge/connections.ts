@@ -99,6 +99,7 @@ export function sumUp(verdicts: readonly AttemptVerdict[]): {
   const values = {
     reason: commonest?.[0],
     symptom: symptom?.[0],
+    status: commonest?.[1][0]?.[0]?.values?.status,
     isConnected,
     namesCause,
     answeredFrom,
