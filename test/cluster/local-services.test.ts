@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
+import { judgePresent } from '../../lib/cluster/predict/present.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
@@ -120,6 +121,14 @@ describe('a rule of the packet filter, on both directors', () => {
     expect(views.status.sentence).toContain('our request works, although the packet filter blocks')
     expect(views.text).toMatch(/^no alarm: on d2, .*blocks port 80/m)
     expect(views.text).not.toContain('iptables -D')
+  })
+
+  test('a failover only ends the doubt if the standby lacks the rule', () => {
+    const moves = [{ vips: [vip], after: ['d2'] }] as never
+    expect(judgePresent(moves, view(onHolder, onStandby('drop 80')).cluster)).toMatchObject([
+      { state: 'WARNING' },
+    ])
+    expect(judgePresent(moves, view(onHolder).cluster)).toEqual([])
   })
 
   test('another rule on the standby is a fault of its own', () => {

@@ -95,6 +95,8 @@ function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
 function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
   const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
+  // The same setting on the standby has no alarm of its own, but a failover does not end the doubt.
+  const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const after = next.get(address)
     // The next director sends clients to the same server.
@@ -105,11 +107,10 @@ function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>
     const [holder, second] = after
     const isSameThere = (each: Problem) =>
       each.host === holder &&
-      each.rule === rule &&
+      (each.rule === rule || (problem.isDoubted && each.values.reason === rule)) &&
       !(services?.size && each.services?.isDisjointFrom(services))
     // A director whose clients get no answers need not be the reason.
-    if (place === 'director' && shows !== 'answers')
-      return cluster.problems.some(isSameThere) ? 'lasts' : 'cured'
+    if (place === 'director' && shows !== 'answers') return others.some(isSameThere) ? 'lasts' : 'cured'
     if (place === 'real server' || place === 'monitoring host' || (place === 'service' && servers?.size))
       return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
