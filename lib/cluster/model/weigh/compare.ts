@@ -37,6 +37,18 @@ export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts
     const targets: Target[] = problem.services?.size ? [...problem.services] : [problem.host]
     return { support: against ? 'contradicts' : 'agrees', against, targets }
   }
+  return hasClaim(problem, basis, facts)
+    ? compareClaim(problem, basis, facts)
+    : { support: 'none', targets: [] }
+}
+
+/** Most risks and mistakes say nothing about the present. A large cluster could not compare each with all its services. */
+function hasClaim({ host, place, values }: Problem, basis: Basis, { findDirector }: Parts): boolean {
+  if (basis === 'observed' || basis === 'inferred' || place === 'VIP') return true
+  return values.role === 'standby' || !hasLoadedFile(findDirector(host))
+}
+
+function compareClaim(problem: Problem, basis: Basis, facts: Facts): Comparison {
   const all: readonly Target[] = listClaimed(problem, facts)
   const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
