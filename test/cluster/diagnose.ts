@@ -8,9 +8,14 @@ export function diagnose(look: Snapshot): Summary {
   return summarizeCluster(makeCluster(look))
 }
 
+/** The same without the predictions, which cost more than the rest. */
+export function diagnoseFaults(look: Snapshot): Summary {
+  return summarizeCluster(makeCluster(look), false)
+}
+
 /** The words for each fault that is not planned. */
 export function explainAll(look: Snapshot): Explanation[] {
-  const { causes, explain } = diagnose(look)
+  const { causes, explain } = diagnoseFaults(look)
   return causes.map(explain)
 }
 

@@ -22,12 +22,15 @@ test('there is a recording for each scene, and for no other one', () => {
 })
 
 describe.each(scenes)('$name', ({ name, faults }) => {
+  let status: ReturnType<typeof makeStatus> | undefined
+  const getStatus = () => (status ??= makeStatus(recorded(name)))
+
   test('has one sentence for each fault, which names it', () => {
     expect(findMismatch(faults, recorded(name))).toBeUndefined()
   })
 
   test('has a picture that fits 80 columns and 24 lines, with a mark for each fault', () => {
-    const { picture, causes } = makeStatus(recorded(name))
+    const { picture, causes } = getStatus()
     const lines =
       picture === undefined ? [] : renderTerminal(picture, { colour: false, faults: causes.length })
     expect(lines.filter(({ length }) => length > 80)).toEqual([])
@@ -41,7 +44,7 @@ describe.each(scenes)('$name', ({ name, faults }) => {
 
   test('does not depend on the order in which the checks end', () => {
     const facts = recorded(name)
-    const expected = listDecisions(diagnose(facts))
+    const expected = listDecisions(getStatus())
     expect(listDecisions(diagnose(shuffle(facts, name.length)))).toEqual(expected)
   })
 })

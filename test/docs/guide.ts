@@ -83,6 +83,8 @@ export async function expectGreenAfterReboot(
   expect(await monitor.shell(`systemctl is-active ${system.unit} || true`)).toBe('active\n')
   // The monitoring system remembers its results from before the reboot.
   await expectStates(monitor, system, expected, new Date())
+  // Clients is also OK while the agents are still starting, but then it names them.
+  await checkOnce(monitor, system, 'shop-cluster!Clients')
   const services = await readServices(monitor, system)
   expect([...services.keys()].sort()).toEqual(Object.keys(expected).sort())
   const outputs: string[] = [...services].map(([name, { output, more }]) => `${name}: ${output}\n${more}`)
@@ -95,7 +97,8 @@ export async function expectExample(monitor: BootedHost, command: string): Promi
   const output: string = await monitor.shell(`${command} || true`)
   const mask = (line: string = ''): string => line.replace(/\d+/g, 'N')
   expect(mask(output.split('\n')[0]), output).toBe(mask(answer))
-  expect(output).not.toContain('not checked')
+  // Beside a stopped director, no failover is left to predict.
+  expect(output).not.toMatch(/not checked(?!: the next failover: keepalived is not running)/)
   return output
 }
 

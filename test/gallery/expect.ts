@@ -2,7 +2,7 @@
 import type { Problem } from '../../lib/cluster/model/problem.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { PublishedFinding } from '../../lib/core/render.ts'
-import { diagnose } from '../cluster/diagnose.ts'
+import { diagnoseFaults } from '../cluster/diagnose.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { problemsOf } from '../support/verdict.ts'
 import { askWhatIf, showStatus } from './answers.ts'
@@ -28,7 +28,7 @@ export function isRaised({ state, rule, needsRoot }: Alarm, user: User, finding:
 
 export function isNamed(shape: Shape, { named, alarms }: Fault, look: Snapshot): boolean {
   const { rule, on } = named ?? alarms[0] ?? {}
-  const [first] = diagnose(look).causes
+  const [first] = diagnoseFaults(look).causes
   // Without a site file, a real server has its address as its name.
   const isThere = ({ host }: Problem): boolean =>
     on === undefined || host === on || host === findAddress(shape, on)
@@ -42,7 +42,7 @@ function compareHealthy(shape: Shape, { clients, calls, looks, failedAgents = []
     problems.push(`the clients got ${JSON.stringify(clients)}`)
   for (const [way, text] of Object.entries(looks)) {
     const look: Snapshot = openLook(text)
-    if (diagnose(look).state !== 'OK') problems.push(`status by ${way}: ${showStatus(look)}`)
+    if (diagnoseFaults(look).state !== 'OK') problems.push(`status by ${way}: ${showStatus(look)}`)
     if (/^not safe:/m.test(showStatus(look))) problems.push(`status by ${way} warns of a failover`)
   }
   return problems
@@ -103,7 +103,7 @@ function compareFault(shape: Shape, fault: Fault, { clients, calls, looks, follo
   }
   for (const [way, text] of Object.entries(looks)) {
     const look: Snapshot = openLook(text)
-    const causes: string[] = diagnose(look).causes.map(({ cause }) => `${cause.rule} on ${cause.host}`)
+    const causes: string[] = diagnoseFaults(look).causes.map(({ cause }) => `${cause.rule} on ${cause.host}`)
     if (!isNamed(shape, fault, look))
       problems.push(`status by ${way} names other causes: ${causes.join(', ') || 'none'}`)
   }

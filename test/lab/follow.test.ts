@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { diagnose } from '../cluster/diagnose.ts'
+import { diagnoseFaults } from '../cluster/diagnose.ts'
 import { findPlaceholder, follow, type Stage } from './follow.ts'
 import { labRecordings, pairRecordings, recorded } from './status/recordings.ts'
 
@@ -11,7 +11,7 @@ test.each([
   ['with a proxy', pairRecordings],
 ])('in the recorded scenes %s, each cause has a step, and no command has a placeholder', (_, recordings) => {
   const flaws = recordings.list().flatMap(name => {
-    const { causes, explain } = diagnose(recordings.open(name))
+    const { causes, explain } = diagnoseFaults(recordings.open(name))
     return causes.flatMap(fault => {
       const { steps } = explain(fault)
       if (steps.length === 0) return `${name}: ${fault.cause.rule} has no step`

@@ -4,7 +4,7 @@ import type { Summary } from '../../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/commands/status/output/text.ts'
-import { diagnose } from '../../cluster/diagnose.ts'
+import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import type { Fault } from '../fault.ts'
 import { addressOf, hostNames } from '../network.ts'
 import { type Watch, watches } from '../watches.ts'
@@ -42,7 +42,7 @@ function names(cause: FoundFault, fault: Fault, { explain }: Summary): boolean {
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */
 export function findMismatch(faults: readonly Fault[], facts: Snapshot): string | undefined {
   const others = faults.flatMap(({ besides = [] }) => besides)
-  const summary: Summary = diagnose(facts)
+  const summary: Summary = diagnoseFaults(facts)
   const isOwn = (cause: FoundFault) => faults.some(fault => names(cause, fault, summary))
   const causes = summary.causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))
   const found = new Set(faults.flatMap(fault => causes.find(cause => names(cause, fault, summary)) ?? []))

@@ -1,5 +1,5 @@
 import { escapeCell } from '../../../scripts/generate/cell.ts'
-import { diagnose } from '../../cluster/diagnose.ts'
+import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import type { Followed } from '../follow.ts'
 import { renderFixChapter } from '../follow-page.ts'
 import { listRecorded, recorded } from './recordings.ts'
@@ -22,7 +22,7 @@ export function renderStatusChapters(
   const renderRows = (size: number) =>
     scenes.flatMap(({ name, faults, day }) => {
       if (!names.includes(name) || faults.length !== size) return []
-      const { state, sentence, causes, alarms, explain } = diagnose(recorded(name))
+      const { state, sentence, causes, alarms, explain } = diagnoseFaults(recorded(name))
       const { watches, privileged } = extrasOf(faults)
       const notes = [
         ...watches.map(({ check }) => `one more call of ${check}`),
