@@ -133,7 +133,7 @@ function listNodes(
 function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Parts): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
-  if (part === 'file') return symptom.variant !== 'service-failed' || canEndService(cause, symptom)
+  if (part === 'file') return canCause(cause, symptom)
   // Neither a standby nor a difference between two files matters while a director has the VIP.
   const isSafe = (vip: string) =>
     findVip(vip).holders.length > 0 &&
@@ -160,9 +160,13 @@ function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
   return isShared(symptom.shows) || (state === 'WARNING' && findBasis(cause) === 'lint')
 }
 
-/** keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL. */
-function canEndService(mistake: Problem, { values }: Problem): boolean {
-  return mistake.state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
+function canCause({ check, rule, state, trackers }: Problem, { variant, values }: Problem): boolean {
+  // keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL.
+  if (variant === 'service-failed')
+    return state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
+  // keepalived has lines of their own for the small mistakes of scripts that its parser does not notice.
+  const isOfScript: boolean = state === 'WARNING' && trackers !== undefined
+  return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
 }
 
 function linkAt({ part, isCertain }: Node, cause: Problem, symptom: Problem): CauseLink {
