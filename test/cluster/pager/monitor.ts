@@ -13,7 +13,7 @@ interface Service {
   isTold?: boolean
 }
 
-/** The rules by which Nagios notifies, with two attempts and sticky acknowledgements. test/night plays the real one. */
+/** The rules by which Nagios notifies, with sticky acknowledgements. test/night plays the real one. */
 export class Monitor {
   /** `PROBLEM 2 CRITICAL: …`, with the number of the service. */
   mails: string[] = []
@@ -27,9 +27,12 @@ export class Monitor {
   /** As in Icinga 2.14: a user who only gets CRITICAL does not get it twice in a row. `mails` then has those of this user. */
   isFiltered = false
   readonly #about: string
+  readonly #maxAttempts: number
+  #attempts = 0
 
-  constructor(about: string) {
+  constructor(about: string, maxAttempts = 2) {
     this.#about = about
+    this.#maxAttempts = maxAttempts
   }
 
   /** One check of the main service, then one of each numbered service that is not late. */
@@ -58,7 +61,8 @@ export class Monitor {
   accept(at: number, state: State, line: string, output = ''): void {
     const service = this.services[at - 1] as Service
     const was = { ...service }
-    const isHard = at > 1 || state === 'OK' || was.state !== 'OK'
+    if (at === 1) this.#attempts = was.state === 'OK' ? 1 : Math.max(2, this.#attempts + 1)
+    const isHard = at > 1 || state === 'OK' || this.#attempts >= this.#maxAttempts
     Object.assign(service, { state, isHard, output })
     if (state === 'OK') {
       if (was.number > 0) this.mails.push(`RECOVERY ${at}: ${line}`)
