@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../lib/balancers/nginx/config.ts'
-import { compileFormat, readLines } from '../../lib/balancers/nginx/logs/format.ts'
 import { addTraffic, readPortsTraffic } from '../../lib/balancers/nginx/logs/traffic.ts'
 import { parseNginxErrors } from '../../lib/balancers/nginx/observe.ts'
 import { findEntrances, type RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
@@ -260,22 +259,24 @@ test.each([
   expect(read).toBeLessThanOrEqual(most * 1.1)
 })
 
-test.each([
-  ['$msec $remote_user $status "$request"', '1.5 a 500 b 200 "GET / HTTP/1.1"', 200],
-  ['$msec $status $http_user_agent $http_referer', '1.5 200 a 500 b', 200],
-  ['$msec $host:$server_port $status $remote_user', '1.5 a:1:80 200 b:80 500 c', 200],
-  ['$msec|$request|$status|$http_user_agent', '1.5|GET / HTTP/1.1|200|a|500|b', undefined],
-  ['$msec $remote_user|$status|$host', '1.5 a|200|b|500|c', undefined],
-  ['$msec $upstream_status, $status, $http_referer', '1.5 200, 200, 500, a', undefined],
-])('a client cannot forge the status in %s', (written, line, status) => {
-  const format = compileFormat(written)
-  expect(format && [...readLines(`${line}\n`, format)][0]?.status).toBe(status)
-})
+const useFormat = (format: string): string => `log_format own ${format}; access_log /a.log own;`
 
-test('a client cannot forge the server', () => {
-  const format = compileFormat('$msec $status $upstream_addr $http_referer')
-  const lines = format && [...readLines('1.5 500 192.0.2.21:80 : 192.0.2.22:80 a\n', format)]
-  expect(lines).toMatchObject([{ status: 500, upstream: undefined }])
+test.each([
+  ['access_log /a.log; access_log off;', /is off.*Log all requests/],
+  ['access_log syslog:server=unix:/dev/log;', /to syslog.*with a file/],
+  ['access_log /dev/stdout;', /to a device.*with a file/],
+  ['access_log /$host.log;', /contains a variable.*fixed path/],
+  ['access_log /a.log combined if=$a;', /may skip any request.*without if=/],
+  ['access_log /a.log other;', /unknown format/],
+  [useFormat('$msec'), /own lacks \$status.*Add/],
+  [useFormat('$status'), /own lacks \$time_local.*Add/],
+  [useFormat("'$msec $request $status $http_content_length $http_user_agent'"), /separate \$status.*quotes/],
+  [useFormat("escape=none '$msec $status $remote_user'"), /lines in \$remote_user.*escape=json/],
+  [useFormat('$pid'.repeat(201)), /200 variables.*shorter/],
+])('the agent names the cause of an unusable log, and the way out (%#)', async (http, expected) => {
+  const sources: SourceReport[] = []
+  await observe(inHttp(http), { files: {}, noteSource: each => sources.push(each) })
+  expect(JSON.stringify(sources)).toMatch(expected)
 })
 
 test.each([
@@ -306,7 +307,7 @@ test.each<[string, Partial<Disk>, string | undefined]>([
   ['', { ...idle, open: usualLog }, undefined],
   ['', { ...idle, open: `${usualLog}.1` }, undefined],
   ['', { ...idle, open: '/old.log' }, 'failed: nginx writes to another file'],
-  ['gzip', {}, 'failed: nginx writes no usable log for a.example'],
+  ['gzip', {}, 'failed: nginx writes no usable log for a.example: access_log compresses its lines'],
   ['buffer=16k', idle, 'readable: nginx keeps new lines in a buffer'],
   ['buffer=16k flush=2m', idle, 'readable: nginx keeps new lines in a buffer'],
   ['buffer=16k flush=2m', {}, undefined],

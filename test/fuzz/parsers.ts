@@ -38,6 +38,7 @@ import { extraOpts } from './extra-opts.ts'
 import { greeting } from './greeting.ts'
 import { historyTargets } from './history.ts'
 import { httpAnswer } from './http.ts'
+import { logFormat } from './log-format.ts'
 import { predictionTargets } from './predictions.ts'
 import { resources } from './resources.ts'
 import { savedLookTarget } from './saved-looks.ts'
@@ -99,6 +100,7 @@ export async function listParsers(): Promise<Target[]> {
     foreignText,
     websites,
     accessLog,
+    logFormat,
     resources,
     ...settings,
     haproxyLog,

@@ -6,7 +6,9 @@ import type { FileEnd } from '../../../probe/files/file-end.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { NoteSource } from '../../source.ts'
 import { courseSeconds, freshSeconds, usualLimit } from '../../traffic/traffic.ts'
-import { type AccessLine, compileFormat, type LineFormat, readLines } from './format.ts'
+import { compileFormat, type FormatProblem } from './compile.ts'
+import { type AccessLine, type LineFormat, readLines } from './format.ts'
+import type { LogFormat } from './layout.ts'
 import type { AccessLog, Site } from './sites.ts'
 import { reportLog } from './sources.ts'
 
@@ -43,7 +45,7 @@ const leastSpace: number = 65_536
 
 /** A request may be in several logs, but must only count once. The logs that have most locations win, and then those that show most. */
 export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boolean): UsableLog[] {
-  const formats = new Map<string, LineFormat | undefined>()
+  const formats = new Map<LogFormat, LineFormat | FormatProblem>()
   const uses = sites.flatMap(site =>
     site.places.flatMap(place => place.logs.map(log => ({ log, site, place }))),
   )
@@ -52,7 +54,7 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
     if (!ownSites.some(isNeeded)) return []
     const lineFormat = formats.getOrInsertComputed(origin.format, compileFormat)
     const places = new Set(own.map(({ place }) => place))
-    return lineFormat ? { log: { ...origin, origin, lineFormat, sites: ownSites }, places } : []
+    return 'pattern' in lineFormat ? { log: { ...origin, origin, lineFormat, sites: ownSites }, places } : []
   })
   const countFields = ({ lineFormat }: UsableLog): number => Object.keys(lineFormat.groups).length
   const taken = new Set<unknown>()
@@ -195,7 +197,7 @@ async function readEnd(log: UsableLog, bytes: number, probes: Probes, now: numbe
 async function hasOtherFormat({ path, lineFormat }: UsableLog, probes: Probes): Promise<boolean> {
   const text: string = (await readOwnFile(path, fewestBytes, probes))?.bytes.toString('latin1') ?? ''
   // The first line and the last one may be incomplete.
-  return text.split('\n').length > 3 && [...readLines(text, lineFormat)].length === 0
+  return text.split('\n').length > 3 * lineFormat.height && [...readLines(text, lineFormat)].length === 0
 }
 
 async function readOwnFile(path: string, bytes: number, probes: Probes): Promise<FileEnd | undefined> {

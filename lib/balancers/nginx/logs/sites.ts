@@ -4,6 +4,8 @@ import { posix } from 'node:path'
 import type { Entrance, ListedWebsite, ProxyConfig } from '../../proxy/proxy.ts'
 import { freshSeconds } from '../../traffic/traffic.ts'
 import { type Directive, flatten, select } from '../directives.ts'
+import type { LogFormat } from './layout.ts'
+import type { Obstacle } from './obstacles.ts'
 
 export interface NginxConfig extends ProxyConfig {
   readonly sites?: readonly Site[]
@@ -11,7 +13,7 @@ export interface NginxConfig extends ProxyConfig {
 
 export interface AccessLog {
   readonly path: string
-  readonly format: string
+  readonly format: LogFormat
   /** Its lines are not in the order of their times. */
   readonly isBuffered: boolean
   /** Its lines may wait in the buffer for more than a few seconds. */
@@ -44,6 +46,8 @@ export interface Place {
   readonly path: string
   /** Those that a check can use. */
   readonly logs: readonly AccessLog[]
+  /** Why a check cannot use the first of its other logs. */
+  readonly obstacle: Obstacle | undefined
   /** It answers each request with this status. */
   readonly returns: number | undefined
   /** Those of `return` under a condition. */
@@ -87,13 +91,11 @@ export function preparePlaces(
       const settings: Settings = inherit(above, block)
       const [returns] = select(block, 'return').map(readStatus)
       const nested: Directive[] = select(block, 'location')
+      const logs = (settings.get('access_log') ?? []).map(({ words }) => findLog(words, serverName))
       const place: Place = {
         ...readLocation(location, nested.length > 0),
-        logs: (settings.get('access_log') ?? []).flatMap((_, at, all) =>
-          all.some(({ words }) => words[1] === 'off')
-            ? []
-            : (findLog(all[at]?.words ?? [], serverName) ?? []),
-        ),
+        logs: logs.includes('off') ? [] : logs.filter(each => typeof each !== 'string'),
+        obstacle: logs.includes('off') ? 'off' : logs.find(each => typeof each === 'string'),
         returns,
         mayReturn: [...ofServer, ...listConditional(block)],
         ...readLimits(settings, sharedZones),
@@ -118,17 +120,23 @@ function inherit(outer: Settings, block: readonly Directive[]): Settings {
 function prepareLogs(
   http: readonly Directive[],
   prefix: string,
-): (words: readonly string[], serverName: string) => AccessLog | undefined {
+): (words: readonly string[], serverName: string) => AccessLog | Obstacle {
   const formats = new Map(select(http, 'log_format').map(({ words }) => [words[1], readFormat(words)]))
-  formats.set('combined', combined)
+  formats.set('combined', { name: 'combined', text: combined, escaping: 'default' })
   const harmless = new Set(select(http, 'map').flatMap(each => (skipsFew(each) ? `if=${each.words[2]}` : [])))
   const known = new Map<string, AccessLog>()
   return ([, written = '', name = 'combined', ...options], serverName) => {
     const path: string = posix.resolve(prefix, written.replace(/\$\{?server_name\b\}?/, serverName))
-    const format: string | undefined = formats.get(name)
+    const format: LogFormat | undefined = formats.get(name)
     const isUsable = (option: string): boolean => /^(?:buffer|flush)=/.test(option) || harmless.has(option)
-    if (format === undefined || !options.every(isUsable)) return undefined
-    if (written.startsWith('syslog:') || /^\/(?:dev|proc|sys)\/|\$/.test(path)) return undefined
+    const others: string[] = options.filter(each => !isUsable(each))
+    if (written === 'off') return 'off'
+    if (written.startsWith('syslog:')) return 'syslog'
+    if (/^\/(?:dev|proc|sys)\//.test(path)) return 'device'
+    if (path.includes('$')) return 'variable'
+    if (others.some(each => each.startsWith('gzip'))) return 'gzip'
+    if (others.some(each => each.startsWith('if='))) return 'condition'
+    if (format === undefined || others.length > 0) return 'unknown'
     const isBuffered: boolean = options.some(each => each.startsWith('buffer='))
     const isDelayed: boolean = isBuffered && !options.some(flushesSoon)
     return known.getOrInsert(`${path} ${name}`, {
@@ -146,14 +154,14 @@ function flushesSoon(option: string): boolean {
   return Number(number) / (unit === 'ms' ? 1000 : 1) <= freshSeconds
 }
 
-/** undefined with escape=none, because a client can then write whole lines. */
-function readFormat([, , ...words]: readonly string[]): string | undefined {
-  if (words[0] === 'escape=none') return undefined
+function readFormat([, name = '', ...words]: readonly string[]): LogFormat {
+  const escaping: string | undefined = /^escape=(.*)/.exec(words[0] ?? '')?.[1]
   const controls: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r' }
-  return words
-    .slice(words[0]?.startsWith('escape=') ? 1 : 0)
+  const text: string = words
+    .slice(escaping === undefined ? 0 : 1)
     .map(word => word.replace(/\\(["'\\tnr])/g, (_, letter: string) => controls[letter] ?? letter))
     .join('')
+  return { name, text, escaping: escaping ?? 'default' }
 }
 
 function skipsFew({ words: [, source = ''], block = [] }: Directive): boolean {

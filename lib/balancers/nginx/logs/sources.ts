@@ -5,12 +5,13 @@ import { joinWords } from '../../../core/text.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
 import { reportSource, type SourceReport } from '../../source.ts'
 import { listPoolNames } from '../../tree.ts'
+import type { LogFormat } from './layout.ts'
+import { explainFormat, explainObstacle, type Obstacle } from './obstacles.ts'
 import type { AccessLog, Site } from './sites.ts'
 
 type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed' | 'closed'
 
 const reopen: Hint = [fix('Reload nginx, so that it opens its logs again')]
-const addLog: Hint = [fix('Log all requests to a file, without gzip. See', 'lvs-checks docs traffic')]
 
 export function reportLog({ path }: AccessLog, problem: LogProblem | undefined): SourceReport {
   const report: SourceReport = reportSource(
@@ -51,16 +52,27 @@ export function reportUnlogged(
   const logged = new Set<Site>(logs.flatMap(each => each.sites))
   const unlogged: Site[] = sites.filter(each => !logged.has(each) && listPoolNames([each.website]).length > 0)
   if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
+  const causes = (unlogged.length > 0 ? unlogged : sites).map(findCause)
+  const [cause = 'off'] = causes
+  const { text, hint } =
+    typeof cause === 'string' ? explainObstacle(cause) : (explainFormat(cause) ?? explainObstacle('overlap'))
   const names: string = joinWords([...new Set(unlogged.flatMap(({ website }) => website.names[0] ?? []))], 3)
-  const reason: string = `nginx writes no usable log${names && ` for ${names}`}`
+  const scope: string = new Set(causes).size > 1 ? 'for the first one, ' : ''
+  const reason: string = `nginx writes no usable log${names && ` for ${names}`}: ${scope}${text}`
   return [
     {
       name,
       isReadable: logs.length > 0,
       isPartial: logs.length > 0 || undefined,
       reason,
-      actions: addLog,
+      actions: hint,
       hidesRequests: true,
     },
   ]
+}
+
+/** A location for images often has no log on purpose, so any other cause comes first. */
+function findCause({ places }: Site): LogFormat | Obstacle {
+  const causes = places.map(({ logs, obstacle }) => logs[0]?.format ?? obstacle)
+  return causes.find(each => each !== 'off') ?? 'off'
 }

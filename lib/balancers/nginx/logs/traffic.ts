@@ -1,6 +1,7 @@
 /** The traffic of nginx: for each part of the tree on a director, and for each port on a real server. */
 
 import type { Deadline } from '../../../probe/deadline.ts'
+import { noteGap } from '../../../probe/gaps.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { joinPortGroups, type PortGroup } from '../../proxy/port-groups.ts'
 import {
@@ -18,6 +19,7 @@ import type { Traffic } from '../../traffic/traffic.ts'
 import { listPoolNames, type Website } from '../../tree.ts'
 import { chooseLogs, type UsableLog } from './ends.ts'
 import type { ErrorLine } from './failures.ts'
+import { explainAmbiguous } from './obstacles.ts'
 import { followLogs, type LogRequest } from './requests.ts'
 import type { NginxConfig, Site } from './sites.ts'
 import { reportUnlogged } from './sources.ts'
@@ -47,6 +49,12 @@ function findOnly<Each>(all: readonly (Each | undefined)[]): Each | undefined {
   return other === undefined ? only : undefined
 }
 
+function noteAmbiguous(logs: readonly UsableLog[], probes: Probes): void {
+  const log: UsableLog | undefined = logs.find(({ lineFormat }) => lineFormat.ambiguous.length > 0)
+  if (log !== undefined)
+    noteGap('some fields of the access log', explainAmbiguous(log.format, log.lineFormat.ambiguous), probes)
+}
+
 /** @param inLog the address to which nginx has resolved the name of a server */
 export async function addTraffic(
   { proxy, services, config, pools, entrances = [], noteSource = () => {} }: WatchRequest,
@@ -67,6 +75,7 @@ export async function addTraffic(
   const siteKeys = new Map<Site, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
   const logs: UsableLog[] = chooseLogs(sites, each => own.has(each))
   reportUnlogged([...own], logs).forEach(noteSource)
+  noteAmbiguous(logs, probes)
   const request: LogRequest = {
     name: nameMemory({ proxy, services }, 'log'),
     logs,

@@ -1,0 +1,79 @@
+/** Decides which fields a `log_format` shows: it writes some ordinary requests in this format, and reads them back. */
+import type { LineFormat } from './format.ts'
+import { type Layout, type LogFormat, type Part, parseLayout, variableName } from './layout.ts'
+import { readLast, splitRun, type Values } from './readings.ts'
+import { type Field, fields, mayBreakLine } from './variables.ts'
+
+export interface FormatProblem {
+  readonly cause: 'too long' | 'unescaped' | 'missing' | 'ambiguous'
+  readonly variable?: string
+}
+
+export const maxFormat = { characters: 8_000, variables: 200, lines: 100 } as const
+/** Other fields show nearly the same, so their loss is not worth a remark. */
+const minor: ReadonlySet<Field> = new Set(['bytes', 'proxyHost', 'headerTime'])
+/** These are empty in many requests. */
+const optional: RegExp = /^(?:upstream_|http_(?!host|user_agent)|cookie_|ssl_|remote_user|gzip_ratio)/
+
+export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
+  // The check reads a log with one character for each byte.
+  const format: LogFormat = { ...written, text: Buffer.from(written.text).toString('latin1') }
+  const height: number = format.text.split('\n').length
+  const variables: number = format.text.split('$').length - 1
+  if (
+    format.text.length > maxFormat.characters ||
+    variables > maxFormat.variables ||
+    height > maxFormat.lines
+  )
+    return { cause: 'too long' }
+  const layout: Layout = parseLayout(format)
+  const breaking = format.escaping === 'none' && layout.parts.find(({ name }) => mayBreakLine(name))
+  if (breaking) return { cause: 'unescaped', variable: breaking.name }
+  const clear: readonly Part[] = layout.runs.length > 0 ? selectClear(format, layout) : layout.parts
+  const groups: Partial<Record<Field, number>> = {}
+  const ambiguous: string[] = []
+  for (const field of Object.keys(fields) as Field[]) {
+    const own: Part[] = fields[field].flatMap(name => layout.parts.filter(each => each.name === name))
+    const best: Part | undefined = own.find(each => clear.includes(each))
+    if (best) groups[field] = best.group
+    else if (field === 'time' || field === 'status')
+      return { cause: own[0] ? 'ambiguous' : 'missing', variable: own[0]?.name ?? fields[field][0] }
+    else if (own[0] && !minor.has(field)) ambiguous.push(own[0].name)
+  }
+  const needed = new Set<number>(Object.values(groups))
+  const runs = layout.runs.filter(run => run.some(({ group }) => needed.has(group)))
+  return { pattern: layout.pattern, runs, height, groups, ambiguous }
+}
+
+/** A field must be clear in each kind of request. Otherwise the check could count the successes, but skip the failures. */
+function selectClear({ text, escaping }: LogFormat, { pattern, parts, runs }: Layout): Part[] {
+  const empty: string = escaping === 'default' ? '-' : ''
+  const redirected = joinServers(' : ')
+  const requests: readonly ((part: Part) => string)[] = [
+    ({ example }) => example,
+    ({ name, example }) => (optional.test(name) ? empty : example),
+    ({ name, example, shape }) => (!shape && optional.test(name) ? empty : example),
+    joinServers(', '),
+    redirected,
+  ]
+  const unclear: Part[] = requests.flatMap(spell => {
+    const written: string[] = parts.map(spell)
+    let next: number = 0
+    const values: Values = pattern.exec(text.replace(variableName, () => written[next++] ?? '')) ?? []
+    for (const run of runs) splitRun(run, values)
+    const lost: Part[] = parts.filter((part, at) => !isReadBack(part, written[at] ?? '', values[part.group]))
+    // A request that passes two pools is rare. It must count, but it may lack its server.
+    return spell === redirected ? lost.filter(({ needsProof, shape }) => needsProof && !shape?.isList) : lost
+  })
+  return parts.filter(each => !unclear.includes(each))
+}
+
+function joinServers(separator: string): (part: Part) => string {
+  return ({ example, shape }) => (shape?.isList ? `${example.slice(0, -1)}9${separator}${example}` : example)
+}
+
+function isReadBack({ shape, name }: Part, written: string, read: string | undefined): boolean {
+  if (shape?.isList) return readLast(read) === readLast(written)
+  // The check only uses the beginning of these texts.
+  return /(?:agent|uri)$/.test(name) ? read?.startsWith(written) === true : read === written
+}

@@ -1,0 +1,79 @@
+/** Turns a `log_format` into a pattern that only cuts a line where no text of a client can move the cut. */
+import { findVariable, needsProof, type Variable } from './variables.ts'
+
+export interface LogFormat {
+  readonly name: string
+  readonly text: string
+  /** The value of `escape=`. */
+  readonly escaping: string
+}
+
+/** A variable, with the text that follows it. */
+export interface Part extends Variable {
+  readonly name: string
+  readonly after: string
+  readonly needsProof: boolean
+  /** Its group in the pattern. */
+  readonly group: number
+}
+
+/** Neighbours whose borders depend on the line. The group of the first one gets the text of all. */
+export type Run = readonly Part[]
+
+export interface Layout {
+  readonly pattern: RegExp
+  readonly parts: readonly Part[]
+  readonly runs: readonly Run[]
+}
+
+export const variableName: RegExp = /\$(\{\w+\}|\w+)/g
+
+/** No value contains a `border`, because nginx escapes it. */
+const escaped = { border: /(["\t\n])/, text: String.raw`[^"\t\n\\]*(?:\\.[^"\t\n\\]*)*` }
+const unescaped = { border: /(\n)/, text: String.raw`[^\n]*` }
+
+export function parseLayout({ text, escaping }: LogFormat): Layout {
+  const syntax = escaping === 'none' ? unescaped : escaped
+  const parts: Part[] = []
+  const runs: Run[] = []
+  const patterns: string[] = text.split(syntax.border).map(segment => {
+    const [start = '', ...rest] = segment.split(variableName)
+    const own: Part[] = listParts(rest, parts.length + 1)
+    const run: Run = findRun(own)
+    parts.push(...own)
+    if (run.length > 1) runs.push(run.map(each => (each === run.at(-1) ? { ...each, after: '' } : each)))
+    const groups: string[] = own.map(part => {
+      const after: string = RegExp.escape(part.after)
+      if (run.length > 1 && run.includes(part))
+        return `(${part === run[0] ? syntax.text : ''})${part === run.at(-1) ? after : ''}`
+      const { letter, longest } = part.shape ?? {}
+      return `(${letter ? `${letter.source}*` : (longest?.source ?? syntax.text)})${after}`
+    })
+    return RegExp.escape(start) + groups.join('')
+  })
+  return { pattern: new RegExp(`^${patterns.join('')}$`), parts, runs }
+}
+
+/** @param pieces each variable, and the text after it */
+function listParts(pieces: readonly string[], firstGroup: number): Part[] {
+  return pieces.flatMap((piece, at) => {
+    if (at % 2 === 1) return []
+    const name: string = piece.replace(/[{}]/g, '').toLowerCase()
+    return {
+      ...findVariable(name),
+      name,
+      needsProof: needsProof(name),
+      after: pieces[at + 1] ?? '',
+      group: firstGroup + at / 2,
+    }
+  })
+}
+
+/** Removes from both ends the values that cannot contain their separator. */
+function findRun(parts: readonly Part[]): Run {
+  const endsAt = ({ shape }: Part, separator: string = ''): boolean =>
+    shape !== undefined && (!shape.letter || [...separator].some(each => !shape.letter?.test(each)))
+  const first: number = parts.findIndex(part => !endsAt(part, part.after))
+  const last: number = parts.findLastIndex((part, at) => !endsAt(part, parts[at - 1]?.after))
+  return first < 0 ? [] : parts.slice(first, last + 1)
+}
