@@ -259,6 +259,13 @@ test.each([
   expect(read).toBeLessThanOrEqual(most * 1.1)
 })
 
+test('a warning of PHP does not explain a 502', async () => {
+  const time: string = new Date(now - 3_000).toLocaleString('sv').replaceAll('-', '/')
+  const errors: string = `${time} [error] 9#9: *1 FastCGI sent in stderr: "a" while reading response header from upstream`
+  const files = { [usualLog]: writeLine(200) + writeLine(502) }
+  expect((await observe(inHttp(''), { files }, errors))[0]).toBe('all: 1 of 2, status 502')
+})
+
 const useFormat = (format: string): string => `log_format own ${format}; access_log /a.log own;`
 
 test.each([

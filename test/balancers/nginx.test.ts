@@ -67,13 +67,14 @@ test.each([
 async function observe(
   addresses: Readonly<Record<string, string[]>>,
   problem = failure('refused', 'refused'),
+  message = 'upstream timed out',
 ) {
   const lines = Object.keys(addresses).map(name => `server ${name};`)
   const config = read(
     `http { upstream app { ${lines.join(' ')} } server { location / { proxy_pass http://app; } } }`,
   )
   const time = new Date().toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ')
-  const error = `${time} [error] 1#1: upstream timed out while reading response header from upstream, upstream: "http://192.0.2.23:80/"\n`
+  const error = `${time} [error] 1#1: ${message} while reading response header from upstream, upstream: "http://192.0.2.23:80/"\n`
   const probes = {
     ...probesThatAnswer(failure('missing', 'no file')),
     resolve: async (host: string) => success(addresses[host] ?? []),
@@ -111,4 +112,14 @@ test('a name with several addresses gives several servers, and the log is about 
       .map(server => ({ pool: { name: 'app', services: [], servers, needs: 'any' }, server })),
   })
   expect(JSON.stringify(step)).toContain('Remove 192.0.2.21 from the addresses of app.test')
+})
+
+test.each([
+  ['FastCGI sent in stderr: "PHP message: upstream sent a query that timed out"', 'yes'],
+  ['open() "/a" failed (2: No such file or directory), referrer: "', 'yes'],
+  ['upstream sent invalid header: "a, b"', 'no'],
+  ['upstream prematurely closed FastCGI stdout', 'no'],
+])('a server after the errors %s', async (message, expected) => {
+  const [, server] = await observe({ '192.0.2.21': [], '192.0.2.23': [] }, undefined, message)
+  expect(server?.alive).toBe(expected)
 })

@@ -20,6 +20,10 @@ import { addTraffic } from './logs/traffic.ts'
 /** So many errors of one upstream within a minute are not an accident, if the others have none. */
 const manyErrors: number = 3
 const mostLogs: number = 5
+/** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
+const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
+/** The warnings of PHP look like errors of its server, but the request may succeed. */
+const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 
 export async function observeNginx(
   request: WatchRequest,
@@ -30,7 +34,7 @@ export async function observeNginx(
   const now: number = deadline.today()
   const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
   const byServer = Map.groupBy(
-    recent.filter(each => each.time > now - 60_000 && /while reading response header/.test(each.text)),
+    recent.filter(each => each.time > now - 60_000 && ofAnswer.test(each.text)),
     ({ upstream }) => upstream,
   )
   const tried = new Set(all.map(({ upstream }) => upstream))
@@ -124,7 +128,7 @@ export function parseNginxErrors(text: string): NginxError[] {
     const line: string = whole.slice(0, 4_000)
     const [, day, clock] = /^([\d/]{10}) ([\d:]{8}) \[(?:error|crit|alert|emerg)\]/.exec(line) ?? []
     const time: number = Date.parse(`${day?.replaceAll('/', '-')}T${clock}`)
-    if (Number.isNaN(time)) return []
+    if (Number.isNaN(time) || ofApplication.test(line)) return []
     // A client chooses the words of its request, which come before.
     const upstream = [...line.matchAll(/, upstream: "(?:\w+:\/\/)?([^/"]+)/g)].at(-1)?.[1]
     return { time, text: line, upstream }
