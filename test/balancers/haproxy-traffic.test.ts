@@ -77,7 +77,7 @@ test.each([
   ['a delay while the window fills', 1_000, 4, 100, 3_000],
 ])('the time of a stretch shows %s', (_, requests, ms, more, expected) => {
   let mean: number = ms
-  for (let at = requests + 1; at <= requests + more; at++) mean += (expected - mean) / Math.min(at, 1_024)
+  for (let at = requests + 1; at <= requests + more; at++) mean += (expected - mean) / Math.min(at, 512)
   const after: Counts = { requests: requests + more, failures: {}, ms: Math.ceil(mean) }
   expect(Math.abs(Number(measureStretch(after, { requests, failures: {}, ms })) - expected)).toBeLessThan(100)
 })

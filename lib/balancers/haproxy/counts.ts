@@ -16,8 +16,8 @@ export interface PoolCounts {
 
 /** The columns of the answers. A 1xx is followed by another answer, unless it begins a tunnel. */
 const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5xx', 'hrsp_other']
-/** rtime is a moving average of so many requests. */
-const window: number = 1_024
+/** rtime is a moving average of so many requests: TIME_STATS_SAMPLES in defaults.h. The manual wrongly gives 1,024. */
+const window: number = 512
 
 function add(row: Row, ...columns: readonly string[]): number {
   return columns.reduce((sum, each) => sum + (/^\d{1,15}$/.test(row(each)) ? Number(row(each)) : 0), 0)
