@@ -106,6 +106,15 @@ describe('a format', () => {
       String.raw`log-format %{+Q}o\ %ci\ %b\ %s\ %ST\ %ts\ %r`,
       '"192.0.2.50" "web" "a" 500 -- "GET /a HTTP/1.1"',
     ],
+    ['log-format "%(pool)b %(to)s %(code:sint)ST %ts %{+Q}r"', 'web a 500 -- "GET /a HTTP/1.1"'],
+    [
+      'log-format "%{+json}o %(request)r %(agent)[capture.req.hdr(0)] %(be)b %(srv)s %(code:str)ST %(ms)Tr %(end)tsc"',
+      String.raw`{"request": "GET /a?b HTTP/1.1", "agent": "\\\", \"code\": 200, \"x\": \"", "be": "web", "srv": "a", "code": "500", "ms": 0, "end": "----"}`,
+    ],
+    [
+      'log-format "%{+json}o %t %(l)hrl %(ip)ci %(be)b %(srv)s %(code)ST %(u)HU"',
+      '{"l": ["a]", "b"], "ip": null, "be": "web", "srv": "a", "code": 500, "u": "https://a.example/a?cut',
+    ],
   ])('is understood: %s', (format, message) => {
     expect(parse(format, message)).toMatchObject({ ...failed, path: '/a' })
   })

@@ -155,9 +155,11 @@ const websites: Target = {
 const haproxyLog: Target = {
   name: 'the requests in the log of HAProxy',
   group: 'proxy',
-  seeds: readFixtures('proxy/2.6/requests.txt').map(
-    text => `%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %r\n${text}`,
-  ),
+  seeds: readFixtures('proxy/2.6/requests.txt')
+    .map(text => `%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %r\n${text}`)
+    .concat(
+      '%{+json}o %(l)hrl %(b)b %(c)ST %(u)HU\nJan  2 00:00:00 lb1 haproxy[1]: {"l": ["a"], "b": "web", "c": 500, "u": "/a"}',
+    ),
   run(text) {
     const [format = '', ...lines] = text.split('\n')
     const patterns = compileFormats([format])

@@ -30,7 +30,7 @@ const mostFields: number = 60
 export function readRequestLog(fronts: readonly Section[], all: readonly Section[]): RequestLog {
   const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
   const isSafe: boolean =
-    formats.length <= mostFormats && formats.every(each => spellPattern(each).includes('(?<pool>'))
+    formats.length <= mostFormats && formats.every(each => spellFormat(each).includes('(?<pool>'))
   const filters = /^(?:dontlog-normal|log-separate-errors|set-log-level|sample)$/
   return {
     formats: isSafe ? formats : [],
@@ -67,6 +67,7 @@ const groups: Readonly<Record<string, string>> = {
 function spellPattern(format: string): string {
   const [start = '', ...rest] = format
     .replace(/%\{[^}]{0,20}\}o ?/, '')
+    .replace(/%\([^()]{0,99}\)/g, '%')
     .replaceAll('"', '')
     .replace(/ +/g, ' ')
     .trim()
@@ -98,20 +99,59 @@ function spellField(name: string, after: string, next: string | undefined): stri
   return words.test(name) ? `[^${RegExp.escape(after[0] ?? ' ')}]{1,200}` : undefined
 }
 
-export function compileFormats(formats: readonly string[]): RegExp[] {
-  return formats.map(each => new RegExp(spellPattern(each)))
+const jsonFlag: RegExp = /%\{[^}]{0,20}\+json[^}]{0,20}\}o/
+const namedField: RegExp = /%\(([^():]{1,99})(?::\w+)?\)(?:\{[^}]{0,20}\})?([A-Za-z]*)/g
+const jsonText: string = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`
+const jsonValue: string = String.raw`(?:${jsonText}|[\w.+-]+|\[(?:${jsonText}|[\w, -])*\])`
+const jsonPath: string = '(?=(?:"(?:https?://[^ /"]{0,260})?(?<path>/[^ ?"]{0,200}))?)'
+const maxJsonLength: number = 16_384
+
+/** With +json, HAProxy only writes the fields with a name, and escapes each text. So a text of a client may come first. */
+function spellJsonPattern(format: string): string {
+  const named = new Set<string>()
+  const fields = [...format.matchAll(namedField).take(mostFields)].map(([, key = '', name = '']) => {
+    const group = /^H(?:U|PO?)$/.test(name) ? 'path' : Object.hasOwn(groups, name) ? groups[name] : undefined
+    const start: string = `"${RegExp.escape(key)}": `
+    if (group === undefined || named.has(group)) return { start, rest: jsonValue }
+    named.add(group)
+    if (group === 'path') return { group, start: start + jsonPath, rest: jsonValue }
+    return { group, start: `${start}(?:null|""|(?!null)"?(?<${group}>[^", }]{1,200})"?)(?=[,}])`, rest: '' }
+  })
+  // HAProxy cuts a long line, so the pattern ends with the last value that it needs.
+  const last: number = fields.findLastIndex(({ group }) => group !== undefined)
+  const needed: string[] = fields
+    .slice(0, last + 1)
+    .map(({ start, rest }, at) => (at < last ? start + rest : start))
+  return `^\\{${needed.join(', ')}`
+}
+
+function spellFormat(format: string): string {
+  return jsonFlag.test(format) ? spellJsonPattern(format) : spellPattern(format)
+}
+
+export interface LinePattern {
+  readonly pattern: RegExp
+  readonly isJson: boolean
+}
+
+export function compileFormats(formats: readonly string[]): LinePattern[] {
+  return formats.map(each => ({ pattern: new RegExp(spellFormat(each)), isJson: jsonFlag.test(each) }))
 }
 
 const usualPatterns: readonly string[] = [httplog, tcplog]
-let usual: RegExp[] | undefined
+let usual: LinePattern[] | undefined
 
 /** undefined for any other message. */
-export function parseRequestLine(message: string, patterns?: readonly RegExp[]): RequestLine | undefined {
+export function parseRequestLine(
+  message: string,
+  patterns?: readonly LinePattern[],
+): RequestLine | undefined {
   usual ??= compileFormats(usualPatterns)
   // The sections of haproxy.cfg have lost their quotes.
   const text: string = message.slice(0, 1_000).replaceAll('"', '')
   let found: Partial<Record<string, string>> | undefined
-  for (const each of patterns ?? usual) found ??= each.exec(text)?.groups
+  for (const { pattern, isJson } of patterns ?? usual)
+    found ??= pattern.exec(isJson ? message.slice(0, maxJsonLength) : text)?.groups
   if (found?.pool === undefined) return undefined
   const server: string | undefined = found.server?.startsWith('<') ? undefined : found.server
   const status: number | undefined = found.status === undefined ? undefined : Number(found.status)
@@ -124,7 +164,7 @@ export function parseRequestLine(message: string, patterns?: readonly RegExp[]):
     failure: findFailure(found.state, status, server !== undefined, ms >= 0),
     ms: ms >= 0 ? ms : undefined,
     client: status === undefined ? undefined : found.client,
-    path: /"[A-Z]{3,9} (?:https?:\/\/[^ /]{0,260})?(\/[^ ?"]{0,200})/.exec(message)?.[1],
+    path: found.path ?? /"[A-Z]{3,9} (?:https?:\/\/[^ /]{0,260})?(\/[^ ?"]{0,200})/.exec(message)?.[1],
   }
 }
 

@@ -202,7 +202,7 @@ async function readRequests(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Log> {
-  const patterns: RegExp[] = compileFormats(config.requestLog?.formats ?? [])
+  const patterns = compileFormats(config.requestLog?.formats ?? [])
   const messages =
     patterns.length * pools.length > 0 ? await readLastMessages(proxy, bytes, probes, deadline) : []
   const now: number = deadline.today()
