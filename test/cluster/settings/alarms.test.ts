@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import type { Context } from '../../../lib/cluster/agent/run-check.ts'
+import { gatherSysctls } from '../../../lib/cluster/agent/settings/network.ts'
 import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
@@ -160,3 +162,33 @@ test.each([
     expect(own?.map(({ because }) => because)).toEqual(reason ? [expect.stringContaining(reason)] : [])
   },
 )
+
+test.each([
+  ['FORWARD -i br-3fa91c07be52 -j ACCEPT', false],
+  ['FORWARD -i br-lan -j ACCEPT', true],
+  ['INPUT -i br-3fa91c07be52 -j DROP', true],
+])('the new rule %s is a suspect: %s', async (rule, expected) => {
+  const describeHost = (line: string) => [
+    makeSection('filter', 'filter', readFilter(`*filter\n:INPUT ACCEPT [0:0]\n:FORWARD ACCEPT [0:0]${line}`)),
+  ]
+  const monitor = new Monitor()
+  await monitor.look('reload', { r4: describeHost('') })
+  const look = await monitor.look(fault, { r4: describeHost(`\n-A ${rule}`) })
+  expect(`${linesOf(look)}`.includes('br-')).toBe(expected)
+})
+
+test('the limits that follow the memory may differ between hosts, but their change counts', async () => {
+  const names: string[] = ['tcp_syncookies', 'tcp_max_syn_backlog', 'tcp_max_tw_buckets'].map(
+    each => `net.ipv4.${each}`,
+  )
+  const describeHost = async (host: string, value: string) => {
+    const probes = { readSysctls: async () => new Map(names.map(name => [name, value])) }
+    return { host, sections: await gatherSysctls([], false, { probes } as unknown as Context) }
+  }
+  const { settings } = makeStatus(await new Monitor().look('reload')).cluster
+  const compare = async (host: string) =>
+    settings
+      .compare(await describeHost('d1', '1'), await describeHost(host, '2'))
+      .differences.map(({ name }) => name)
+  expect([await compare('d2'), await compare('d1')]).toEqual([names.slice(0, 1), names])
+})

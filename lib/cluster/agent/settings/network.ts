@@ -87,7 +87,10 @@ function listNetworks(links: readonly Fields[]): string[] {
   return [...new Set(all)].slice(0, mostNetworks)
 }
 
-async function gatherSysctls(
+/** The kernel derives these from the size of its memory, so they differ between hosts that nobody has tuned. */
+const ofMemory: RegExp = /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|\.(?:tcp_e|udp_)hash_entries$/
+
+export async function gatherSysctls(
   links: readonly Fields[],
   usesIpv6: boolean,
   { probes }: Context,
@@ -96,11 +99,10 @@ async function gatherSysctls(
     textsIn(flags).includes('UP') ? `${ifname}` : [],
   )
   const values = (await probes.readSysctls?.(names.slice(0, limits.linksWithSysctls), usesIpv6)) ?? []
-  // The kernel derives these from its free memory.
   const settings: Setting[] = [...values].map(([name, value]) => ({
     name,
     value,
-    isOwn: name.endsWith('_mem'),
+    isOwn: ofMemory.test(name),
     isOptional: true,
   }))
   const excess: Failure = failure('malformed', `the limit is ${limits.linksWithSysctls} interfaces`)

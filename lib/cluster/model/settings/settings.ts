@@ -186,7 +186,7 @@ export class ClusterSettings {
     const names = new Set(all.map(({ name }) => name))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
-    return all.filter(each => !followsVip(each) && !followsSwitch(each))
+    return all.filter(each => !followsVip(each) && !followsSwitch(each) && !followsDocker(each))
   }
 
   /** Those that the requests of the monitoring host have seen. */
@@ -210,6 +210,17 @@ export class ClusterSettings {
       ? []
       : [{ name: 'certificates', kind: 'certificate', used: packSettings(settings) }]
   }
+}
+
+/** Docker names the bridge of each network by chance, and writes rules for it into the common chains. */
+function followsDocker({ kind, name, before, after }: SectionDifference): boolean {
+  const isOfBridge = (rule: string | undefined): boolean =>
+    rule === undefined || /\bbr-[\da-f]{12}\b/.test(`${name} ${rule}`)
+  return (
+    kind === 'filter' &&
+    / (?:FORWARD|POSTROUTING|PREROUTING) rule/.test(name) &&
+    [before, after].every(isOfBridge)
+  )
 }
 
 /** The own addresses without which a setting would not exist. */
