@@ -272,6 +272,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     ['a standby', lookWith({ d2: lossy }), /work via d1\. d2 loses packets/],
     ['a real server', lookWith({ r1: lossy, r2: resend(5_000, 0, {}) }), /r1 loses packets/],
     ['the way to many clients', lookWith({ d1: resend(5_000, 500, wide) }), /between d1 and others/],
+    ['a way that loses 5 %', lookWith({ d1: resend(5_000, 240, wide) }), /between d1 and others/],
     ['the way of all real servers', lookWith({ r1: lossy, r2: resend(5_000, 450, wide) }), /common way/],
   ])('show a loss of %s', (_, look, expected) => {
     expect(makeStatus(look).state).toBe('WARNING')
@@ -284,6 +285,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
       'one client with a bad line',
       lookWith({ d1: resend(5_000, 900, { ...wide, others: { peers: 40, sent: 5_000, resent: 60 } }) }),
     ],
+    ['many mobile clients', lookWith({ d1: resend(500_000, 17_000, wide) })],
     ['an idle host', lookWith({ d1: resend(30, 9, pings(14)) })],
     [
       'an outage that has just ended',

@@ -86,7 +86,7 @@ export const usualLimit: number = 0.05
 /** One look sends about so many requests to a proxy. */
 export const ownRequests: number = 10
 /** The shares of resent segments that are too much, by what confirms them. */
-export const resentLimits = { withPings: 0.03, withPeers: 0.06 } as const
+export const resentLimits = { withPings: 0.03, withPeers: 0.04 } as const
 /** A quicker answer is never slow. */
 export const slowMs: number = 1_000
 

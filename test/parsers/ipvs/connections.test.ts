@@ -41,3 +41,13 @@ test('names of places', () => {
   expect(formatPlace('C000020A 0050')).toBe('192.0.2.10:80')
   expect(formatPlace('C0000216')).toBe('192.0.2.22')
 })
+test('a real server may have another address family than its VIP', () => {
+  const six: string = '2001:0db8:0000:0000:0000:0000:0000:0022'
+  const text: string = [`C0000264 C872 C000020A 0050 ${six}`, `${six} C872 ${six} 0050 C0000216`]
+    .map(places => `TCP ${places} 0050 ESTABLISHED LOCAL      899\n`)
+    .join('')
+  expect(parseConnections(text).map(({ server }) => formatPlace(server))).toEqual([
+    '2001:db8::22',
+    '192.0.2.22',
+  ])
+})

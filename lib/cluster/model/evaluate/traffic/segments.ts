@@ -77,7 +77,8 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
-  const isWide: boolean = others.peers >= fewest.peers && others.resent >= (others.sent * limit) / 2
+  const isWide: boolean =
+    others.peers >= fewest.peers && others.resent >= others.sent * resentLimits.withPings
   if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
   // A loss of pings is a present state, so no earlier event explains it.
   const harm = findFailures(traffic, {
