@@ -257,6 +257,13 @@ describe('clients that have stopped coming are not called served', () => {
   })
 })
 
+test('a wrong route blames the proxy, and not the servers', () => {
+  const lost = seen(200, 200, { failure: { kind: 'proxy', code: 404, isMisrouted: true } })
+  expect(show(lookWith([pool('shop', [{}], lost)]))).toMatch(
+    /CRITICAL.*stopped sending them to shop1.*in the routes/s,
+  )
+})
+
 describe('many 4xx without a proof', () => {
   const rejecting = {
     traffic: seen(100, 0).traffic.map(each => ({ ...each, rejected: { code: 404, share: 0.3 } })),
@@ -264,6 +271,11 @@ describe('many 4xx without a proof', () => {
 
   test('are mentioned', () => {
     expect(show(lookWith([pool('shop', [rejecting, seen(100, 0)])]))).toMatch(/is OK.*15 % got status 404/s)
+  })
+
+  test('leave no room for "none failed"', () => {
+    const status = makeStatus(lookWith([pool('shop', [rejecting, rejecting])]))
+    expect(renderStatus(status, { colour: false, isVerbose: true })).not.toContain('none failed')
   })
 
   test('keep a server from taking over from one with the same fault', () => {

@@ -5,7 +5,13 @@ import { limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type Failure, failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { type ConfiguredPool, nameMemory, type Watched, type WatchRequest } from '../proxy/proxy.ts'
+import {
+  type ConfiguredPool,
+  measureConfig,
+  nameMemory,
+  type Watched,
+  type WatchRequest,
+} from '../proxy/proxy.ts'
 import { reportSource } from '../source.ts'
 import { type Counts, countFailed, followCounters, type Reading } from '../traffic/counters.ts'
 import { findFailures } from '../traffic/harm.ts'
@@ -134,12 +140,12 @@ export async function followLogAlone(
 ): Promise<Traffics> {
   if (request.config.requestLog?.isFiltered) return new Map()
   const log: Log = await readRequests(request, limits.proxyLog, probes, deadline)
-  const pools = request.pools.flatMap(({ name, servers }): [Keys] | [] =>
-    log.byPool.has(name) ? [[name, ...servers.map(each => keyOfServer(name, each.name))]] : [],
+  const pools = request.pools.map(
+    ({ name, servers }): Keys => [name, ...servers.map(each => keyOfServer(name, each.name))],
   )
   const logged: Traffics = await followLog(request, pools, log, probes, deadline)
   const shown = pools.flatMap(keys => {
-    const isHttp = log.byPool.get(keys[0])?.some(({ status }) => status !== undefined)
+    const isHttp = log.byPool.get(keys[0])?.some(({ status }) => status !== undefined) ?? true
     return (showsClients(logged.get(keys[0])) ? keys : []).flatMap((key): [[string, Traffic]] | [] => {
       const traffic: Traffic | undefined = logged.get(key)
       return traffic === undefined ? [] : [[key, isHttp ? traffic : { ...traffic, source: 'connections' }]]
@@ -249,6 +255,7 @@ async function followLog(
     requests: [...byPool.values()].flat(),
     since: new Map([keyOfAll, ...pools.flat()].map(key => [key, since])),
     hasOwn: true,
+    config: measureConfig(request.proxy, request.config),
   }
   return followRequests(log, probes, deadline)
 }

@@ -10,6 +10,7 @@ import type { LoggedError } from '../../probe/host/unit-log.ts'
 import type { Statistics } from '../../probe/net/statistics.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { NoteSource } from '../source.ts'
+import type { LoadedConfig } from '../traffic/pages/page.ts'
 import type { Traffic } from '../traffic/traffic.ts'
 import { type Access, mostPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
@@ -50,6 +51,15 @@ export function nameMemory(
   part: string,
 ): string {
   return `${proxy.name}-${part}-${services.toSorted()[0]?.replace(/\W+/g, '-')}-${services.length}`
+}
+
+export function measureConfig(
+  { loaded }: RunningProxy,
+  { entrances = [], pools = [] }: Partial<ProxyConfig>,
+): LoadedConfig {
+  // A typo in one of two blocks adds a name, but its repair must not look like a removal. So each name counts each time.
+  const { length } = entrances.flatMap(({ websites }) => websites.flatMap(({ names }) => names))
+  return { time: loaded, size: { websites: length, pools: pools.length } }
 }
 
 export interface RunningProxy {

@@ -7,6 +7,7 @@ import { findLosses, type Loss, markFailed } from './pages/lost.ts'
 import {
   collectClients,
   type KnownPage,
+  type LoadedConfig,
   listPages,
   type Page,
   rememberPages,
@@ -34,6 +35,7 @@ export interface ReadLog {
   readonly requests: readonly LoggedRequest[]
   /** Each subject that the log would show, with the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
+  readonly config?: LoadedConfig | undefined
   /** The log does not mark our own requests, so `requests` has them after all. */
   readonly hasOwn?: boolean
   /** Its siblings have their own logs, so it cannot show that a page works there. */
@@ -44,16 +46,20 @@ export interface ReadLog {
 const bulk: number = 0.9
 
 export async function followRequests(
-  { name, requests: logged, since, hasOwn = false, isOfRealServer }: ReadLog,
+  { name, requests: logged, since: shown, config, hasOwn = false, isOfRealServer }: ReadLog,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const time: number = deadline.today()
   const memory = await recallTraffic<readonly KnownPage[]>(name, probes, deadline)
   const known: KnownPage[] = selectKnown(memory.own, time)
-  const pages: Page[] = listPages(logged, known)
+  const pages: Page[] = listPages(logged, known, config)
   const losses: Loss[] = findLosses(pages, time)
   const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
+  // The log has no line for a pool that has lost its route.
+  const since = new Map(shown)
+  for (const { keys } of failed.values())
+    for (const key of keys) since.getOrInsert(key, shown.get(keyOfAll) ?? time)
   const requests = logged.flatMap(each => failed.get(each) ?? (each.keys.length > 0 ? each : []))
   const lone: ReadonlySet<LoggedRequest> = findLoneFailures(requests, hasOwn)
   const waiting: ReadonlySet<string | undefined> = findLongPolls(requests)
@@ -77,7 +83,7 @@ export async function followRequests(
     }),
   )
   const harmed = new Set([...losses.map(({ page }) => page), ...slowed.values().flatMap(each => each.pages)])
-  const own: KnownPage[] = rememberPages(pages, harmed, known, time)
+  const own: KnownPage[] = rememberPages(pages, harmed, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches, own })
   const complete = (key: string, traffic: Traffic): Traffic => {
     const present = byKey.get(key)?.filter(each => time - each.time < presentSeconds * 1000) ?? []

@@ -25,6 +25,8 @@ export interface RequestFailure {
   readonly kind: (typeof failureKinds)[number]
   /** The status that the client has got. */
   readonly code?: number | undefined
+  /** The proxy has not sent the request to the pool or the website that has its page. */
+  readonly isMisrouted?: true | undefined
 }
 
 /** The statuses for a body, a URL or headers that exceed a limit. */

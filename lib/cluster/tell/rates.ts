@@ -22,6 +22,8 @@ export interface Rates {
   readonly failed?: number | undefined
   /** From 0 to 1. Absent without a request, and if only some servers of a pool show theirs. */
   readonly failedShare?: number | undefined
+  /** Many have got a 4xx that has not counted as a failure. */
+  readonly hasRejected?: true | undefined
   /** The usual time until an answer began. */
   readonly ms?: number | undefined
 }
@@ -45,7 +47,17 @@ function measureSource(traffic: Traffic | undefined): Rates | undefined {
   // Counters without a failure may reach back for weeks, and that mean is not the present rate.
   const perSecond: number | undefined = seconds > longestLookSeconds ? undefined : round(count / seconds)
   if (traffic.source === 'connections') return { unit: 'connection', count, seconds, perSecond }
-  return { unit: 'request', count, seconds, perSecond, failed, failedShare: divide(failed, count), ms }
+  const hasRejected = traffic.rejected && true
+  return {
+    unit: 'request',
+    count,
+    seconds,
+    perSecond,
+    failed,
+    failedShare: divide(failed, count),
+    hasRejected,
+    ms,
+  }
 }
 
 /** The sum of what is known. Connections only count if no source shows requests. */
@@ -67,7 +79,8 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }
   const isWhole: boolean = request.every(each => each.count === 0 || each.failedShare !== undefined)
   const failedShare: number | undefined = isWhole ? divide(failed, count) : undefined
-  return { unit: 'request', count, seconds, perSecond, failed, failedShare, ms }
+  const hasRejected = request.some(each => each.hasRejected) || undefined
+  return { unit: 'request', count, seconds, perSecond, failed, failedShare, hasRejected, ms }
 }
 
 function divide(failed: number, count: number): number | undefined {

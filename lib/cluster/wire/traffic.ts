@@ -20,6 +20,7 @@ const code = z.int().min(100).max(999)
 const failure = z.object({
   kind: z.enum(failureKinds).catch('status'),
   code: code.optional(),
+  isMisrouted: flag,
 } satisfies KeysOf<RequestFailure>)
 
 const stretch = z

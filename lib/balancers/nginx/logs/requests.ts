@@ -11,7 +11,7 @@ import type { AccessLine } from './format.ts'
 import type { AccessLog } from './sites.ts'
 import { type PoolNames, prepareWays, type Way } from './ways.ts'
 
-export interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'isOfRealServer'> {
+export interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isOfRealServer'> {
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
   /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
@@ -77,8 +77,8 @@ export async function followLogs(
     })
   }
   const hasOwn: boolean = ends.some(({ log }) => log.lineFormat.groups.agent === undefined)
-  const { name, isOfRealServer } = request
-  return followRequests({ name, isOfRealServer, requests, since, hasOwn }, probes, deadline)
+  const { name, config, isOfRealServer } = request
+  return followRequests({ name, config, isOfRealServer, requests, since, hasOwn }, probes, deadline)
 }
 
 /** A log that was read in whole lacks nothing before its first line, so it must not shorten the others. */

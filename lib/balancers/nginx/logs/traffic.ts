@@ -8,6 +8,7 @@ import {
   type ConfiguredPool,
   type Entrance,
   type ListedServer,
+  measureConfig,
   nameMemory,
   type PortsRequest,
   type PortsTraffic,
@@ -78,6 +79,7 @@ export async function addTraffic(
   noteAmbiguous(logs, probes)
   const request: LogRequest = {
     name: nameMemory({ proxy, services }, 'log'),
+    config: measureConfig(proxy, config),
     logs,
     worker: proxy.worker,
     noteSource,
@@ -133,6 +135,7 @@ export async function readPortsTraffic(
   )
   const request: LogRequest = {
     name: nameMemory({ proxy, services: ports.map(({ key }) => key) }, 'log'),
+    config: measureConfig(proxy, config),
     isOfRealServer: true,
     logs,
     worker: proxy.worker,

@@ -1,47 +1,52 @@
 /** A 4xx is usually a mistake of its client. But it has failed if the page has worked before, and nobody gets it there any more. */
 import type { LoggedRequest } from '../logged-request.ts'
-import { longestLookSeconds, type RequestFailure, tooLarge } from '../traffic.ts'
-import { collectClients, fewestClients, fewestOfBusy, type Page, scopeOf } from './page.ts'
+import { keyOfAll } from '../memory.ts'
+import type { RequestFailure } from '../traffic.ts'
+import { blur, type Denial, findDenials, findHome, type Loss, placeOf } from './denials.ts'
+import {
+  collectClients,
+  fewestClients,
+  fewestOfBusy,
+  findFirstSuccess,
+  findLastSuccess,
+  type Page,
+  scopeOf,
+} from './page.ts'
 
-export interface Loss {
-  readonly page: Page
-  readonly request: LoggedRequest
-}
+export type { Loss }
 
-interface Denial extends Loss {
-  /** Another server gives the same page to the same client. */
-  readonly worksElsewhere: boolean
-  /** The usual clients of this page would have got it by now. */
-  readonly isOverdue: boolean
-}
-
-/** A client in a loop asks for the same path so often within so many milliseconds. */
-const loop = { requests: 3, ms: 2_000 }
-/** Milliseconds by which the lines of a log may be out of order. */
-const blur: number = 2_000
 /** The end of so many paths is more than a removed article, or a closed door for bots. */
 const fewestPaths: number = 5
+const fewestNumbers: number = 3
+/** A main page has so many clients, and so many requests for each of another page. */
+const main = { clients: 8, share: 0.2 }
+const script: RegExp = /\.(?:m?js|css)$/
+const asset: RegExp = /\.(?:m?js|css|png|jpe?g|gif|svg|webp|avif|woff2?|ttf)$/
 
 export function findLosses(pages: readonly Page[], now: number): Loss[] {
   const served: LoggedRequest[] = pages.flatMap(page => page.served)
-  const looping: ReadonlySet<LoggedRequest> = findLooping(pages, served)
-  const clients = collectClients([...served, ...looping])
-  const denials: Denial[] = pages.flatMap(page => {
-    const own: LoggedRequest[] = page.unserved.filter(each => isRejected(each) || looping.has(each))
-    if (own.length === 0 || page.name === '') return []
-    return [...Map.groupBy(own, placeOf).values()].flatMap(each => listDenials(page, each, clients, now))
-  })
-  const byPlace = Map.groupBy(denials.length > 0 ? served : [], placeOf)
-  const proven = [...Map.groupBy(denials, ({ request }) => placeOf(request))].flatMap(([place, own]) =>
-    selectProven(withoutScanners(own, clients), byPlace.get(place) ?? []),
-  )
+  const denials: Denial[] = findDenials(pages, served, now)
+  const byHome = Map.groupBy(withoutRenamed(denials, pages), each => findHome(each) ?? placeOf(each.request))
+  const servedByHome = new Map([...byHome.keys()].map(home => [home, [] as LoggedRequest[]]))
+  for (const each of served) for (const key of each.keys) servedByHome.get(key)?.push(each)
+  const proven = [...byHome].flatMap(([home, own]) => selectProven(own, servedByHome.get(home) ?? []))
   return [...proven, ...listThrottled(pages, served)]
 }
 
-/** The proxy may have rejected it before it chose a pool. Then it counts for the pool that had the page. */
-export function markFailed({ page, request }: Loss): LoggedRequest {
-  const scopes: readonly string[] = request.keys.length > 0 ? [] : page.scopes
-  return { ...request, keys: scopes.length === 1 ? scopes : request.keys, failure: describeLoss(request) }
+/** A request that has missed its pool counts for that pool, because the repair will show there. */
+export function markFailed(loss: Loss): LoggedRequest {
+  const { request, page } = loss
+  const home: string | undefined = findHome(loss)
+  const failure: RequestFailure = describeLoss(request)
+  if (home === undefined || (request.keys.length === 0 && page.scopes.length > 1))
+    return { ...request, failure }
+  // A log without the name of the website may not show where a request has gone.
+  const isMisrouted: boolean = request.status === 404 && ![home, scopeOf(request)].includes(keyOfAll)
+  return {
+    ...request,
+    keys: [home],
+    failure: isMisrouted ? { ...failure, kind: 'proxy', isMisrouted } : failure,
+  }
 }
 
 function describeLoss({ status, isOfProxy }: LoggedRequest): RequestFailure {
@@ -49,84 +54,104 @@ function describeLoss({ status, isOfProxy }: LoggedRequest): RequestFailure {
   return { kind: isOfProxy || status === 503 ? 'proxy' : 'status', code: status }
 }
 
-/** A 503 without a failure is an answer of the proxy itself. 499 stands for a client that gave up, and 410 is always meant. */
-function isRejected({ status = 0 }: LoggedRequest): boolean {
-  return status === 503 || (status >= 400 && status < 500 && status !== 410 && status !== 429)
+/** A deployment gives the assets new names, and pages in caches still ask for the old ones. */
+function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonly Denial[] {
+  const { missing = [], others = [] } = Object.groupBy(all, each =>
+    each.request.status === 404 && asset.test(each.page.name) && !each.worksElsewhere && !findHome(each)
+      ? 'missing'
+      : 'others',
+  )
+  const unreplaced = [...Map.groupBy(missing, ({ page }) => script.test(page.name))].flatMap(
+    ([isScript, own]) => {
+      const end: number = own.reduce(
+        (least, { page }) => Math.min(least, findLastSuccess(page)),
+        Number.POSITIVE_INFINITY,
+      )
+      const successors: Page[] = pages.filter(
+        page => findFirstSuccess(page) > end && asset.test(page.name) && script.test(page.name) === isScript,
+      )
+      const first: number = findFirst(own)
+      const { length } = successors.flatMap(({ served }) => served.filter(({ time }) => time > first))
+      return length > own.length / 4 ? [] : own
+    },
+  )
+  return [...others, ...unreplaced]
 }
 
-/** Its server, or else the smallest subject that the log shows. */
-function placeOf({ keys }: LoggedRequest): string | undefined {
-  return keys.at(-1)
-}
-
-/** Many clients behind one address repeat a redirect too, but then they also repeat the page to which it leads. */
-function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
-  const listRepeated = (some: readonly LoggedRequest[]): LoggedRequest[] => {
-    const bursts = Map.groupBy(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
-    return [...bursts.values()].filter(({ length }) => length >= loop.requests).flat()
-  }
-  const repeated: LoggedRequest[] = pages.flatMap(({ unserved }) => {
-    const redirects = unserved.filter(({ status = 0 }) => status > 300 && status < 400 && status !== 304)
-    const own: LoggedRequest[] = redirects.length < loop.requests ? [] : listRepeated(redirects)
-    return own.length > redirects.length / 2 ? own : []
+/** Both lists are about the place in which these pages have worked. */
+function selectProven(denials: readonly Denial[], served: readonly LoggedRequest[]): readonly Denial[] {
+  if (isOutage(denials, served) || lacksManyPages(denials, served)) return denials
+  // Another website may never have had a rare page.
+  const suspects = denials.filter(each => each.isOverdue || each.request.keys.length === 0 || !findHome(each))
+  const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= fewestPaths
+  const all = [...Map.groupBy(suspects, ({ page }) => page).values()].flatMap(own => {
+    const isBusy: boolean = own.some(({ isOverdue }) => isOverdue)
+    // Several numbers of one page, such as /orders/17, only vanish together with their route.
+    if (isBusy && (isMany || countPaths(own) >= fewestNumbers)) return own
+    const isMain: boolean =
+      isBusy && countClients(own) >= main.clients && own.length >= main.share * countSince(own, served)
+    return withoutScanners(own).filter(each => isMany || !mayBeIntended(each, isMain))
   })
-  return new Set(repeated.length > 0 && repeated.length > 4 * listRepeated(served).length ? repeated : [])
+  const isWide: boolean = countClients(all) >= fewestClients
+  return isWide ? all : all.filter(each => each.worksElsewhere || wasLost(each))
 }
 
-/** @param rejected those of one place */
-function listDenials(
-  page: Page,
-  rejected: readonly LoggedRequest[],
-  clients: ReadonlySet<string | undefined>,
-  now: number,
-): Denial[] {
-  const { served, scopes } = page
-  const newest = rejected.at(-1) as LoggedRequest
-  const scope: string = scopeOf(newest)
-  const isAtHome: boolean = scopes.includes(scope)
-  // A limit of the size needs no past. A standby has none when it takes over.
-  if (!isAtHome && !mayBeMisled(newest, page) && !tooLarge.has(newest.status)) return []
-  const here = isAtHome ? served.filter(each => placeOf(each) === placeOf(newest)) : served
-  const last: number = here.at(-1)?.time ?? 0
-  const isOverdue: boolean = isMissed(page, here, now)
-  const needsNoRate: boolean = isAtHome || newest.keys.length === 0 || tooLarge.has(newest.status)
-  if (!needsNoRate && !isOverdue) return []
-  const own = isOverdue ? rejected : rejected.filter(({ client }) => clients.has(client))
-  const after: number = own.filter(({ time }) => time > last).length
-  // Such a page rejects some of its requests all the time.
-  if (own.filter(({ time }) => time < last - blur).length > after / 5) return []
-  const since: LoggedRequest[] = rejected.filter(({ time }) => time > last)
-  const begin: number = (since[0]?.time ?? 0) + blur
-  const lucky = collectClients(served.filter(each => each.time > begin && scopeOf(each) === scope))
-  return since.map(request => ({ page, request, isOverdue, worksElsewhere: lucky.has(request.client) }))
+/** The place hardly serves anything any more. Its clients then get no page, so they look like scanners. */
+function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
+  const isMost: boolean = denials.length > 2 * countSince(denials, served)
+  // A proven outage needs no new proof when the traffic becomes thin.
+  if (denials.some(each => wasLost(each) && (isMost || findHome(each)))) return true
+  const sudden: Denial[] = denials.filter(({ isSudden }) => isSudden)
+  const isAway: boolean = sudden.every(findHome)
+  // Our own requests may still reach a pool that has lost its route.
+  const factor: number = isAway ? 2 : 10
+  if (sudden.length < fewestOfBusy || sudden.length <= factor * countSince(sudden, served)) return false
+  const overdue: Denial[] = sudden.filter(({ isOverdue }) => isOverdue)
+  // Behind a CDN, one address is everybody.
+  if (isAway && withoutScanners(overdue).length >= fewestOfBusy) return true
+  return countClients([...overdue, ...withoutScanners(sudden)]) >= fewestClients || isSpread(sudden)
 }
 
-/** The proxy may have lost the way to the page. But another website may have the same path, and want a password. */
-function mayBeMisled({ keys, status = 0, isOfProxy }: LoggedRequest, { scopes }: Page): boolean {
-  const isOfRule: boolean = keys.length === 0 || (isOfProxy === true && status !== 401)
-  return scopes.length > 0 && (isOfRule || status === 404 || status < 400)
+/** Several websites may share a place, if the log does not name them. The loss of one then leaves the place busy. */
+function lacksManyPages(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
+  const missing: Denial[] = denials.filter(({ request, isSudden }) => isSudden && request.status === 404)
+  if (countPaths(missing.filter(wasLost)) > 1) return true
+  const isLarge: boolean = missing.length >= main.share * countSince(missing, served)
+  return isLarge && countPaths(missing) >= 2 * fewestPaths && isSpread(missing)
 }
 
-/** @param served its answers in one place */
-function isMissed({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
-  const [first, last] = [served[0]?.time ?? 0, served.at(-1)?.time ?? 0]
-  const begin: number = last - (now - blur - last)
-  const wasBusy: boolean = now - (known?.busy ?? 0) < longestLookSeconds * 1000
-  return (wasBusy && first > begin) || served.filter(({ time }) => time > begin).length >= fewestOfBusy
+/** Many paths are affected, and not only for one crawler. */
+function isSpread(denials: readonly Denial[]): boolean {
+  const clients: Denial[][] = [...Map.groupBy(denials, ({ request }) => request.client).values()]
+  const others: Denial[] = clients
+    .sort((one, other) => other.length - one.length)
+    .slice(1)
+    .flat()
+  return clients.length >= fewestClients && countPaths(others) >= fewestPaths
 }
 
-/** A scanner gets no page at all. But in an outage, the clients get none either. */
-function withoutScanners(
-  all: readonly Denial[],
-  clients: ReadonlySet<string | undefined>,
-): readonly Denial[] {
-  const isOutage: boolean = countPaths(all.filter(({ isOverdue }) => isOverdue)) >= fewestPaths
-  return [...Map.groupBy(all, ({ page }) => page).values()].flatMap(own => {
-    const ofClients: Denial[] = own.filter(({ request }) => clients.has(request.client))
-    // The other requests of a client may have gone to another real server.
-    const isCommon: boolean = countClients(ofClients) >= fewestClients && ofClients.length >= own.length / 4
-    return isCommon || (isOutage && own[0]?.isOverdue) ? own : ofClients
-  })
+function wasLost({ page }: Loss): boolean {
+  return page.known?.isLost === true && findLastSuccess(page) <= page.known.time
+}
+
+/** People remove a page, or put it behind a login. But a client only asks for a script because a page needs it. */
+function mayBeIntended({ page, request, worksElsewhere }: Denial, isMain: boolean): boolean {
+  if (worksElsewhere || script.test(page.name)) return false
+  const needsLogin: boolean = request.status === 401 || (request.status === 403 && !request.isOfProxy)
+  return request.status === 404 || (needsLogin && !isMain && !wasLost({ page, request }))
+}
+
+function withoutScanners(all: readonly Denial[]): readonly Denial[] {
+  const ofRegulars: Denial[] = all.filter(({ isOfRegular }) => isOfRegular)
+  // The other requests of a client may have gone to another real server.
+  const isCommon: boolean = countClients(ofRegulars) >= fewestClients && ofRegulars.length >= all.length / 4
+  return isCommon ? all : ofRegulars
+}
+
+/** Counts the answers since the first of these losses. */
+function countSince(some: readonly Loss[], served: readonly LoggedRequest[]): number {
+  const first: number = findFirst(some)
+  return served.filter(({ time }) => time >= first).length
 }
 
 function countClients(some: readonly Loss[]): number {
@@ -135,21 +160,6 @@ function countClients(some: readonly Loss[]): number {
 
 function countPaths(some: readonly Loss[]): number {
   return new Set(some.map(({ request }) => request.path)).size
-}
-
-/** Both lists are about one place. */
-function selectProven(denials: readonly Denial[], served: readonly LoggedRequest[]): readonly Denial[] {
-  // Each deployment removes some pages. But a client only asks for a script because a page needs it.
-  const { missing = [], others = [] } = Object.groupBy(denials, ({ request, page, worksElsewhere }) =>
-    request.status === 404 && !worksElsewhere && !/\.(?:m?js|css)$/.test(page.name) ? 'missing' : 'others',
-  )
-  const first: number = findFirst(missing)
-  const atHome: number = missing.filter(({ page, request }) => page.scopes.includes(scopeOf(request))).length
-  const isMost: boolean = atHome > 2 * served.filter(({ time }) => time >= first).length
-  const isMany: boolean = countPaths(missing.filter(({ isOverdue }) => isOverdue)) >= fewestPaths
-  const all: readonly Denial[] = isMost || isMany ? denials : others
-  const isWide: boolean = countClients(all) >= fewestClients
-  return isWide ? all : all.filter(({ worksElsewhere }) => worksElsewhere)
 }
 
 function findFirst(some: readonly Loss[]): number {

@@ -8,10 +8,21 @@ export interface KnownPage {
   /** Of its path. */
   readonly checksum: number
   readonly scopes: readonly string[]
+  /** Of its last success, and of its first. */
   readonly time: number
+  readonly first?: number | undefined
+  readonly isLost?: true | undefined
+  /** Of the configuration with which it has worked. */
+  readonly size?: LoadedConfig['size'] | undefined
   /** When it has last had many clients. */
   readonly busy?: number | undefined
   readonly isQuick?: boolean | undefined
+}
+
+export interface LoadedConfig {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly size: { readonly websites: number; readonly pools: number }
 }
 
 export interface Page {
@@ -38,13 +49,26 @@ export function selectKnown(stored: readonly KnownPage[] | undefined, now: numbe
   )
 }
 
-export function listPages(requests: readonly LoggedRequest[], known: readonly KnownPage[]): Page[] {
+export function listPages(
+  requests: readonly LoggedRequest[],
+  known: readonly KnownPage[],
+  config?: LoadedConfig,
+): Page[] {
   const byChecksum = new Map(known.map(each => [each.checksum, each]))
+  const hasFewer = (part: keyof LoadedConfig['size'], page: KnownPage | undefined): boolean =>
+    Number(config?.size[part]) < Number(page?.size?.[part])
+  const hasShrunk: boolean = known.some(each => hasFewer('pools', each) || hasFewer('websites', each))
   const usable = requests.filter(({ failure }) => !failure).sort((one, other) => one.time - other.time)
   return [...Map.groupBy(usable, namePage)].map(([name, own]) => {
     const served: LoggedRequest[] = own.filter(isServed)
     const earlier: KnownPage | undefined = byChecksum.get(checksum(name))
-    const scopes: string[] = [...new Set([...served.map(scopeOf), ...(earlier?.scopes ?? [])])]
+    // A typo removes nothing. After a 503, a pool that has only lost its website is more likely a mistake.
+    const isRemoved: boolean =
+      hasFewer('pools', earlier) || (hasFewer('websites', earlier) && own.at(-1)?.status !== 503)
+    // The adapter has assigned the lines before a reload by the new routes.
+    const begin: number = earlier || hasShrunk ? (config?.time ?? 0) : 0
+    const present: string[] = served.filter(({ time }) => time >= begin).map(scopeOf)
+    const scopes: string[] = [...new Set([...present, ...(isRemoved ? [] : (earlier?.scopes ?? []))])]
     return { name, served, unserved: own.filter(each => !isServed(each)), scopes, known: earlier }
   })
 }
@@ -67,6 +91,14 @@ export function collectClients(requests: readonly LoggedRequest[]): Set<string |
   return new Set(requests.map(({ client }) => client))
 }
 
+export function findFirstSuccess({ known, served }: Page): number {
+  return (known ? known.first : served[0]?.time) ?? 0
+}
+
+export function findLastSuccess({ known, served }: Page): number {
+  return served.at(-1)?.time ?? known?.time ?? 0
+}
+
 /** The answers since its last quick one. */
 export function listLate({ served }: Page): LoggedRequest[] {
   return served.slice(served.findLastIndex(({ ms = 0 }) => ms < slowMs) + 1)
@@ -85,20 +117,27 @@ export function rememberPages(
   harmed: ReadonlySet<Page>,
   known: readonly KnownPage[],
   now: number,
+  config?: LoadedConfig,
 ): KnownPage[] {
   const describe = (page: Page): KnownPage => {
     const { name, served, known: earlier } = page
     const present: number = served.filter(({ time }) => now - time < presentSeconds * 1000).length
+    const isLost: boolean = harmed.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
     return {
       checksum: checksum(name),
       scopes: page.scopes.slice(0, most.scopes),
-      time: harmed.has(page) ? (earlier?.time ?? now) : now,
+      time: harmed.has(page) && !isLost ? (earlier?.time ?? now) : findLastSuccess(page) || now,
+      first: findFirstSuccess(page),
+      isLost: isLost || undefined,
+      size: config?.size,
       busy: harmed.has(page) || present >= fewestOfBusy ? now : earlier?.busy,
       isQuick: wasQuick(page),
     }
   }
-  const works = ({ name, served, unserved }: Page): boolean =>
-    name !== '' && served.length > 10 * unserved.filter(({ status = 0 }) => status >= 400).length
+  const works = ({ name, scopes, served, unserved, known: earlier }: Page): boolean => {
+    const rejected: number = earlier?.isLost ? 0 : unserved.filter(({ status = 0 }) => status >= 400).length
+    return name !== '' && scopes.length > 0 && served.length > 10 * rejected
+  }
   const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
   const all: KnownPage[] = [...[...harmed, ...working].slice(0, most.pages / 2).map(describe), ...known]
   return [...Map.groupBy(all, each => each.checksum).values()]

@@ -22,6 +22,10 @@ export function formatFailures({ failedShare }: Rates): string | undefined {
   return `${failedShare < 0.01 ? '<1' : Math.round(100 * failedShare)} % failed`
 }
 
+export function describeNoFailure({ hasRejected }: Rates): string {
+  return hasRejected ? 'some got a 4xx' : 'none failed'
+}
+
 export function formatWait({ ms }: Rates): string | undefined {
   return ms === undefined ? undefined : describeWait(ms)
 }
@@ -63,7 +67,11 @@ function describeRates(rates: Rates): string {
   const { unit, seconds, failed } = rates
   return [
     `${formatCount(rates.count)} ${plural(rates.count, unit, `${unit}s`)} ${describeWindow(seconds)}`,
-    failed === undefined || rates.count === 0 ? [] : `${failed === 0 ? 'none' : formatCount(failed)} failed`,
+    failed === undefined || rates.count === 0
+      ? []
+      : failed === 0
+        ? describeNoFailure(rates)
+        : `${formatCount(failed)} failed`,
     formatWait(rates) ?? [],
   ]
     .flat()

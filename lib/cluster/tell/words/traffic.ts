@@ -45,7 +45,6 @@ export function describeBasis(cluster: Cluster): string[] {
   const sentences = [
     silence ? describeSilence(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers) : [],
-    hasClients ? describeRejected(ofAnswers, requests) : [],
     hasClients && servers.length > 0 ? `No source shows the answers of ${joinWords(servers, 3)}` : [],
     unseen.length === 0 || silence?.names.length === 0
       ? []
@@ -85,13 +84,16 @@ function describeSilence({ seconds, names }: Silence): string {
 }
 
 /** These may be scanners, or a fault that the checks cannot prove. */
-function describeRejected(all: readonly Seen[], { requests }: Stretch): string | [] {
+function describeRejected(all: readonly Seen[], { requests }: Stretch): string[] {
   const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
     .map(([code, own]) => ({ code, share: own.reduce((part, each) => part + weigh(each), 0) / requests }))
     .sort((one, other) => other.share - one.share)
-  return most && most.share >= usualLimit
-    ? `${Math.round(100 * most.share)} % got status ${most.code}, which has not counted as a failure`
+  const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
+  return most && (most.share >= usualLimit || (isWide && most.share > 0))
+    ? [
+        `${Math.max(1, Math.round(100 * most.share))} % got status ${most.code}, which has not counted as a failure`,
+      ]
     : []
 }
 
@@ -99,9 +101,15 @@ function sum(all: readonly Seen[]): Stretch {
   return sumStretches(all.map(({ traffic }) => sumPresent(traffic)))
 }
 
-function describeRequests({ requests, failed, seconds }: Stretch, all: readonly Seen[]): string {
-  const numbers: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}, ${failed === 0 ? 'none' : formatCount(failed)} failed`
+function describeRequests(whole: Stretch, all: readonly Seen[]): string[] {
+  const { requests, failed, seconds } = whole
+  const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
+  const rejected: string[] = describeRejected(all, whole)
+  // Clients that get a 4xx would not agree with "none".
+  if (rejected.length > 0)
+    return [failed === 0 ? amount : `${amount}, ${formatCount(failed)} failed`, ...rejected]
+  const numbers: string = `${amount}, ${failed === 0 ? 'none' : formatCount(failed)} failed`
   const ends = all.flatMap(({ traffic }) => traffic.stretches.find(each => each.failed > 0)?.age ?? [])
   const since: number = Math.min(...ends)
-  return failed > 1 && since >= 2 ? `${numbers}, but none ${describeWindow(since)}` : numbers
+  return [failed > 1 && since >= 2 ? `${numbers}, but none ${describeWindow(since)}` : numbers]
 }

@@ -2,7 +2,12 @@
 
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { countCertificateDays, listTakeovers } from '../../../cluster/tell/measurements.ts'
-import { formatFailures, formatRate, formatWait } from '../../../cluster/tell/words/rates.ts'
+import {
+  describeNoFailure,
+  formatFailures,
+  formatRate,
+  formatWait,
+} from '../../../cluster/tell/words/rates.ts'
 import { describeAge } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
@@ -47,7 +52,7 @@ function renderLoad({ requests, connections }: Board, runs: readonly Run[]): Mar
       drawLine(runs.map(each => each.connections)),
     )
   const notes = [
-    formatFailures(requests) ?? (requests.count > 0 && 'none failed'),
+    formatFailures(requests) ?? (requests.count > 0 && describeNoFailure(requests)),
     formatWait(requests),
     connections && count(connections, 'connection'),
   ]

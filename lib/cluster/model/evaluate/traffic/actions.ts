@@ -40,6 +40,11 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
   const log: string | undefined = program && spellLog(program)
   const ofProxy: Action = look(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
   const failure = kind === 'slow' ? undefined : harm.failure?.kind
+  if (failure === 'proxy' && harm.failure?.isMisrouted && balancer.proxy)
+    return [
+      look(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
+      orElse(fix('If you have removed these pages on purpose, answer 410 for them')),
+    ]
   if (harm.failure?.code === 429)
     return [fix('Raise the limit. Behind a CDN or a proxy, count by the address of the real client')]
   if (finding.source === 'handshakes')

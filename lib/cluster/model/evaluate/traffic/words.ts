@@ -83,6 +83,8 @@ export function describeCause(finding: TrafficFinding): string {
   const answer: string = describeStatus(code, outliers.length > 0)
   if (finding.source === 'handshakes')
     return `The clients reach ${tree.director}, but get no answer from ${joinWords(names, mostNamed)}`
+  if (isOfProxy && harm.failure?.isMisrouted)
+    return `${proxy} has stopped sending them to ${joinWords(names, mostNamed) || 'their website'}, so they get ${code}`
   if (code === 499) return `${subject('lets', 'let')} clients wait until they give up`
   if (Number(code) < 300)
     return `${isOfProxy ? `${proxy} breaks` : subject('breaks', 'break')} off the answers, after status ${code}`
