@@ -1,6 +1,6 @@
 /** Decides which fields a `log_format` shows: it writes some ordinary requests in this format, and reads them back. */
 import type { LineFormat } from './format.ts'
-import { type Layout, type LogFormat, type Part, parseLayout, variableName } from './layout.ts'
+import { compileLayout, type Layout, type LogFormat, type Part, variableName } from './layout.ts'
 import { readLast, splitRun, type Values } from './readings.ts'
 import { type Field, fields, mayBreakLine } from './variables.ts'
 
@@ -26,7 +26,7 @@ export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
     height > maxFormat.lines
   )
     return { cause: 'too long' }
-  const layout: Layout = parseLayout(format)
+  const layout: Layout = compileLayout(format)
   const breaking = format.escaping === 'none' && layout.parts.find(({ name }) => mayBreakLine(name))
   if (breaking) return { cause: 'unescaped', variable: breaking.name }
   const clear: readonly Part[] = layout.runs.length > 0 ? selectClear(format, layout) : layout.parts

@@ -32,7 +32,7 @@ export const variableName: RegExp = /\$(\{\w+\}|\w+)/g
 const escaped = { border: /(["\t\n])/, text: String.raw`[^"\t\n\\]*(?:\\.[^"\t\n\\]*)*` }
 const unescaped = { border: /(\n)/, text: String.raw`[^\n]*` }
 
-export function parseLayout({ text, escaping }: LogFormat): Layout {
+export function compileLayout({ text, escaping }: LogFormat): Layout {
   const syntax = escaping === 'none' ? unescaped : escaped
   const parts: Part[] = []
   const runs: Run[] = []
