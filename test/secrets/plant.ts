@@ -1,7 +1,8 @@
 import fc from 'fast-check'
+import { unpackAll } from './unpack.ts'
 
 /** Each word of a secret has these letters, which no sentence has. So a part of a secret is found too. */
-const marker: RegExp = /.{0,100}(?:zq[jx]|7391).{0,40}/i
+const marker: RegExp = /zq[jx]/i
 
 const word = fc.stringMatching(/^[a-z]{0,5}zq[jx][a-z]{0,5}$/)
 
@@ -14,14 +15,30 @@ export const secrets: fc.Arbitrary<string> = fc.oneof(
   fc.tuple(word, fc.constantFrom(...' _-.:/@#$%&?=,;(['), word).map(each => each.join('')),
 )
 
-/** The numbers of a run, such as times and process ids, may contain the digits by chance. */
-export function findLeaks(secret: string, texts: Iterable<string>): string[] {
-  const pattern: RegExp = /^\d+$/.test(secret)
-    ? new RegExp(`.{0,100}(?<![\\d.])${secret}(?!\\d).{0,40}`)
-    : marker
-  return [...texts].flatMap(
-    text => pattern.exec(pattern === marker ? text.replaceAll('7391', '') : text)?.[0] ?? [],
-  )
+/** @throws an error whose first line shows each leak, also from the packed parts of the texts */
+export function expectNoLeak(secret: string, texts: readonly string[]): void {
+  // The numbers of a run, such as times and process ids, may contain a part of the digits by chance.
+  const pattern: RegExp = /^\d+$/.test(secret) ? new RegExp(`(?<![\\d.])${secret}(?!\\d)`) : marker
+  const leaks: string[] = texts.flatMap((text, at) => {
+    const leak: string | undefined = quoteMatch(unpackAll(text), pattern)
+    return leak === undefined ? [] : `text ${at}: ${leak}`
+  })
+  if (leaks.length > 0) throw new Error(`the secret ${secret} has leaked into ${leaks.join(', and into ')}`)
+}
+
+/** The first match with its surroundings, on one line. A pattern that begins with them would be much slower. */
+export function quoteMatch(text: string, pattern: RegExp): string | undefined {
+  const at: number = text.search(pattern)
+  return at < 0 ? undefined : text.slice(Math.max(0, at - 100), at + 50).replace(/\s+/g, ' ')
+}
+
+/** `fc.assert` would show the error last, where the summary of the gate cuts it off. */
+export async function assertProperty<Values>(
+  property: fc.IAsyncProperty<Values>,
+  numRuns: number,
+): Promise<void> {
+  const { failed, errorInstance } = await fc.check(property, { numRuns, endOnFailure: true })
+  if (failed) throw errorInstance
 }
 
 /** `@@` is the place of the secret. */

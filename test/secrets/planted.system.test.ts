@@ -8,7 +8,7 @@ import { makeHost } from '../support/hosts/namespaces.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 import { startKeepalived } from '../support/vrrp.ts'
-import { findLeaks, plant, secrets } from './plant.ts'
+import { assertProperty, expectNoLeak, plant, secrets } from './plant.ts'
 
 const binary: string = join(import.meta.dirname, '../../dist/lvs-checks')
 
@@ -66,15 +66,16 @@ need(
           ask(`check_lvs_cluster --agent --since 1h ${calls} --with check_lvs_director`),
           ask(`status ${calls} --save /run/out/look.json --html /run/out/page.html`),
         ])
-        const files: string = await host.shell('find /run/out /var/cache/lvs-checks -type f -exec cat {} +')
-        expect(findLeaks(secret, [...texts, files])).toEqual([])
+        // Unlike cat, awk ends each file with a newline, so packed parts stay apart.
+        const files: string = await host.shell('find /run/out /var/cache/lvs-checks -type f -exec awk 1 {} +')
+        expectNoLeak(secret, [...texts, files])
         for (const text of [texts[0], texts[3], files]) {
           expect(text).toMatch(/would not start again: \/run\/haproxy.cfg:\d+/)
           expect(text).toMatch(/would not start again: [^\n]*\/run\/nginx.conf:\d/)
         }
       }
     })
-    await fc.assert(property, { numRuns: 1, endOnFailure: true })
+    await assertProperty(property, 1)
     const quoted = await host.run(['sh', '-c', 'haproxy -c -f /run/haproxy.cfg 2>&1; cat /var/log/messages'])
     expect(quoted.stdout).toMatch(/(?:zq[jx]|7391).*(?:zq[jx]|7391)/is)
   }, 180_000)

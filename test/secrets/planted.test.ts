@@ -12,7 +12,7 @@ import { makeStore } from '../support/probes.ts'
 import { startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { probesOfDirector } from './director.ts'
-import { errors, findLeaks, keepalivedLines, plant, secrets } from './plant.ts'
+import { assertProperty, errors, expectNoLeak, keepalivedLines, plant, secrets } from './plant.ts'
 
 const { signal } = new AbortController()
 const config: string = instance(150)
@@ -31,9 +31,9 @@ async function search(
   const cases = fc.tuple(...templates.map(() => secrets))
   const property = fc.asyncProperty(cases, async all => {
     for (const [at, secret] of all.entries())
-      expect(findLeaks(secret, await play(plant(templates[at] ?? '', secret)))).toEqual([])
+      expectNoLeak(secret, await play(plant(templates[at] ?? '', secret)))
   })
-  await fc.assert(property, { numRuns, endOnFailure: true })
+  await assertProperty(property, numRuns)
 }
 
 function askAgent(error: string): Promise<string> {

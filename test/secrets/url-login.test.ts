@@ -5,7 +5,7 @@ import { hidePassword } from '../../lib/core/typed-host.ts'
 import { replaceLogin } from '../../lib/core/url-login.ts'
 import { admitUrl } from '../../lib/parsers/foreign/admit.ts'
 import { maskSecrets } from '../../lib/parsers/keepalived/file/secrets.ts'
-import { findLeaks } from './plant.ts'
+import { expectNoLeak } from './plant.ts'
 
 test.each(['zqj/zqx', '/zqj', '//zqj', 'zqj@zqx', 'zqj@zqx/zqj', 'zqj$zqx', 'zqj#zqx', 'zqj?zqx', 'zqj:zqx'])(
   'no part of the password %s in a URL is shown',
@@ -15,7 +15,7 @@ test.each(['zqj/zqx', '/zqj', '//zqj', 'zqj@zqx', 'zqj@zqx/zqj', 'zqj$zqx', 'zqj
     const { entrances, pools } = readNginxConfig(file)
     const config = JSON.stringify([entrances, [...pools]])
     const others = [JSON.stringify(listNginxSettings(file)), hidePassword(url), maskSecrets(`path ${url}`)]
-    expect(findLeaks(secret, [config, ...others])).toEqual([])
+    expectNoLeak(secret, [config, ...others])
     expect(config).toContain('shop.example.com')
     expect(admitUrl(url)).toBe('http://shop.example.com/in')
   },

@@ -3,6 +3,7 @@ import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../../plugins/index.ts'
+import { quoteMatch } from '../../secrets/plant.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -66,8 +67,8 @@ test.each(spellings)('the secret in %j is in no output, in any block', async spe
       const words = ['check_keepalived_config', '--config', folder.write('keepalived.conf', text), '-vvv']
       const { stdout } = await runCheck(words, new AbortController().signal, { probes, colour: false })
       expect(stdout).toContain('facts: ')
-      const leak = /.{0,100}(?:zqj|xvw).{0,40}/i.exec(stdout.replaceAll(folder.path, ''))
-      if (leak !== null) leaks.add(leak[0])
+      const leak = quoteMatch(stdout.replaceAll(folder.path, ''), /zqj|xvw/i)
+      if (leak !== undefined) leaks.add(leak)
     }
   }
   expect([...leaks].slice(0, 3)).toEqual([])

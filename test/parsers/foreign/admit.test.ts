@@ -13,7 +13,7 @@ import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
 import { phrases, splitList } from '../../../lib/parsers/foreign/known.ts'
 import { followTracking } from '../../../lib/parsers/log/tracking.ts'
 import { admitLine, findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import { errors, findLeaks, keepalivedLines, plant, secrets } from '../../secrets/plant.ts'
+import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../secrets/plant.ts'
 
 test.each([
   [
@@ -68,7 +68,7 @@ test('no secret passes between known words, and a second pass changes nothing', 
     fc.array(fc.tuple(fc.option(known, { freq: 3 }), glue)),
     (secret, pieces) => {
       const text: string = pieces.map(([piece, after]) => (piece ?? secret) + after).join('')
-      expect(findLeaks(secret, [admit(text), admitMessage(text), admitOfKeepalived(text)])).toEqual([])
+      expectNoLeak(secret, [admit(text), admitMessage(text), admitOfKeepalived(text)])
     },
   )
   fc.assert(property, { numRuns: 500 })
