@@ -10,7 +10,7 @@ import type { GoodLook } from '../../wire/settings/schema.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { outranksCause, rate } from './rate.ts'
 import { findWay, isBeside, namesFailing, type Way } from './way.ts'
-import { findWorkingSibling, hasWorkedBefore } from './weak.ts'
+import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
   /** `earlier`: shortly before the last good look, or while this director was a standby. */
@@ -60,7 +60,9 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, cluster))
   const workingHost: string | undefined = findWorkingSibling(fault, way)
   const isWeak: boolean =
-    isProxyLikelier || workingHost !== undefined || hasWorkedBefore(fault, way, good, recent, cluster)
+    isProxyLikelier ||
+    workingHost !== undefined ||
+    hasWorkedWithSameSettings(fault, way, good, recent, cluster)
   const isOpen: boolean = isWeak || (way.blamed.length === 0 && showsOnlySymptom(fault))
   const isNear = (each: Suspect): boolean =>
     way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))

@@ -26,7 +26,7 @@ export function findWorkingSibling({ alike, consequences, isUnproven }: Fault, w
 }
 
 /** The last good snapshot had the same settings. For a proven cause, that only counts if keepalived.conf has changed what they must be. */
-export function hasWorkedBefore(
+export function hasWorkedWithSameSettings(
   fault: Fault,
   way: Way,
   good: GoodLook | undefined,

@@ -4,6 +4,7 @@ import { findLinks } from '../../rules/rule-index.ts'
 import type { Report } from '../../wire/answer.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
+import { groupRequests } from '../services.ts'
 import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
 import {
   listServiceTraffic,
@@ -19,10 +20,7 @@ import { indexFailures, listHostSources } from './sources.ts'
 import { listVisitEntries } from './visits.ts'
 
 export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
-  const reports = Map.groupBy(
-    snapshot.reports.filter(({ check }) => check === 'check_vip_service'),
-    report => parts.index.serviceOf(report)?.key,
-  )
+  const reports = groupRequests(snapshot, parts.index)
   const time: number = snapshot.ended
   const findHolder = (vip: string | undefined): string | undefined => findOnlyHolder(parts.findVip(vip))
   const sources: HostSource[] = listHostSources(snapshot, parts)
