@@ -295,7 +295,7 @@ describe('ends at its timeout, although no probe answers', () => {
     if (short === undefined) throw new Error('the check accepts no short timeout')
     const { exitCode, output } = await ask(short, deafProbes)
     expect(exitCode).toBe(3)
-    expect(output().sentence).toMatch(/ did not finish .* [\d.]+ s$/)
+    expect(output().sentence).toMatch(/ did not finish .* [\d.]+ s(?:: .* is overloaded)?$/)
   })
 })
 

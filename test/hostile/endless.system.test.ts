@@ -7,7 +7,9 @@ test.concurrent.each(['gather', 'later', 'judge'])(
     const words = [process.execPath, `${import.meta.dirname}/endless-check.ts`, '-t', '1']
     expect(await runProgram(words, { env: { HANG } })).toMatchObject({
       exitCode: 3,
-      stdout: 'ENDLESS UNKNOWN - check_endless did not finish within 1 s\n',
+      stdout: expect.stringMatching(
+        /^ENDLESS UNKNOWN - check_endless did not finish within 1 s(?:\n$|: .* is overloaded\n)/,
+      ),
       stderr: '',
     })
   },
