@@ -108,13 +108,17 @@ export default defineConfig({
         extends: true,
         test: { name: 'slow', include: slow, exclude: measured, server: { deps: { external: [product] } } },
       },
-      { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
+      {
+        extends: true,
+        test: { name: 'lab', include: lab, exclude: measured, server: { deps: { external: [product] } } },
+      },
       ...['lab', 'slow'].map(tier => ({
         // Runs after all other tests, so that they do not disturb its measurements.
         extends: true as const,
         test: {
           name: `${tier}-measured`,
           include: [`test/lab/matrix.${tier}.test.ts`],
+          server: { deps: { external: [product] } },
           maxWorkers: 1,
           fileParallelism: false,
           maxConcurrency: lanes,

@@ -81,9 +81,10 @@ export async function listParsers(): Promise<Target[]> {
       if (!/^parse[A-Z]/.test(name)) continue
       const run = (input: string) => parse(input, ...(moreArguments[name] ?? []))
       const nothing = run('')
-      const seeds = corpus.filter(
-        seed => !isDeepStrictEqual(run(seed), nothing) && Object(run(seed)).ok !== false,
-      )
+      const seeds = corpus.filter(seed => {
+        const result: unknown = run(seed)
+        return !isDeepStrictEqual(result, nothing) && Object(result).ok !== false
+      })
       targets.push({
         name: `${path} ${name}`,
         group: path.split('/', 3)[path.includes('core') ? 1 : 2] ?? '',

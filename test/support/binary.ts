@@ -52,7 +52,7 @@ export function runProgram(words: readonly string[], options: RunOptions = {}): 
     env: {
       PATH: usualPath,
       ...(options.inside === undefined && noCache),
-      ...(program === process.execPath && compiled),
+      ...(words.includes(process.execPath) && compiled),
       ...options.env,
     },
     detached: true,

@@ -25,6 +25,7 @@ const longest: readonly string[] = [
     'commands/serve/nagios',
     'hostile/limits',
     // Otherwise these files would come last, and the processors would be idle at the end.
+    'cluster/settings/pair',
     'oracle/oracle',
     'checks/keepalived-config/secrets',
     'releases/upgrade',

@@ -1,6 +1,7 @@
 /** Today's answers for the saved looks, and their scores. */
 
 import { join } from 'node:path'
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
 import { readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
@@ -28,6 +29,8 @@ export interface Scored extends Played {
   readonly output: string
   /** The clients agree with the plan. */
   readonly isValid: boolean
+  /** The agent on a host with the harmful change still answers. */
+  readonly hasAgent: boolean
   readonly line: number | undefined
   readonly suspicions: readonly string[]
   readonly mails: readonly string[]
@@ -38,25 +41,26 @@ export const locateResults = (seed: number): string => join(import.meta.dirname,
 const replay = ({ look }: Run): string => showStatus(openLook(look))
 
 /** Advice for a later failover claims no cause. */
-function listFixes({ look }: Run): string[] {
-  return explainAll(openLook(look))
+function listFixes(look: Snapshot): string[] {
+  return explainAll(look)
     .flatMap(({ steps }) => steps)
     .filter(({ action, label }) => action.kind === 'fix' && !label.startsWith('for the next'))
     .map(({ label, text }) => `${label}: ${text}`)
 }
 
-function listMails({ look }: Run): string[] {
+function listMails(look: Snapshot): string[] {
   return ['clients', 'redundancy'].flatMap(about => {
     const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
     if ('exitCode' in call) throw new Error(call.stdout)
-    const { state, rule = 'no rule' } = call.mode.judge(openLook(look), call.values)
+    const { state, rule = 'no rule' } = call.mode.judge(look, call.values)
     return state === 'OK' ? [] : `${about} is ${state} (${rule})`
   })
 }
 
 export function scoreScene(shape: ShapeName, name: string, played: Played): Scored {
   const harmful: Change | undefined = findHarmful(played)
-  const output: string = replay(played.changed)
+  const look: Snapshot = openLook(played.changed.look)
+  const output: string = showStatus(look)
   return {
     ...played,
     name,
@@ -64,14 +68,15 @@ export function scoreScene(shape: ShapeName, name: string, played: Played): Scor
     harmful,
     output,
     isValid: harmful === undefined ? played.clients.failed === 0 : failsOften(played.clients),
+    hasAgent: look.views.some(({ host }) => harmful?.on.includes(host)),
     line: harmful && findNamingLine(output, harmful),
     suspicions: listSuspicions(
       output,
-      listFixes(played.changed).filter(each => output.includes(each)),
+      listFixes(look).filter(each => output.includes(each)),
       played,
       shape,
     ),
-    mails: harmful === undefined ? listMails(played.changed) : [],
+    mails: harmful === undefined ? listMails(look) : [],
   }
 }
 
@@ -115,9 +120,7 @@ export function renderTotals(all: readonly Scored[]): string {
     harmless = [],
     invalid = [],
   } = Object.groupBy(all, each => (each.isValid ? (each.harmful ? 'harmful' : 'harmless') : 'invalid'))
-  const seen: Scored[] = harmful.filter(each =>
-    openLook(each.changed.look).views.some(({ host }) => each.harmful?.on.includes(host)),
-  )
+  const seen: Scored[] = harmful.filter(each => each.hasAgent)
   const cutOff: Scored[] = harmful.filter(each => each.line === undefined && each.onConsole !== undefined)
   return [
     '| scenes | all | IPVS | proxies |\n|---|---|---|---|',

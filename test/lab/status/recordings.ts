@@ -11,14 +11,19 @@ class Recordings {
   private readonly file: URL
   /** Compressing takes long, so new recordings wait here until all scenes are played. */
   private readonly waiting: string
-  private readonly texts: Map<string, string>
+  private loaded: Map<string, string> | undefined
   private readonly opened = new Map<string, Snapshot>()
 
   constructor(command: string, name: string) {
     this.command = command
     this.file = new URL(`../../fixtures/status/${name}.txt.zst`, import.meta.url)
     this.waiting = join(buildFolder, 'recordings', name)
-    this.texts = existsSync(this.file) ? readTexts(this.file) : new Map()
+  }
+
+  /** Many tests import this file, but open no recording. */
+  private get texts(): Map<string, string> {
+    this.loaded ??= existsSync(this.file) ? readTexts(this.file) : new Map()
+    return this.loaded
   }
 
   list(): string[] {

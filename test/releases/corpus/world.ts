@@ -30,7 +30,6 @@ export async function playCorpus(entries: readonly Entry[], program?: string): P
       env: {
         HOME: folder.path,
         SHOP_AUTH: 'monitor:s3cret',
-        NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? '',
       },
       seconds: program === undefined ? 300 : 3_600,
     },
