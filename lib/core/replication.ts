@@ -27,6 +27,8 @@ export interface Replication {
   readonly seconds?: number | undefined
   /** The number of the error in MySQL. Its text may quote a statement. */
   readonly code?: number | undefined
+  /** A paused node of Galera. It still receives all writes, but may apply them late. */
+  readonly isDesynced?: true | undefined
 }
 
 /** What a primary knows about one of its replicas. */
@@ -48,8 +50,20 @@ export function isBroken({ state, seconds = 0 }: Replication): boolean {
   return state === 'stopped' || (state !== 'follows' && state !== 'unknown' && seconds >= patience[state])
 }
 
+/** These values of a finding let its mail wait. A backup pauses a replica, or holds it back with a lock. */
+export interface Pause {
+  readonly isPaused?: true
+  readonly lag?: number | undefined
+}
+
+export function describePause({ state, reason, seconds }: Replication): Pause {
+  if (reason === 'paused') return { isPaused: true }
+  return state === 'behind' ? { isPaused: true, lag: seconds } : {}
+}
+
 /** Follows the name of the replica. */
-export function describeReplication({ state, reason, seconds = 0, code }: Replication): string {
+export function describeReplication({ state, reason, seconds = 0, code, isDesynced }: Replication): string {
+  if (isDesynced) return 'is desynced from its Galera cluster, so its data may be old'
   const age: string = describeAge(seconds)
   const since: string = seconds < patience.interrupted ? '' : ` for at least ${age}`
   const error: string = code ? ` (error ${code})` : ''

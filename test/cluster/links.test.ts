@@ -16,6 +16,8 @@ test('rules explain only rules that exist', () => {
     'firewall-refuses:keepalived',
     'vip-would-stay:finds itself',
     'clients-would-stay:persistence',
+    'commits-hang:disk',
+    'commits-hang:unknown',
   ])
   expect(links.flatMap(({ explains = [] }) => explains).filter(id => !known.has(id))).toEqual([])
 })

@@ -29,6 +29,7 @@ import { readRecording } from '../gallery/recording.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { makeStore } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
+import { ask as askPager } from './pager/support.ts'
 
 const site: string = `services: { "${vip}:80": { check: redis } }\nfailover-tested: [${vip}]`
 const key: string = `TCP ${vip}:80`
@@ -76,6 +77,7 @@ test.each<[string, Replication, string[], string]>([
   ['follows', follows, [], 'OK'],
   ['has stopped', stopped, ['replica-outdated'], 'CRITICAL'],
   ['is far behind', { state: 'behind', seconds: 900 }, ['replica-outdated'], 'CRITICAL'],
+  ['is desynced', { state: 'stopped', reason: 'paused', isDesynced: true }, ['replica-outdated'], 'UNKNOWN'],
   ['has just lost its link', interrupted, [], 'UNKNOWN'],
   ['makes its first copy', { state: 'starting' }, [], 'UNKNOWN'],
 ])('the standby %s', async (_, replication, rules, verdict) => {
@@ -123,12 +125,24 @@ test('a real server of IPVS is named once', async () => {
 
 test.each<[string, Condition]>([
   ['writes-refused', { refusal: 'memory' }],
+  ['commits-hang', { stall: { cause: 'replica', clients: 3 } }],
   ['database-nearly-full', { connections: { used: 95, limit: 100 } }],
   ['clients-wait-for-lock', { waiting: { clients: 3, seconds: 40 } }],
 ])('%s is the only fault', async (rule, condition) => {
   const own: Standing = primary(condition)
   const look: Snapshot = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(follows) })
   expect(listRules(look)).toEqual([rule])
+})
+
+test('a stopped standby and the commits that wait for it are one fault', async () => {
+  const own: Standing = primary({ stall: { cause: 'replica', clients: 3 } })
+  const look: Snapshot = await takeLook({ [vip]: own, '192.0.2.1': own, '192.0.2.2': replica(stopped) })
+  expect(listRules(look)).toEqual(['replica-outdated'])
+  expect(diagnose(look)).toMatchObject({
+    state: 'CRITICAL',
+    sentence: expect.stringContaining('writes hang'),
+  })
+  expect(askPager(look, '--about', 'clients', '--planned', 'lvs2').state).toBe('CRITICAL')
 })
 
 const recall = (shape: string): Snapshot =>

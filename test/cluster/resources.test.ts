@@ -118,6 +118,25 @@ describe('the program of a real server', () => {
   })
 
   test.each([
+    ['/data', 0, '', /^CRITICAL .* is full. app.service needs it for new data.* Never delete/s],
+    ['/data', 0.1 * GB, '', /^WARNING .* nearly full/],
+    ['/data', 0, '/data/standby.signal', /^WARNING .* the data of its primary/],
+    ['/other', 0, '/other/pg_wal', /^CRITICAL/],
+    ['/other', 0, '', /^OK/],
+  ])('is a database in %s, with %i bytes left for /data %s', async (folder, free, file, expected) => {
+    const { context } = makeHost({ ...usual, '/proc/7/cmdline': `/usr/bin/postgres\0-D\0${folder}\0` })
+    const describeSpace: Probes['describeSpace'] = async path =>
+      ['/', '/data', file].some(each => path === `/proc/7/root${each}`)
+        ? success({ total: 20 * GB, free, available: free })
+        : missing
+    const shortages = await gatherShortages([facts], undefined, {
+      ...context,
+      probes: { ...context.probes, describeSpace },
+    })
+    expect(judgeShortages(shortages).map(write).join()).toMatch(expected)
+  })
+
+  test.each([
     ['ESTAB', 100, 2, /^CRITICAL .* no local port left for connections to 192.0.2.30:5432/],
     ['ESTAB', 92, 2, /^WARNING .* 92 % .*ip_local_port_range/],
     ['ESTAB', 80, 2, /^$/],

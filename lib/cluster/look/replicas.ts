@@ -48,7 +48,10 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
     const servers: Server[] = pools.flatMap(each => each.servers)
     const ofServers = results.flatMap(({ address, port, ...result }): Named | [] => {
       const server = servers.find(each => address && each.address === formatEndpoint(address, port ?? 0))
-      const isReplica: boolean = result.isReadOnly === true || (server !== undefined && isWaiting(server))
+      const isReplica: boolean =
+        result.isReadOnly === true ||
+        result.replication?.isDesynced ||
+        (server !== undefined && isWaiting(server))
       return address && isReplica ? readOwn(server?.name ?? index.nameOf(address), result) : []
     })
     // With several pools, it is unknown which leader has answered.

@@ -79,12 +79,16 @@ function listUnseen(all: readonly Succession[]): Gap[] {
   )
 }
 
+function lacksWrites(replica: Replica): boolean {
+  return isBroken(replica) && !replica.isDesynced
+}
+
 function judgeSuccession({ service, candidates }: Succession, { problems }: Cluster): Concern | [] {
   // --state may have switched the rule off.
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')
-  const broken: Replica[] = isReported ? candidates.filter(isBroken) : []
+  const broken: Replica[] = isReported ? candidates.filter(lacksWrites) : []
   const late: Replica[] = candidates.filter(
-    each => !isBroken(each) && !['follows', 'unknown'].includes(each.state),
+    each => !lacksWrites(each) && !['follows', 'unknown'].includes(each.state),
   )
   const [first] = [...broken, ...late]
   if (first === undefined) return []

@@ -4,7 +4,7 @@ import type { resourceRules } from './resources.ts'
 export const resourceRemedies = {
   'disk-full': {
     means:
-      'The program cannot create or extend files. nginx then answers 500 to each large upload, and cuts large answers. Small pages still work, so health checks pass.',
+      'The program cannot create or extend files. nginx then answers 500 to each large upload, and cuts large answers. Small pages still work, so health checks pass. A database still answers, but its writes fail or hang.',
     confirm: [
       { run: 'df -h', text: 'A deleted file keeps its space while a process has it open.' },
       { run: 'df -i', text: 'The inodes of each file system.' },
@@ -12,6 +12,9 @@ export const resourceRemedies = {
     fix: [
       { text: 'Delete the files that nobody needs, or enlarge the file system.' },
       { text: 'Find out what has filled it. Rotate that log, or give that cache a max_size.' },
+      {
+        text: 'Never delete files of a database. Drop an unused replication slot, or use PURGE BINARY LOGS.',
+      },
     ],
   },
   'no-connections': {

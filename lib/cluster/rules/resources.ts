@@ -13,7 +13,8 @@ const shortage = {
 export const resourceRules = {
   'disk-full': {
     ...shortage,
-    when: 'a program logs that it has no space, and a file system confirms it; or nginx needs one with almost no space or inodes left',
+    explains: ['commits-hang:disk', 'commits-hang:unknown'],
+    when: 'a program logs that it has no space, and a file system confirms it; or nginx or a database needs one with almost no space or inodes left',
   },
   'no-connections': {
     ...shortage,

@@ -15,6 +15,7 @@ export const replicationSchema = z.object({
   reason,
   seconds: seconds.optional(),
   code: amount.optional(),
+  isDesynced: flag,
 } satisfies KeysOf<Replication>)
 
 export const databaseSchema = z.object({

@@ -11,12 +11,21 @@ export interface Condition {
   readonly isRejecting?: boolean | undefined
   /** The clients that have waited longer than `lockSeconds`, and the longest time. */
   readonly waiting?: { readonly clients: number; readonly seconds: number } | 'no privilege' | undefined
+  /** The commits that hang. */
+  readonly stall?: Stall | 'no privilege' | undefined
+  /** Its settings let each commit wait for more replicas than it has. An idle server shows that too. */
+  readonly lacksSyncReplica?: boolean | undefined
   /** Only a replica has it. */
   readonly replication?: Replication | undefined
   /** Only a primary has them. */
   readonly replicas?: readonly Downstream[] | 'no privilege' | undefined
   /** The server has not answered these questions. */
   readonly isUnread?: true
+}
+
+export interface Stall {
+  readonly cause: 'replica' | 'disk' | 'unknown'
+  readonly clients: number
 }
 
 export interface Usage {
@@ -26,6 +35,19 @@ export interface Usage {
 
 export const lockSeconds: number = 30
 const nearShare: number = 0.9
+
+export const secondReadingMs: number = 1_000
+
+/** A server shows the age of a statement, but not of its commit. The commit of a long statement is over a moment later. */
+export async function confirmStall(
+  ask: () => Promise<Condition>,
+  wait: (ms: number) => Promise<void>,
+): Promise<Condition> {
+  const first: Condition = await ask()
+  if (typeof first.stall !== 'object') return first
+  await wait(secondReadingMs)
+  return ask()
+}
 
 export function isNearLimit(usage: Usage | undefined): usage is Usage {
   return usage !== undefined && usage.used >= nearShare * usage.limit

@@ -1,15 +1,22 @@
 /** The server counts and may log each denied statement, so the grants of the account decide what the check asks. */
 import { catchUpSeconds, follows, patience, type Replication } from '../../core/replication.ts'
-import { type Condition, lockSeconds, readAmount, readSeconds, readUsage } from './condition.ts'
+import { type Condition, lockSeconds, readAmount, readSeconds, readUsage, type Stall } from './condition.ts'
 
 type Row = Readonly<Record<string, unknown>>
 export type Query = (statement: string) => Promise<readonly Row[]>
 type Variables = ReadonlyMap<string, unknown>
 
-const variablesQuery: string =
-  "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('max_connections', 'version', 'wsrep_on')"
-const statusQuery: string = `SHOW GLOBAL STATUS WHERE Variable_name IN
+const semiSync: string = "Variable_name LIKE 'rpl_semi_sync_%'"
+const variablesQuery: string = `SHOW GLOBAL VARIABLES WHERE ${semiSync} OR Variable_name IN
+('max_connections', 'version', 'wsrep_on', 'wsrep_provider')`
+const statusQuery: string = `SHOW GLOBAL STATUS WHERE ${semiSync} OR Variable_name IN
 ('Threads_connected', 'Uptime', 'wsrep_ready', 'wsrep_local_state', 'Innodb_row_lock_current_waits')`
+
+/** Often only the first commit shows the cause, and the others queue behind it. */
+const stallQuery: string = `SELECT COUNT(*) AS clients, SUM(state LIKE '%semi-sync%') AS for_replica, SUM(state LIKE '%space') AS for_disk
+FROM information_schema.processlist WHERE command IN ('Query', 'Execute') AND user <> 'system user'
+AND (state = 'Waiting for someone to free space' OR time >= ${lockSeconds}
+  AND (state LIKE 'Waiting for semi-sync ACK%' OR state IN ('Commit', 'waiting for handler commit')))`
 
 /** Clients wait on purpose in the state "User lock". */
 const tableWaits: string = `SELECT time AS seconds FROM information_schema.processlist
@@ -22,18 +29,49 @@ export async function askMysqlCondition(query: Query, isReadOnly: boolean | unde
   const variables: Variables = new Map(rows.map(each => [`${each.Variable_name}`.toLowerCase(), each.Value]))
   const connections = readUsage(variables.get('threads_connected'), variables.get('max_connections'))
   if (connections === undefined) return { isUnread: true }
-  const isGalera: boolean = variables.get('wsrep_on') === 'ON'
+  // Percona XtraDB Cluster has no global wsrep_on.
+  const isGalera: boolean = variables.has('wsrep_on')
+    ? variables.get('wsrep_on') === 'ON'
+    : (variables.get('wsrep_provider') || 'none') !== 'none'
   if (isGalera && variables.get('wsrep_ready') === 'OFF')
     return { connections, refusal: 'galera', replication: { state: 'starting' } }
   const grants: string[] = (await query('SHOW GRANTS')).map(each => `${Object.values(each)[0]}`)
-  const waiting = isGranted(grants, ['PROCESS']) ? await askWaiting(query, variables) : 'no privilege'
-  // 2 is a donor, and 4 is in sync.
-  const isInSync: boolean = ['2', '4'].includes(`${variables.get('wsrep_local_state')}`)
-  if (isGalera) return { connections, waiting, replication: isInSync ? follows : { state: 'starting' } }
+  const common: Condition = isGranted(grants, ['PROCESS'])
+    ? { connections, waiting: await askWaiting(query, variables), stall: await askStall(query) }
+    : { connections, waiting: 'no privilege', stall: 'no privilege' }
+  if (isGalera) return { ...common, replication: readGalera(readAmount(variables.get('wsrep_local_state'))) }
   const replication: Replication | undefined = isGranted(grants, ['SLAVE MONITOR', 'REPLICATION CLIENT'])
     ? await askReplication(query, variables, isReadOnly)
     : { state: 'unknown', reason: 'no privilege' }
-  return { connections, waiting, replication }
+  return { ...common, replication, lacksSyncReplica: lacksSyncReplica(variables) }
+}
+
+/** State 4 is in sync. A donor has state 2, and so has a node with wsrep_desync. */
+function readGalera(state: number | undefined): Replication {
+  if (state === 2) return { state: 'stopped', reason: 'paused', isDesynced: true }
+  return state === 4 ? follows : { state: 'starting' }
+}
+
+/** After its timeout, the server continues without replicas. The default is 10 s. */
+function lacksSyncReplica(variables: Variables): boolean {
+  const read = (name: string): unknown =>
+    variables.get(`rpl_semi_sync_master_${name}`) ??
+    variables.get(`rpl_semi_sync_source_${name.replace('slave', 'replica')}`)
+  return (
+    read('status') === 'ON' &&
+    read('wait_no_slave') === 'ON' &&
+    Number(read('timeout')) > lockSeconds * 1000 &&
+    Number(read('clients')) < Number(read('wait_for_slave_count') ?? 1)
+  )
+}
+
+async function askStall(query: Query): Promise<Stall | undefined> {
+  const [row = {}] = await query(stallQuery)
+  const clients: number = readAmount(row.clients) ?? 0
+  if (readAmount(row.for_disk)) return { cause: 'disk', clients }
+  if (readAmount(row.for_replica)) return { cause: 'replica', clients }
+  // The commit of one large transaction may take long.
+  return clients > 1 ? { cause: 'unknown', clients } : undefined
 }
 
 function isGranted(grants: readonly string[], privileges: readonly string[]): boolean {

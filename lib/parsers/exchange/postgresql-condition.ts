@@ -1,4 +1,4 @@
-/** These queries return only numbers, and the addresses of replicas. They need a privilege only for the latter. */
+/** These queries return only numbers, and the addresses of replicas. They need a privilege only for the latter, and for wait events. */
 import { parseAddress } from '../../core/address.ts'
 import {
   catchUpSeconds,
@@ -20,10 +20,10 @@ AND has_table_privilege(oid, 'SELECT')`
 
 /**
  * Clients wait on purpose for an advisory lock, and CREATE INDEX CONCURRENTLY for a virtualxid. Autovacuum has no user.
- * `waitstart` exists since version 14.
+ * `waitstart` exists since version 14. Without a privilege, `sync_state` is null, so each replica may be synchronous.
  */
 export const conditionQuery: string = `WITH clients AS (
-  SELECT pid FROM pg_stat_activity WHERE datid IS NOT NULL AND usesysid IS NOT NULL
+  SELECT pid, wait_event, query_start FROM pg_stat_activity WHERE datid IS NOT NULL AND usesysid IS NOT NULL
 ), waits AS (
   SELECT extract(epoch FROM now() - (to_jsonb(l) ->> 'waitstart')::timestamptz) AS seconds
   FROM pg_locks l JOIN clients USING (pid) WHERE NOT granted AND locktype NOT IN ('advisory', 'virtualxid')
@@ -33,6 +33,12 @@ SELECT (SELECT count(*) FROM clients) AS connections,
     - coalesce(current_setting('reserved_connections', true)::int, 0) AS most,
   (SELECT count(*) FROM waits WHERE seconds >= ${lockSeconds}) AS waiting,
   (SELECT round(max(seconds)) FROM waits) AS waited,
+  (SELECT count(*) FROM clients WHERE wait_event = 'SyncRep' AND query_start <= now() - interval '${lockSeconds} s') AS stalled,
+  pg_has_role('pg_read_all_stats', 'USAGE') AS sees_waits,
+  CASE WHEN current_setting('synchronous_standby_names') <> '' AND current_setting('max_wal_senders') <> '0'
+    THEN coalesce(substring(current_setting('synchronous_standby_names') FROM '^[A-Za-z ]*([0-9]+) *[(]'), '1') END AS sync_needed,
+  (SELECT count(*) FROM pg_stat_replication WHERE sync_state IS DISTINCT FROM 'async') AS sync_replicas,
+  current_setting('synchronous_commit') NOT IN ('off', 'local') AS is_sync,
   pg_is_in_recovery() AS is_replica,
   CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS is_paused,
   EXISTS (SELECT 1 FROM pg_stat_wal_receiver) AS is_streaming,
@@ -57,7 +63,20 @@ export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | und
   }
   if (replicas === undefined) return { ...common, replication: readReplication(row) }
   const isHidden: boolean = replicas.some(({ state }) => state === null)
-  return { ...common, replicas: isHidden ? 'no privilege' : replicas.slice(0, mostReplicas).map(readReplica) }
+  return {
+    ...common,
+    ...readCommits(row),
+    replicas: isHidden ? 'no privilege' : replicas.slice(0, mostReplicas).map(readReplica),
+  }
+}
+
+function readCommits(row: Row): Pick<Condition, 'stall' | 'lacksSyncReplica'> {
+  const [needed = 0, present = 0, clients = 0] = [row.sync_needed, row.sync_replicas, row.stalled].map(
+    readAmount,
+  )
+  const lacksSyncReplica: boolean = row.is_sync === 't' && present < needed
+  if (clients > 0) return { lacksSyncReplica, stall: { cause: 'replica', clients } }
+  return { lacksSyncReplica, stall: needed > 0 && row.sees_waits !== 't' ? 'no privilege' : undefined }
 }
 
 function readReplication(row: Row): Replication {

@@ -8,6 +8,7 @@ import {
   parseWritableMounts,
 } from '../../parsers/host/resources.ts'
 import type { Deadline } from '../deadline.ts'
+import type { Space } from '../files/disk-space.ts'
 import type { Probes } from '../probes.ts'
 import { readMounts } from './processes.ts'
 import { askProgram, readKernelFile } from './sources.ts'
@@ -38,6 +39,20 @@ const enough = {
   inodes: { tight: 1_000, full: 1_000 },
 } as const
 
+export function findLack({
+  total,
+  available,
+  inodes,
+}: Space): Omit<TightDisk, 'place' | 'folders'> | undefined {
+  const tight = [
+    { lacks: 'inodes', left: inodes?.free ?? 0, total: inodes?.total ?? 0 } as const,
+    { lacks: 'space', left: available, total } as const,
+  ]
+    .filter(each => each.left < Math.min(each.total / 10, enough[each.lacks].tight))
+    .toSorted((one, other) => one.left / one.total - other.left / other.total)[0]
+  return tight && { ...tight, isFull: tight.left < Math.min(tight.total / 50, enough[tight.lacks].full) }
+}
+
 /** As this process sees them. */
 export async function findTightDisks(
   pid: number,
@@ -50,13 +65,7 @@ export async function findTightDisks(
   const found = parseWritableMounts(text).map(async ({ place, device }): Promise<TightDisk[]> => {
     const space = await probes.describeSpace(`${root}${place}`)
     if (!space.ok) return []
-    const { total, available, inodes } = space.value
-    const tight = [
-      { lacks: 'inodes', left: inodes?.free ?? 0, total: inodes?.total ?? 0 } as const,
-      { lacks: 'space', left: available, total } as const,
-    ]
-      .filter(each => each.left < Math.min(each.total / 10, enough[each.lacks].tight))
-      .toSorted((one, other) => one.left / one.total - other.left / other.total)[0]
+    const tight = findLack(space.value)
     if (tight === undefined) return []
     const mounts: Mount[] = parseMounts(text)
     const own: string[] = []
@@ -64,8 +73,7 @@ export async function findTightDisks(
       if (findMount(folder, mounts)?.device === device && (await probes.describeSpace(root + folder)).ok)
         own.push(folder)
     const onHost: string = translatePath(place, mounts, await readMounts('self', probes)) ?? root + place
-    const isFull: boolean = tight.left < Math.min(tight.total / 50, enough[tight.lacks].full)
-    return [{ ...tight, place: onHost, isFull, folders: own }]
+    return [{ ...tight, place: onHost, folders: own }]
   })
   return (await Promise.all(found)).flat()
 }

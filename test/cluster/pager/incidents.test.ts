@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import { follows, isBroken, type Replication } from '../../../lib/core/replication.ts'
 import type { StoredText } from '../../../lib/probe/files/store.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
+import type { Scene } from '../../gallery/booted/scene.ts'
+import { readRecording } from '../../gallery/recording.ts'
+import { openLook } from '../../lab/status/look-files.ts'
 import { pairRecordings } from '../../lab/status/recordings.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
@@ -84,6 +88,30 @@ describe('a lost real server', () => {
     const watch = new Watch()
     expect(watch.monitor.settle(lost)).toHaveLength(1)
     expect(await watch.see(lost, 9)).toEqual([])
+  })
+})
+
+describe.each(['mariadb-pair', 'postgresql-patroni'])('a replica of %s', shape => {
+  const look: Snapshot = openLook(readRecording<Scene>(shape)['replication-stopped']?.after ?? '')
+  const withReplica = (replication: Replication): Snapshot => ({
+    ...look,
+    replicas: look.replicas?.map(each =>
+      isBroken(each) ? { ...each, reason: undefined, ...replication } : each,
+    ),
+  })
+  const start = (): Watch => Object.assign(new Watch(), { now: look.ended })
+
+  test('may pause for the grace period', async () => {
+    const [watch, paused] = [start(), withReplica({ state: 'stopped', reason: 'paused' })]
+    expect(await watch.see(paused, 5)).toEqual([])
+    expect(await watch.see(paused, 5)).toEqual(['PROBLEM 1 WARNING'])
+    expect(await watch.see(withReplica(follows), 3)).toEqual(['RECOVERY 1'])
+  })
+
+  test('may lag for the grace period, but an error never waits', async () => {
+    const behind: Snapshot = withReplica({ state: 'behind', seconds: 400 })
+    expect(await start().see({ ...behind, grace: 900 }, 3)).toEqual([])
+    for (const each of [behind, look]) expect(await start().see(each, 2)).toEqual(['PROBLEM 1 WARNING'])
   })
 })
 

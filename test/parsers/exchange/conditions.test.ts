@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { type Condition, confirmStall } from '../../../lib/parsers/exchange/condition.ts'
 import { askMysqlCondition } from '../../../lib/parsers/exchange/mysql-condition.ts'
 import { findReplication, type NamedMember, readMember } from '../../../lib/parsers/exchange/patroni.ts'
 import { readPostgresqlCondition } from '../../../lib/parsers/exchange/postgresql-condition.ts'
@@ -57,13 +58,18 @@ test('PostgreSQL hides its replicas from a role without pg_monitor', () => {
   expect(readPostgresqlCondition(postgresqlReplica, [hidden]).replicas).toBe('no privilege')
 })
 
-async function askMariadb(privileges: string, sources: readonly Record<string, unknown>[]) {
+async function askMariadb(
+  privileges: string,
+  sources: readonly Record<string, unknown>[],
+  more: object = {},
+) {
   const asked: string[] = []
   const variables = {
     max_connections: '20',
     version: '10.11.14-MariaDB',
     Threads_connected: '1',
     Uptime: '9000',
+    ...more,
   }
   const condition = await askMysqlCondition(async statement => {
     asked.push(statement)
@@ -98,6 +104,54 @@ test('MariaDB gets no statement that it would deny', async () => {
   const { condition, asked } = await askMariadb('USAGE', [])
   expect(asked).not.toMatch(/SLAVES|information_schema/)
   expect(condition).toMatchObject({ waiting: 'no privilege', replication: { reason: 'no privilege' } })
+})
+
+const percona = { wsrep_provider: '/usr/lib/galera4/libgalera_smm.so' } as const
+const semiSync = {
+  rpl_semi_sync_source_status: 'ON',
+  rpl_semi_sync_source_wait_no_replica: 'ON',
+  rpl_semi_sync_source_timeout: '3600000',
+  rpl_semi_sync_source_clients: '0',
+} as const
+
+test.each([
+  ['Percona is not ready', { ...percona, wsrep_ready: 'OFF' }, { refusal: 'galera' }],
+  ['Percona is desynced', { ...percona, wsrep_local_state: '2' }, { replication: { isDesynced: true } }],
+  [
+    'Percona runs alone',
+    { wsrep_provider: 'none', wsrep_ready: 'OFF' },
+    { replication: { state: 'unknown' } },
+  ],
+  ['no synchronous replica', semiSync, { lacksSyncReplica: true }],
+  ['a synchronous replica', { ...semiSync, rpl_semi_sync_source_clients: '1' }, { lacksSyncReplica: false }],
+  [
+    'the default timeout',
+    { ...semiSync, rpl_semi_sync_source_timeout: '10000' },
+    { lacksSyncReplica: false },
+  ],
+])('MySQL: %s', async (_, variables, expected) => {
+  expect((await askMariadb('USAGE', [], variables)).condition).toMatchObject(expected)
+})
+
+test.each([
+  [{ sync_needed: null, sees_waits: 'f' }, false, undefined],
+  [{ sync_replicas: '1' }, false, undefined],
+  [{ is_sync: 'f' }, false, undefined],
+  [{ sees_waits: 'f' }, true, 'no privilege'],
+  [{ sync_replicas: '1', stalled: '2' }, false, { cause: 'replica', clients: 2 }],
+])('the commits of PostgreSQL with %o', (change, lacksSyncReplica, stall) => {
+  const row = { waiting: '0', sync_needed: '1', sync_replicas: '0', is_sync: 't', sees_waits: 't', ...change }
+  expect(readPostgresqlCondition(row, [])).toMatchObject({ lacksSyncReplica, stall })
+})
+
+test('the short commit of a long statement does not hang', async () => {
+  const readings: Condition[] = [{ stall: { cause: 'replica', clients: 1 } }]
+  expect(
+    await confirmStall(
+      async () => readings.shift() ?? {},
+      async () => undefined,
+    ),
+  ).toEqual({})
 })
 
 const { leader, replica } = patroniAnswers

@@ -13,7 +13,9 @@ export function noteHiddenParts(
   const denied = failure('denied', 'the account of the check lacks a privilege', [adviseGrant(protocol)])
   if (all.some(({ condition }) => condition?.isUnread))
     noteGap('the limits of the database', failure('malformed', 'the server has not shown them'), probes)
-  if (all.some(({ condition }) => condition?.waiting === 'no privilege')) noteGap('locks', denied, probes)
+  const hidesLocks: boolean = all.some(({ condition }) => condition?.waiting === 'no privilege')
+  if (all.some(({ condition }) => condition?.stall === 'no privilege'))
+    noteGap(hidesLocks ? 'locks and commits' : 'commits', denied, probes)
   if (
     all.some(({ isReadOnly, condition }) => isReadOnly && condition?.replication?.reason === 'no privilege')
   )

@@ -7,7 +7,7 @@ import { type About, type Finding, group } from '../../../core/finding.ts'
 import { formatSize } from '../../../core/limits.ts'
 import type { DatabaseResult } from '../../../core/observed.ts'
 import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
-import { describeReplication, isBroken } from '../../../core/replication.ts'
+import { describePause, describeReplication, isBroken } from '../../../core/replication.ts'
 import { count, plural } from '../../../core/text.ts'
 import { isNearLimit } from '../../../parsers/exchange/condition.ts'
 import { type Protocol, productNames, type Standing } from '../../../parsers/exchange/standing.ts'
@@ -15,7 +15,7 @@ import { hostOf } from '../connection/judge.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
-import { adviseOnReplication } from './words.ts'
+import { adviseOnReplication, adviseOnStall } from './words.ts'
 
 interface Database extends Pick<Standing, 'isReadOnly' | 'condition'> {
   readonly protocol: Protocol
@@ -42,11 +42,16 @@ export function addDatabases(
       return { ...standing, protocol, endpoint, name, about: own }
     })
   const [throughVip, direct] = [list(vip, false), list(realServers, true)]
-  const problems: Finding[] = [judgeConnections, judgeMemory, judgeLocks, judgeReplica].flatMap(judge => {
+  // Only the VIP must take writes. Hanging commits keep their locks and their connections, so those are no further problems.
+  const stalls: Finding[] = options['read-only'] ? [] : throughVip.flatMap(each => judgeCommits(each) ?? [])
+  const judges =
+    stalls.length > 0 ? [judgeReplica] : [judgeConnections, judgeMemory, judgeLocks, judgeReplica]
+  const others: Finding[] = judges.flatMap(judge => {
     const judgeAll = (all: readonly Database[]): Finding[] => all.flatMap(each => judge(each, options) ?? [])
     const named: Finding[] = judgeAll(direct)
     return named.length > 0 ? named : judgeAll(throughVip).slice(0, 1)
   })
+  const problems: Finding[] = [...stalls.slice(0, 1), ...others]
   const databases = [...throughVip.slice(0, 1), ...direct].map(each => observe(each, options))
   const whole: Finding = problems.length === 0 ? verdict : group(verdict.text, [verdict, ...problems])
   return { ...whole, observed: { ...whole.observed, databases } }
@@ -98,6 +103,28 @@ function judgeMemory({ name, about, condition }: Database, options: TcpGiven): F
   })
 }
 
+const stallCauses = {
+  replica: ', waiting for a synchronous replica',
+  disk: ', because its disk is full',
+  unknown: '',
+} as const
+
+function judgeCommits({ name, protocol, about, isReadOnly, condition }: Database): Finding | undefined {
+  const stall = typeof condition?.stall === 'object' ? condition.stall : undefined
+  if (isReadOnly || (stall === undefined && !condition?.lacksSyncReplica)) return undefined
+  const cause = stall?.cause ?? 'replica'
+  const words: string = stall
+    ? `has ${count(stall.clients, 'commit')} that ${plural(stall.clients, 'hangs', 'hang')}${stallCauses[cause]}`
+    : 'lacks a synchronous replica, so commits must wait'
+  return report('commits-hang', say`${name} ${words}`, {
+    ...(stall === undefined && { case: 'if the check has seen no such commit', clients: 'slow' }),
+    about,
+    variant: cause,
+    values: { clients: stall?.clients, symptom: `${productNames[protocol]} ${words}`, namesCause: true },
+    actions: adviseOnStall(protocol, cause),
+  })
+}
+
 function judgeLocks({ name, protocol, about, condition }: Database): Finding | undefined {
   const waiting = condition?.waiting
   if (typeof waiting !== 'object' || waiting.clients === 0) return undefined
@@ -122,7 +149,7 @@ function judgeReplica(database: Database): Finding | undefined {
   if (!isBroken(replication) && !isUndated) return undefined
   return report('replication-stopped', say`${name} ${describeReplication(replication)}`, {
     about,
-    values: { seconds: replication.seconds, code: replication.code },
+    values: { seconds: replication.seconds, code: replication.code, ...describePause(replication) },
     actions: [adviseOnReplication(protocol, replication, about.realServers ? endpoint : 'the replica')],
   })
 }

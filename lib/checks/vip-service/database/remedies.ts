@@ -26,6 +26,24 @@ export const databaseRemedies = {
       { text: 'If a planned job takes so long, use --state clients-wait-for-lock=ok.' },
     ],
   },
+  'commits-hang': {
+    means:
+      'The database accepts logins and answers reads, but it does not confirm writes. Usually it waits for a synchronous replica, or for disk space.',
+    confirm: [
+      askServer,
+      {
+        text: 'In PostgreSQL, pg_stat_activity shows the wait event SyncRep. Compare pg_stat_replication with synchronous_standby_names.',
+      },
+      { text: 'In MySQL and MariaDB, read the states in SHOW PROCESSLIST.' },
+    ],
+    fix: [
+      { text: 'Start the synchronous replica, or repair its link.' },
+      {
+        text: 'To continue without it, empty synchronous_standby_names, or turn off rpl_semi_sync_master_enabled. A failover may then lose writes.',
+      },
+      { text: 'If the disk is full, free some space. MariaDB continues within a minute.' },
+    ],
+  },
   'replication-stopped': {
     means:
       'The replica answers, but its data are old. Its readers get these, and a failover to it would lose the newer writes. A delay on purpose does not count.',

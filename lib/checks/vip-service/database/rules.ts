@@ -1,4 +1,6 @@
+import type { Pause } from '../../../core/replication.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { declareValues } from '../../../core/values.ts'
 
 const ofDatabase = { state: 'WARNING', basis: 'observed', breaks: [], traits: ['of database'] } as const
 
@@ -14,9 +16,17 @@ export const databaseRules = {
     clients: 'slow',
     when: 'with --protocol and --auth-file: a client has waited for a lock for 30 s',
   },
+  'commits-hang': {
+    ...ofDatabase,
+    state: 'CRITICAL',
+    cases: { 'if the check has seen no such commit': 'WARNING' },
+    clients: 'some fail',
+    when: 'with --protocol and --auth-file: commits wait for 30 s or for disk space, or the primary lacks a synchronous replica',
+  },
   'replication-stopped': {
     ...ofDatabase,
     basis: 'risk',
+    values: declareValues<Pause & { seconds?: number; code?: number }>(),
     when: 'with --protocol: a replica does not follow its primary, or is 5 min behind',
   },
 } as const satisfies Rules

@@ -1,8 +1,15 @@
-import { type Action, fix, look } from '../../../core/action.ts'
+import { type Action, fix, look, orElse } from '../../../core/action.ts'
 import type { Replication } from '../../../core/replication.ts'
+import type { Stall } from '../../../parsers/exchange/condition.ts'
 
 /** @param name the replica */
-export function adviseOnReplication(protocol: string, { state, reason }: Replication, name: string): Action {
+export function adviseOnReplication(
+  protocol: string,
+  { state, reason, isDesynced }: Replication,
+  name: string,
+): Action {
+  if (isDesynced)
+    return fix(`Unless a backup or a joining node needs it, run SET GLOBAL wsrep_desync = OFF on ${name}`)
   if (protocol === 'mysql')
     return reason === 'paused'
       ? fix(`Unless a backup has stopped it, run START REPLICA on ${name}`)
@@ -11,6 +18,25 @@ export function adviseOnReplication(protocol: string, { state, reason }: Replica
     return fix(`Unless a backup has paused it, run SELECT pg_wal_replay_resume() on ${name}`)
   if (state === 'behind') return look(`Check the disk, the network and the long queries of ${name}`)
   return look(`Read the log of the database on ${name}: it shows why it cannot follow`)
+}
+
+export function adviseOnStall(protocol: string, cause: Stall['cause']): Action[] {
+  if (cause === 'disk')
+    return [
+      fix(
+        'Free some space on the disk of the database, but delete none of its files. It continues within a minute',
+      ),
+    ]
+  if (cause === 'unknown')
+    return [look('Check the disk of the database, and read its log and SHOW PROCESSLIST')]
+  const step: string =
+    protocol === 'mysql'
+      ? 'turn off rpl_semi_sync_master_enabled'
+      : 'empty synchronous_standby_names and reload'
+  return [
+    fix('Start the synchronous replica, or repair its link'),
+    orElse(fix(`To continue without it, ${step}. A failover may then lose writes`)),
+  ]
 }
 
 export function adviseGrant(protocol: string): Action {

@@ -22,8 +22,10 @@ const refusals = {
 
 /** `answers as Redis (writable)` */
 export function describeStanding(protocol: Protocol, { isReadOnly, condition }: Standing): string {
+  // Redis reports that it refuses writes. The others look the same with a full disk, so the check only knows their mode.
+  const mode: string = protocol === 'redis' ? 'writable' : 'read-write mode'
   const role: string =
-    isReadOnly === undefined || condition?.refusal ? '' : isReadOnly ? ' (read-only)' : ' (writable)'
+    isReadOnly === undefined || condition?.refusal ? '' : isReadOnly ? ' (read-only)' : ` (${mode})`
   return `answers as ${productNames[protocol]}${role}`
 }
 

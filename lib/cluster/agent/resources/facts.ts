@@ -35,6 +35,6 @@ export interface ProgramShortages {
 }
 
 export interface UsedDisk extends Omit<TightDisk, 'folders'> {
-  /** `unknown`: the program may write there, or a program behind it. */
-  readonly purpose: 'temporary' | 'logs' | 'caches' | 'unknown'
+  /** `data` and `replica` are of a database. `unknown`: the program may write there, or a program behind it. */
+  readonly purpose: 'temporary' | 'logs' | 'caches' | 'data' | 'replica' | 'unknown'
 }

@@ -18,6 +18,7 @@ import {
 } from '../../../probe/host/resources.ts'
 import { readUnitLog } from '../../../probe/host/unit-log.ts'
 import type { Context } from '../run-check.ts'
+import { markDataDisks } from './data-disks.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 import { findOverflow, readQueueCounters } from './overflow.ts'
 import { findPort, findServing, listTargets, type Serving } from './programs.ts'
@@ -100,10 +101,11 @@ async function findDisks(
 ): Promise<UsedDisk[]> {
   const purposes = ['temporary', 'logs', 'caches'] as const
   const all: string[] = purposes.flatMap(each => needs?.[each] ?? [])
-  return (await findTightDisks(pid, all, probes)).map(({ folders, ...disk }) => ({
+  const disks: UsedDisk[] = (await findTightDisks(pid, all, probes)).map(({ folders, ...disk }) => ({
     ...disk,
     purpose: purposes.find(each => needs?.[each].some(path => folders.includes(path))) ?? 'unknown',
   }))
+  return needs === undefined ? markDataDisks(pid, disks, probes) : disks
 }
 
 async function askProxyLog(

@@ -41,30 +41,45 @@ function describeDisk({ place, lacks, left }: UsedDisk): string {
   return left === 0 ? `${subject} is full` : `${subject} is nearly full: it has ${describeBytes(left)} left`
 }
 
+/** A full disk with one of these purposes is a problem even before the program logs an error. */
+const uses: Readonly<Partial<Record<UsedDisk['purpose'], string>>> = {
+  temporary: 'uploads and large answers',
+  logs: 'its logs',
+  data: 'new data',
+  replica: 'the data of its primary',
+}
+/** A table cannot grow with less. Some file systems never reach 0 bytes. */
+const minForData = { space: 1_000_000, inodes: 1 } as const
+
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {
-  const isKnown = ({ purpose }: UsedDisk): boolean => purpose === 'temporary' || purpose === 'caches'
+  const isKnown = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
   const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(each => each.isFull)
   const [culprit] = logged.includes('disk') ? suspects.toSorted((one, other) => one.left - other.left) : []
   return disks.flatMap(disk => {
     const { place, lacks, left, total, isFull, purpose } = disk
-    if (disk !== culprit && !(isFull && (purpose === 'temporary' || purpose === 'logs')))
+    if (disk !== culprit && !(isFull && purpose in uses))
       return isFull && purpose === 'unknown'
         ? state('OK', describeDisk(disk), { observed: { fullDisks: [describeDisk(disk)] } })
         : []
     const text =
       disk === culprit
         ? say`${name} on ${thisHost} cannot write: ${describeDisk(disk)}`
-        : say`on ${thisHost}, ${describeDisk(disk)}. ${name} needs it for ${purpose === 'logs' ? 'its logs' : 'uploads and large answers'}`
+        : say`on ${thisHost}, ${describeDisk(disk)}. ${name} needs it for ${uses[purpose] ?? ''}`
     const options: string = lacks === 'inodes' ? '-x --inodes' : '-xah'
+    const isReached: boolean = disk === culprit || (purpose === 'data' && left < minForData[lacks])
+    const advice: string =
+      purpose === 'data' || purpose === 'replica'
+        ? 'Enlarge it, or delete dumps and other such files. Never delete files of the database, such as pg_wal or binary logs'
+        : `Delete the files that nobody needs, or enlarge it. ${name} needs no restart`
     return report('disk-full', text, {
-      ...describe(disk === culprit, about),
+      ...describe(isReached, about),
       values: { program: name, place, lacks, left },
       actions: [
         look(
           'Find out what fills it',
           `du ${options} --threshold=${Math.ceil(total / 20)} ${quoteWord(place)}`,
         ),
-        fix(`Delete the files that nobody needs, or enlarge it. ${name} needs no restart`),
+        fix(advice),
       ],
     })
   })

@@ -4,7 +4,7 @@ import { type Action, elsewhere, fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
-import { describeReplication, isBroken } from '../../../core/replication.ts'
+import { describePause, describeReplication, isBroken } from '../../../core/replication.ts'
 import { joinWords } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
 import type { Replica } from '../../wire/replication.ts'
@@ -52,7 +52,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
     vips: new Set(vips),
     services: new Set(services),
     clients: 'nothing yet',
-    values: { seconds, symptom: `${name} ${words}` },
+    values: { seconds, symptom: `${name} ${words}`, ...describePause(replica) },
     actions: [elsewhere(adviseOnReplication(protocol, replica, name))],
     breaks: [],
   }

@@ -10,6 +10,7 @@ import { isOfWebsite, type Problem } from '../problem.ts'
 export function listLocalEffects(problem: Problem, all: readonly Problem[], parts: Parts): string[] {
   return [
     ...listTrackerEffects(problem, all),
+    ...(isReplicaLost(problem, all) ? ['commits-hang:replica'] : []),
     ...(stopsPing(problem) ? ['no-reply', 'unreachable'] : []),
     ...(findStepDown(problem, all, parts) ? ['keepalived-not-running'] : []),
   ]
@@ -26,6 +27,26 @@ function listTrackerEffects(problem: Problem, all: readonly Problem[]): string[]
     hasTrait(reason, 'no socket') || reason === 'not-accepted' || rule === 'standby-failed'
   if (!isDead || all.some(each => each.host === host && namesProgram(each))) return []
   return values.role === 'holder' ? ['script-failed', 'no-takeover'] : ['script-failed']
+}
+
+/** If the directors run the database themselves, its synchronous replica is that of a standby. */
+function isReplicaLost(problem: Problem, all: readonly Problem[]): boolean {
+  const { rule, place, values } = problem
+  const isDead: boolean = values.role === 'standby' && hasTrait(values.reason ?? rule, 'no socket')
+  if (place !== 'director' || !(isDead || rule === 'replica-outdated' || hasTrait(rule, 'silent host')))
+    return false
+  return all.some(
+    each =>
+      each.rule === 'commits-hang' &&
+      each.services
+        ?.values()
+        .some(
+          service =>
+            service.scheduler === undefined &&
+            service.pools.length === 0 &&
+            (!problem.services?.size || problem.services.has(service)),
+        ),
+  )
 }
 
 function namesProgram({ shows, values }: Problem): boolean {

@@ -26,9 +26,15 @@ export function listLostServers({ rule, host, place, shows, servers, values }: P
   return place === 'real server' && hasTrait(rule, 'absence') ? [host] : []
 }
 
+/** A paused replica is lost for a failover, so it has the grace period of a lost server. */
+export function listPausedReplicas({ host, servers, values }: Problem): string[] {
+  if (!values.isPaused) return []
+  return servers?.size ? [...servers] : [host]
+}
+
 export function listTroubles(problem: Problem): Seen[] {
   const { rule, host, place, state } = problem
-  const lost: string[] = listLostServers(problem)
+  const lost: string[] = [...listLostServers(problem), ...listPausedReplicas(problem)]
   if (lost.length > 0) return lost.map(subject => ({ kind: 'lost server', subject }))
   if (isTrace(problem) || state === 'UNKNOWN') return []
   if (place === 'director' && hasTrait(rule, 'absence')) return [{ kind: 'absence', subject: host }]

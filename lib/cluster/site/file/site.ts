@@ -285,7 +285,7 @@ export const siteSchema = z.strictObject({
         .max(86_400)
         .optional()
         .describe(
-          'Seconds that the mail about a lost real server or back end waits, while its pool has others. Default: 300.',
+          'Seconds that the mail about a lost real server or back end waits, while its pool has others. That about a paused replica waits too. Default: 300.',
         ),
       memory: z
         .enum(['store', 'output'])

@@ -10,7 +10,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { isDoubt } from '../../model/group/harms.ts'
 import type { Problem } from '../../model/problem.ts'
-import { isInGrace, listLostServers } from '../../model/sightings/troubles.ts'
+import { isInGrace, listLostServers, listPausedReplicas } from '../../model/sightings/troubles.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import { findWorst, joinLevels, type Levels, toLevels } from '../../wire/levels.ts'
@@ -75,6 +75,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
     if (lost.size > 0)
       return `The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
+    if (waiting.size > 0) return `A paused replica only notifies after ${describeAge(cluster.grace)}`
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
@@ -148,7 +149,19 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
       servers.every(name => !notified.has(keyOfLoss(name, problem, notified)) && isInGrace(name, cluster))
     )
   }
-  return ![...fault.alike, ...fault.consequences].some(emptiesPool) && listFaults(fault).every(isNewLoss)
+  return (
+    ![...fault.alike, ...fault.consequences].some(emptiesPool) &&
+    listFaults(fault).every(each => isNewLoss(each) || isNewPause(each, cluster, notified))
+  )
+}
+
+/** A lag shows that the pause has begun before its first sighting. */
+function isNewPause(problem: Problem, cluster: Cluster, notified: Levels): boolean {
+  return (
+    listPausedReplicas(problem).some(name => isInGrace(name, cluster)) &&
+    Number(problem.values.lag ?? 0) < cluster.grace &&
+    !listFaultKeys(problem, notified).some(key => notified.has(key))
+  )
 }
 
 /** A weakness belongs to no host: it stays the same if the roles change. */

@@ -73,6 +73,7 @@ export function isMeasured({ rule, place }: Problem): boolean {
 function describeEffect({ problem, isSeen, part }: Harm): string {
   const { rule, clients, values, state } = problem
   if (isMeasured(problem)) return spell(problem.text)
+  if (rule === 'commits-hang') return clients === 'slow' ? 'Writes may hang at' : 'Writes hang at'
   if (rule === 'several-leaders') return 'Clients write to several leaders at'
   if (rule === 'no-back-end' && part !== undefined)
     return state === 'WARNING' ? 'Some clients may get no answer from' : 'Clients get errors from'

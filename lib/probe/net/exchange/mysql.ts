@@ -1,4 +1,5 @@
 import type { ConnectionOptions, RowDataPacket } from 'mysql2'
+import { confirmStall } from '../../../parsers/exchange/condition.ts'
 import { classifyMysql, quit, readMysqlGreeting } from '../../../parsers/exchange/mysql.ts'
 import { askMysqlCondition, type Query } from '../../../parsers/exchange/mysql-condition.ts'
 import { describeError, type Standing, serves } from '../../../parsers/exchange/standing.ts'
@@ -60,5 +61,10 @@ async function logIn(line: Line, exchange: Exchange, offersTls: boolean): Promis
     stream.emit('data', greeting)
   })
   if (!asksCondition || password === undefined || standing.kind !== 'serves') return standing
-  return line.addCondition(standing, () => askMysqlCondition(query, standing.isReadOnly))
+  return line.addCondition(standing, () =>
+    confirmStall(
+      () => askMysqlCondition(query, standing.isReadOnly),
+      ms => line.wait(ms),
+    ),
+  )
 }

@@ -1,5 +1,5 @@
 import type { Client } from 'pg'
-import type { Condition } from '../../../parsers/exchange/condition.ts'
+import { type Condition, confirmStall } from '../../../parsers/exchange/condition.ts'
 import {
   classifyPostgresql,
   isLoggedIn,
@@ -69,7 +69,14 @@ async function logIn(
     const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
     const standing: Standing = { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
     // Without await, its errors do not reach the catch: the server has served.
-    return asksCondition ? line.addCondition(standing, () => askCondition(client)) : standing
+    return asksCondition
+      ? line.addCondition(standing, () =>
+          confirmStall(
+            () => askCondition(client),
+            ms => line.wait(ms),
+          ),
+        )
+      : standing
   } catch (error) {
     if (error instanceof DatabaseError) return classifyPostgresql(error.code ?? '', error.message ?? '')
     return describeError('unclear', error instanceof Error ? error.message : '')
@@ -79,7 +86,8 @@ async function logIn(
 async function askCondition(client: Client): Promise<Condition> {
   const ask = async (text: string): Promise<Row[]> => (await client.query<Row>(text)).rows
   const [access] = await ask(accessQuery)
-  if (access?.allowed !== 't') return { waiting: 'no privilege', replicas: 'no privilege' }
+  if (access?.allowed !== 't')
+    return { waiting: 'no privilege', stall: 'no privilege', replicas: 'no privilege' }
   const [row = {}] = await ask(conditionQuery)
   return readPostgresqlCondition(row, row.is_replica === 't' ? undefined : await ask(replicasQuery))
 }

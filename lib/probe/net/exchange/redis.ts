@@ -1,4 +1,4 @@
-import type { Condition } from '../../../parsers/exchange/condition.ts'
+import { type Condition, secondReadingMs } from '../../../parsers/exchange/condition.ts'
 import { readRedisRole, readRedisStatus, writeCommand } from '../../../parsers/exchange/redis.ts'
 import {
   evictsVolatile,
@@ -13,7 +13,6 @@ import type { Line } from './line.ts'
 
 /** Before version 7, INFO takes only one. */
 const sections: readonly string[] = ['server', 'clients', 'memory', 'stats', 'errorstats', 'replication']
-const secondReadingMs: number = 1_000
 
 export async function askRedis(line: Line, { user, password, asksCondition }: Exchange): Promise<Standing> {
   const login: string[][] = password === undefined ? [] : [['AUTH', ...(user ? [user] : []), password]]

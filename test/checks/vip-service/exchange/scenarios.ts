@@ -96,6 +96,36 @@ export const exchangeScenarios: Scenarios = {
     state: 'WARNING',
     rules: ['clients-wait-for-lock'],
   },
+  'commits hang, and keep their locks': {
+    ...ask(
+      'postgresql',
+      [
+        withCondition(primary, {
+          stall: { cause: 'replica', clients: 5 },
+          waiting: { clients: 2, seconds: 47 },
+        }),
+      ],
+      login,
+    ),
+    state: 'CRITICAL',
+    rules: ['commits-hang'],
+    hints: ['synchronous_standby_names'],
+  },
+  'a commit waits for disk space': {
+    ...ask('mysql', [withCondition(primary, { stall: { cause: 'disk', clients: 1 } })], login),
+    state: 'CRITICAL',
+    rules: ['commits-hang'],
+    names: ['disk'],
+  },
+  'an idle primary lacks its synchronous replica': {
+    ...ask('mysql', [withCondition(primary, { lacksSyncReplica: true })], login),
+    state: 'WARNING',
+    rules: ['commits-hang'],
+  },
+  'readers need no synchronous replica': {
+    ...ask('mysql', [withCondition(primary, { lacksSyncReplica: true })], [...login, '--read-only']),
+    state: 'OK',
+  },
   'a real server has stopped replicating': {
     ...ask('mysql', [primary], login, [primary, withCondition(replica, stopped)]),
     state: 'WARNING',
