@@ -1,7 +1,10 @@
 /** What the cluster reports about the logs of real servers. Each test gives some to the recorded cluster of the lab. */
-import { expect, test } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Served } from '../../lib/cluster/wire/traffic.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { Views } from './agreement/views.ts'
 import { healthy, show } from './support.ts'
 
 function serve(keys: readonly string[], failed: number): Served[] {
@@ -61,4 +64,32 @@ test('behind NAT, the port of the real server counts', () => {
     look next: On n1, read the log of the application
     why, and what not to do: lvs-checks explain requests-failing"
   `)
+})
+
+describe('one log for two VIPs on different directors', () => {
+  // The two real servers have logged 67 and 66 requests of clients in 30 s.
+  const look: Snapshot = openLook(
+    readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-crosswise.json`, 'utf8'),
+  )
+
+  test('counts once in the sentence and the picture', () => {
+    const { text } = new Views(look)
+    expect(text).toContain('133 requests in the last 30 s')
+    expect(text.match(/rr DR.*/g)).toEqual(['rr DR  4 req/s for 2 services', 'rr DR'])
+  })
+
+  test.each(['cluster', 'website', 'pool', 'pool_server'])('counts once in the series of each %s', part => {
+    const own = new Views(look).metrics.filter(({ name }) => name === `lvs_${part}_requests_per_second`)
+    expect(own.reduce((sum, { value }) => sum + value, 0)).toBeCloseTo(133 / 30, 1)
+  })
+
+  test('has one fault', () => {
+    const views = look.views.map(each => ({
+      ...each,
+      served: each.served?.flatMap(({ keys }) => serve(keys, 100)),
+    }))
+    const { json, text } = new Views({ ...look, views })
+    expect(JSON.parse(json).causes).toHaveLength(1)
+    expect(text).toMatch(/for 192.0.2.10:80 and 192.0.2.11:80 have failed.*200 of 400 requests/s)
+  })
 })

@@ -7,6 +7,9 @@ import type { Snapshot } from '../wire/look.ts'
 import type { Served } from '../wire/traffic.ts'
 import type { OwnTree } from './parts.ts'
 
+/** Two firewall marks may stand for the same logs of a real server, so each sum exists only once. */
+const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
+
 /** Virtual servers that no log tells apart get the very same object. */
 export function addServedTraffic(tree: OwnTree, { views, layout }: Snapshot): OwnTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
@@ -40,7 +43,14 @@ function findTraffic(
     const spelled: string = isNat ? `${ownPort}` : formatEndpoint(vip ?? '', ownPort)
     return own === spelled && ownPort === (expected ?? ownPort)
   }
-  const all: Traffic[] = served.flatMap(({ keys, traffic }) => (keys.some(fits) ? traffic : []))
+  const own: Served[] = served.filter(({ keys }) => keys.some(fits))
+  return sums
+    .getOrInsert(served, new Map())
+    .getOrInsertComputed(`${own.map(({ keys }) => keys[0])}`, () => sumLogs(own))
+}
+
+function sumLogs(served: readonly Served[]): Traffic[] {
+  const all: Traffic[] = served.flatMap(({ traffic }) => traffic)
   return [...Map.groupBy(all, ({ source }) => source)].flatMap(([source, same]) =>
     same.length === 1 ? same : joinTraffic(source, same),
   )

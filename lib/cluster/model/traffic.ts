@@ -40,17 +40,20 @@ export interface Seen {
   readonly traffic: Traffic
 }
 
+/** Several virtual servers may share the log of a real server, also if different directors have their VIPs. */
+export function joinSeen(all: readonly Seen[]): Seen[] {
+  return [...Map.groupBy(all, each => each.traffic)].map(([traffic, same]) => ({
+    services: same.flatMap(({ services }) => services),
+    traffic,
+  }))
+}
+
 export function listSeen({ traffic, websites, pools }: OwnTree): Seen[] {
   const whole: Traffic | undefined = chooseTraffic(traffic)
   const ofPools = pools.flatMap(pool =>
     listPoolTraffic(pool).map(each => ({ services: pool.services, traffic: each })),
   )
-  // Several virtual servers may share the log of a real server.
-  if (whole === undefined)
-    return [...Map.groupBy(ofPools, each => each.traffic)].map(([same, all]) => ({
-      services: all.flatMap(({ services }) => services),
-      traffic: same,
-    }))
+  if (whole === undefined) return joinSeen(ofPools)
   // Some ports may have no log. If no part has traffic of its own, all websites share one.
   const known = [...websites, ...pools].filter(each => each.traffic !== undefined)
   const parts =

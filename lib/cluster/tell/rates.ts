@@ -10,7 +10,7 @@ import {
 } from '../../balancers/traffic/traffic.ts'
 import { listPoolNames, listServing, type Pool, type Server, type Website } from '../../balancers/tree.ts'
 import type { OwnTree, Parts } from '../model/parts.ts'
-import { listActiveTrees, listPoolTraffic, listSeen } from '../model/traffic.ts'
+import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '../model/traffic.ts'
 
 export interface Rates {
   /** Connections show neither a status nor the time of an answer. */
@@ -19,6 +19,8 @@ export interface Rates {
   readonly count: number
   readonly seconds: number
   readonly perSecond?: number | undefined
+  /** So many virtual servers share these numbers, because no log tells them apart. Only the first has `perSecond`. */
+  readonly sharedBy?: number | undefined
   readonly failed?: number | undefined
   /** From 0 to 1. Absent without a request, and if only some servers of a pool show theirs. */
   readonly failedShare?: number | undefined
@@ -80,7 +82,17 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
   const isWhole: boolean = request.every(each => each.count === 0 || each.failedShare !== undefined)
   const failedShare: number | undefined = isWhole ? divide(failed, count) : undefined
   const hasRejected = request.some(each => each.hasRejected) || undefined
-  return { unit: 'request', count, seconds, perSecond, failed, failedShare, hasRejected, ms }
+  return {
+    unit: 'request',
+    count,
+    seconds,
+    perSecond,
+    failed,
+    failedShare,
+    hasRejected,
+    ms,
+    sharedBy: request[0]?.sharedBy,
+  }
 }
 
 function divide(failed: number, count: number): number | undefined {
@@ -93,14 +105,10 @@ function round(value: number): number {
 
 /** All that the sources show. `connections` are those whose requests no source shows. */
 export function measureCluster(cluster: Parts): Record<'requests' | 'connections', Rates | undefined> {
-  // Several virtual servers may share the log of a real server.
-  const sources = new Set(
-    listActiveTrees(cluster)
-      .flatMap(listSeen)
-      .map(({ traffic }) => traffic),
-  )
   const { request = [], connection = [] } = Object.groupBy(
-    [...sources].flatMap(each => measureSource(each) ?? []),
+    joinSeen(listActiveTrees(cluster).flatMap(listSeen)).flatMap(
+      ({ traffic }) => measureSource(traffic) ?? [],
+    ),
     ({ unit }) => unit,
   )
   return { requests: sumRates(request), connections: sumRates(connection) }
@@ -113,14 +121,34 @@ export function indexRates({ trees, services }: Parts): RatesOfParts {
   const branches = services.flatMap(each => each.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
   const rates = new Map<Website | Pool | Server, Rates | undefined>()
+  const findSharing = indexSharing([...new Set(branches.flatMap(({ pools }) => pools))])
   for (const { websites, pools } of trees) {
     const own: Pool[] = pools.filter(each => active.has(each))
-    for (const part of own.flatMap(pool => [pool, ...pool.servers])) rates.set(part, measureTraffic(part))
+    for (const pool of own)
+      for (const part of [pool, ...pool.servers]) rates.set(part, measureOnce(part, pool, findSharing(part)))
     const findPools = indexOwnPools(websites, own)
     for (const website of websites.filter(each => active.has(each)))
       rates.set(website, measureTraffic(website) ?? sumRates(findPools(website).map(each => rates.get(each))))
   }
   return rates
+}
+
+/** Returns the search for the pools that have the same logs as a pool or a server, in the given order. */
+export function indexSharing(pools: readonly Pool[]): (part: Pool | Server) => readonly Pool[] {
+  const users = new Map<Traffic | undefined, Pool[]>()
+  for (const pool of pools)
+    for (const each of new Set(listPoolTraffic(pool))) users.getOrInsert(each, []).push(pool)
+  return part => {
+    const sources = 'servers' in part ? listPoolTraffic(part) : [chooseTraffic(part.traffic)]
+    return sources.map(each => users.get(each) ?? []).find(({ length }) => length > 1) ?? []
+  }
+}
+
+/** People add rates, but neither shares nor times. */
+function measureOnce(part: Pool | Server, pool: Pool, sharing: readonly Pool[]): Rates | undefined {
+  const rates: Rates | undefined = measureTraffic(part)
+  if (rates === undefined || sharing.length === 0) return rates
+  return { ...rates, sharedBy: sharing.length, perSecond: sharing[0] === pool ? rates.perSecond : undefined }
 }
 
 /** Returns the search for the pools of a website. It finds none if another website shares one of them. */

@@ -90,7 +90,9 @@ function sumBusy(traffic: Traffic): Stretch {
 
 /** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
 export function measureSilence(all: readonly Traffic[]): number {
-  const busy = all.filter(each => each.source !== 'connections' && sumPresent(each).requests > ownRequests)
+  const busy = [...new Set(all)].filter(
+    each => each.source !== 'connections' && sumPresent(each).requests > ownRequests,
+  )
   const { age, requests, seconds } = sumStretches(busy.map(sumBusy))
   return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
 }

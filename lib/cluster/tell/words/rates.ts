@@ -1,11 +1,12 @@
 /** The present traffic in words. */
 import { describeWait, describeWindow } from '../../../balancers/traffic/words.ts'
+import type { Pool } from '../../../balancers/tree.ts'
 import { formatCount } from '../../../core/limits.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { count, plural } from '../../../core/text.ts'
 import type { OwnTree, Parts } from '../../model/parts.ts'
 import { listActiveTrees } from '../../model/traffic.ts'
-import { measureTraffic, type Rates } from '../rates.ts'
+import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
 const mostLines: number = 200
 
@@ -34,32 +35,44 @@ export function formatWait({ ms }: Rates): string | undefined {
 export function abbreviateRates(rates: Rates | undefined): string[] {
   if (rates === undefined) return []
   const [rate, failures, wait] = [formatRate, formatFailures, formatWait].map(format => format(rates))
-  const forms = [[rate, failures, wait], [failures, wait], [failures]]
+  const shared: string | undefined = rate && rates.sharedBy ? `${rate} for ${rates.sharedBy} services` : rate
+  const forms = [[shared, failures, wait], [rate, failures, wait], [failures, wait], [failures]]
   return [...new Set(forms.map(parts => parts.filter(Boolean).join(', ')))].filter(Boolean)
 }
 
 /** The numbers of each website, pool and server. Pools with failures come first. */
 export function listRateLines(cluster: Parts): string[] {
-  const lines: string[] = listActiveTrees(cluster).flatMap(describeTree)
+  const trees: OwnTree[] = listActiveTrees(cluster)
+  const findSharing = indexSharing(trees.flatMap(({ pools }) => pools))
+  const lines: string[] = trees.flatMap(tree => describeTree(tree, findSharing))
   const rest: number = lines.length - mostLines
   return rest <= 0 ? lines : [...lines.slice(0, mostLines), `${count(rest, 'more line')}: use --output json`]
 }
 
-function describeTree(tree: OwnTree): string[] {
+function describeTree(tree: OwnTree, findSharing: (pool: Pool) => readonly Pool[]): string[] {
   const write = (title: string, rates: Rates | undefined): string[] =>
     rates === undefined ? [] : [`${title}: ${describeRates(rates)}`]
   const ofPools: string[] = tree.pools
     .map(pool => ({ pool, rates: measureTraffic(pool) }))
     .toSorted((one, other) => (other.rates?.failed ?? 0) - (one.rates?.failed ?? 0))
-    .flatMap(({ pool: { name, services, servers }, rates }) => [
-      ...write(`  ${name === '' ? services.map(shortenKey).join(', ') : `pool ${name}`}`, rates),
-      ...servers.flatMap(each => write(`    ${each.name}`, measureTraffic(each))),
-    ])
+    .flatMap(({ pool, rates }) => {
+      const sharing: readonly Pool[] = findSharing(pool)
+      const other: Pool | undefined = sharing.find(each => each !== pool)
+      const more: string = sharing.length > 2 ? ` and ${sharing.length - 2} more` : ''
+      return [
+        ...write(`  ${namePool(pool)}${other ? `, together with ${namePool(other)}${more}` : ''}`, rates),
+        ...pool.servers.flatMap(each => write(`    ${each.name}`, measureTraffic(each))),
+      ]
+    })
   const ofWebsites: string[] = tree.websites.flatMap(each =>
     write(`  website ${each.names[0] ?? 'without a name'}`, measureTraffic(each)),
   )
   const lines: string[] = [...write('  all', measureTraffic(tree)), ...ofPools, ...new Set(ofWebsites)]
   return lines.length === 0 ? [] : [`traffic of ${tree.balancer.name} on ${tree.director}:`, ...lines]
+}
+
+function namePool({ name, services }: Pool): string {
+  return name === '' ? services.map(shortenKey).join(', ') : `pool ${name}`
 }
 
 /** `2,340 requests in the last minute, 2 failed, 4 ms` */

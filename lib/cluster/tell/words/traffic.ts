@@ -15,14 +15,14 @@ import type { Cluster } from '../../model/cluster.ts'
 import { listUnseenServers, measureSilence } from '../../model/evidence/clients.ts'
 import type { Parts, Service } from '../../model/parts.ts'
 import { listAsked } from '../../model/services.ts'
-import { listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
+import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '../../model/traffic.ts'
 import { onlyRedirects } from '../../model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
 /** `2,340 requests in the last minute, 2 failed`. At most one line. */
 export function describeBasis(cluster: Cluster): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
-    listActiveTrees(cluster).flatMap(listSeen),
+    joinSeen(listActiveTrees(cluster).flatMap(listSeen)),
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
   )
   const [requests, connections] = [sum(ofAnswers), sum(ofConnections)]

@@ -33,7 +33,7 @@ export interface TrafficFinding extends Verdict {
 type Subject = Pick<TrafficFinding, 'tree' | 'pool' | 'websites' | 'services'>
 
 export function listFindings(snapshot: Snapshot, parts: Parts): TrafficFinding[] {
-  return listActiveTrees(parts).flatMap(tree => judgeTree(tree, snapshot))
+  return joinShared(listActiveTrees(parts).flatMap(tree => judgeTree(tree, snapshot)))
 }
 
 function judgeTree(tree: OwnTree, snapshot: Snapshot): TrafficFinding[] {
@@ -70,7 +70,7 @@ function judgeTree(tree: OwnTree, snapshot: Snapshot): TrafficFinding[] {
       judge({ tree, pool: undefined, services, websites: names.slice(0, 1) }, names, snapshot, traffic) ?? []
     )
   })
-  const found: TrafficFinding[] = [...joinShared(ofPools), ...ofWebsites]
+  const found: TrafficFinding[] = [...ofPools, ...ofWebsites]
   if (found.length > 0 || tree.traffic === undefined) return found
   // The failures of a part that is settled would count again.
   const mayHaveFailures = (part: Pool | Website): boolean =>
