@@ -26,6 +26,7 @@ const options: ReadonlyMap<string | undefined, string> = new Map([
 ])
 const mostFormats: number = 5
 const mostFields: number = 60
+const maxFormatLength: number = 8_000
 
 export function readRequestLog(fronts: readonly Section[], all: readonly Section[]): RequestLog {
   const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
@@ -126,6 +127,8 @@ function spellJsonPattern(format: string): string {
 }
 
 function spellFormat(format: string): string {
+  // A huge pattern does not compile.
+  if (format.length > maxFormatLength) return ''
   return jsonFlag.test(format) ? spellJsonPattern(format) : spellPattern(format)
 }
 
