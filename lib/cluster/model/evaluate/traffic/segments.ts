@@ -30,6 +30,7 @@ interface Loss {
 
 /** Clients on the Internet cause this share. */
 const usualShare: number = 0.02
+const heavyLoss = { begin: 0.1, end: 0.06 }
 const fewest = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still resend. */
 const settling: number = 15
@@ -87,6 +88,9 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
     since: lossy.length > 0 ? undefined : since,
   })
   if (harm === undefined || harm.failed < fewest.resent) return undefined
+  // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
+  const isHeavy: boolean = lossy.length === 0 && shareOf(harm) >= heavyLoss.begin
+  if (isHeavy && !findFailures(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
   const server = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
   return {
     host,
