@@ -9,11 +9,12 @@ import { independentFaults } from './2-independent-faults.ts'
 import { ownEvidence } from './3-own-evidence.ts'
 import { brokenParts } from './4-broken-parts.ts'
 import { order } from './5-order.ts'
+import { worseTraffic } from './6-worse-traffic.ts'
 import { describeViolations, type Law, type Result, tryLaws } from './support/law.ts'
 
 const { LAW, RECORDING } = process.env
-const laws: Law[] = [lostSources, independentFaults, ownEvidence, brokenParts, order].filter(({ title }) =>
-  title.startsWith(LAW ?? ''),
+const laws: Law[] = [lostSources, independentFaults, ownEvidence, brokenParts, order, worseTraffic].filter(
+  ({ title }) => title.startsWith(LAW ?? ''),
 )
 const isSample: boolean = bySweep(RECORDING === undefined, false)
 let results: Result[] = []
