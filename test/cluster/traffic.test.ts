@@ -257,6 +257,11 @@ describe('clients that have stopped coming are not called served', () => {
   })
 })
 
+test('a few errors of clients do not hide that our request gets no answer', () => {
+  const look = lookWith([pool('shop', [seen(500, 50), seen(500, 50)])])
+  expect([look, withOwnFailure(look, 'some fail', 'timeout')].map(stateOf)).toEqual(['WARNING', 'CRITICAL'])
+})
+
 test('a wrong route blames the proxy, and not the servers', () => {
   const lost = seen(200, 200, { failure: { kind: 'proxy', code: 404, isMisrouted: true } })
   expect(show(lookWith([pool('shop', [{}], lost)]))).toMatch(

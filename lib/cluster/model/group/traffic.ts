@@ -27,9 +27,14 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   for (const { harm, finding } of harms) {
     const others: Problem[] = [...kept]
     const symptoms: Problem[] = others.filter(each => isOwnSymptom(each, finding, harm))
-    if (symptoms.some(each => showsMore(each, finding))) continue
-    if (others.some(each => failsOnSibling(each, finding) || namesWebsite(each, finding))) continue
-    for (const each of symptoms) if (finding.kind === 'failed' || each.clients === 'slow') kept.delete(each)
+    if (symptoms.some(each => showsMore(each, finding) && !isWorse(harm, each))) continue
+    if (
+      others.some(
+        each => failsOnSibling(each, finding) || (namesWebsite(each, finding) && !isWorse(harm, each)),
+      )
+    )
+      continue
+    for (const each of symptoms) if (isCovered(each, finding, harm)) kept.delete(each)
     const known: Problem[] = others.filter(each => mayExplain(each, finding, harm))
     const outliers: Problem[] = problems.filter(each => each.traffic === finding && each !== harm)
     for (const cause of known.length > 0 ? known : outliers) {
@@ -39,6 +44,19 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
     kept.add(harm)
   }
   return { duplicates: new Set(problems).difference(kept), effects }
+}
+
+/** A milder problem must not replace a worse one. Otherwise more failures would lower the state. */
+function isWorse(one: Problem, other: Problem): boolean {
+  return one.state === 'CRITICAL' && other.state !== 'CRITICAL'
+}
+
+function isCovered(symptom: Problem, finding: TrafficFinding, harm: Problem): boolean {
+  if (finding.kind === 'slow' && symptom.clients !== 'slow') return false
+  const { status, reason } = symptom.values
+  // Our request meets the errors of the clients by chance, and that must not change the state from run to run.
+  const isSample: boolean = status === undefined ? reason === 'status' : Number(status) >= 500
+  return isSample || !isWorse(symptom, harm)
 }
 
 /** A request of the monitoring host has failed, and may have taken the same way. */
