@@ -1,11 +1,20 @@
 /** The CRC-32 of node:zlib, for short texts. To load that module would cost a small check a tenth of its time. */
 export function checksum(text: string): number {
   let sum: number = -1
-  for (const byte of Buffer.from(text)) {
-    sum ^= byte
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (0xedb88320 & -(sum & 1))
-  }
+  for (const byte of Buffer.from(text)) sum = (sum >>> 8) ^ divideByte((sum ^ byte) & 255)
   return ~sum >>> 0
+}
+
+/** A busy log has thousands of paths, but a quick start must not fill the whole table. */
+const remainders = new Int32Array(256)
+
+function divideByte(byte: number): number {
+  let rest: number = remainders[byte] ?? 0
+  if (rest !== 0) return rest
+  rest = byte
+  for (let bit = 0; bit < 8; bit++) rest = (rest >>> 1) ^ (0xedb88320 & -(rest & 1))
+  remainders[byte] = rest
+  return rest
 }
 
 /**

@@ -147,7 +147,7 @@ _lvs_checks_about() {
         esac
         ;;
     'status')
-        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --history --forget-sources --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --history --confirm-repair --forget-sources --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --leader-script --certificates --max-hosts --call --since -t --timeout --html --save --from --at --every --output '
         files=' --site --check-nrpe --html --save --from '
         rules=''

@@ -52,7 +52,7 @@ export class Director {
       parseNginxFile(`http { log_format nginx '${combined} $host $upstream_addr $request_time';
         access_log /a.log ${options.source} ${buffer};
         upstream app { server 192.0.2.21:80; server 192.0.2.22:80; }
-        server { server_name shop.example.com; location / { proxy_pass http://app; } } }`),
+        server { server_name shop.example.com; location / { proxy_pass http://app; } } }`) ?? [],
     )
   }
 

@@ -24,6 +24,7 @@ export async function readFileMessages(
   bytes: number,
   probes: Probes,
   deadline: Deadline,
+  start?: number,
 ): Promise<Message[]> {
   // Most hosts lack some of these files. findDenial() reports the one that surely belongs to HAProxy.
   for (const path of logFiles) {
@@ -32,7 +33,7 @@ export async function readFileMessages(
     const lines = end.ok
       ? end.value.bytes.toString('latin1').split('\n').slice(Math.sign(end.value.offset), -1)
       : []
-    const own: Message[] = readMessages(lines.reverse(), worker, deadline.today())
+    const own: Message[] = readMessages(lines.reverse(), worker, deadline.today(), start)
     if (own.length > 0) return own
   }
   return []
@@ -44,8 +45,9 @@ export async function readLastMessages(
   bytes: number,
   probes: Probes,
   deadline: Deadline,
+  start?: number,
 ): Promise<Message[]> {
-  const ofFile: Message[] = await readFileMessages(proxy, bytes, probes, deadline)
+  const ofFile: Message[] = await readFileMessages(proxy, bytes, probes, deadline, start)
   if (ofFile.length > 0 || proxy.unit === undefined) return ofFile
   const argv: string[] = [
     ...['--no-pager', `_SYSTEMD_UNIT=${proxy.unit}`, '--output=short-unix', '--reverse'],
@@ -53,7 +55,7 @@ export async function readLastMessages(
   ]
   const answer = await probes.command('journalctl', argv, deadline)
   return answer.ok
-    ? readMessages(answer.value.stdout.split('\n').slice(0, -1), undefined, deadline.today())
+    ? readMessages(answer.value.stdout.split('\n').slice(0, -1), undefined, deadline.today(), start)
     : []
 }
 
@@ -63,8 +65,17 @@ export async function findDenial(probes: Probes): Promise<Failure | undefined> {
   return !end.ok && end.kind === 'denied' ? end : undefined
 }
 
-/** Other programs log the texts of strangers too, so the tag must follow the host. @param worker undefined: any process */
-export function readMessages(lines: readonly string[], worker: number | undefined, now: number): Message[] {
+/**
+ * Other programs log the texts of strangers too, so the tag must follow the host.
+ * @param worker undefined: any process
+ * @param oldest the first message before this time is the last one
+ */
+export function readMessages(
+  lines: readonly string[],
+  worker: number | undefined,
+  now: number,
+  oldest: number = 0,
+): Message[] {
   const clock: LogClock = { now, offsets: [-new Date(now).getTimezoneOffset()] }
   const header = new RegExp(String.raw`^[^ ]{1,255} [^ []{1,64}\[${worker ?? String.raw`\d{1,10}`}\]: `)
   const readTime = makeTimeReader(clock)
@@ -78,6 +89,7 @@ export function readMessages(lines: readonly string[], worker: number | undefine
     if (time === undefined || start === undefined || text === undefined || text === messages.at(-1)?.text)
       continue
     messages.push({ time, text })
+    if (time < oldest) break
   }
   return messages
 }

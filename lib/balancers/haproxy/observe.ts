@@ -23,7 +23,7 @@ import type {
 import { explainUnloaded } from '../proxy/reload.ts'
 import { failRoleless } from '../proxy/roles.ts'
 import { reportSource, type SourceReport } from '../source.ts'
-import { joinTraffic } from '../traffic/traffic.ts'
+import { joinTraffic } from '../traffic/join.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, type Reported } from './apply-states.ts'
 import { compareLimits, isBusy } from './limits.ts'

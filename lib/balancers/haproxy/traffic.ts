@@ -14,9 +14,10 @@ import {
 } from '../proxy/proxy.ts'
 import { reportSource } from '../source.ts'
 import { type Counts, countFailed, followCounters, type Reading } from '../traffic/counters.ts'
-import { findFailures } from '../traffic/harm.ts'
+import { findHarm } from '../traffic/harm.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
 import { keyOfAll, keyOfServer } from '../traffic/memory.ts'
+import { hasHarm, mayAlarm } from '../traffic/past.ts'
 import { followRequests } from '../traffic/requests.ts'
 import {
   courseSeconds,
@@ -31,6 +32,7 @@ import {
   sumStretches,
   type Traffic,
 } from '../traffic/traffic.ts'
+import { type EarlierVisits, loadVisits } from '../traffic/visitors/visits.ts'
 import { measureStretch } from './counts.ts'
 import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
@@ -98,7 +100,10 @@ export async function followStatistics(
   if (pools.length === 0) return counted
   const bytes: number = pools.some(({ isHarmed }) => isHarmed) ? limits.requestLog : limits.proxyLog
   const log: Log = await readRequests(request, bytes, probes, deadline)
-  if (log.byPool.size === 0 && !request.config.requestLog?.isFiltered && counted.values().some(isBusy))
+  const isSilent: boolean = log.byPool
+    .values()
+    .every(([newest]) => deadline.today() - Number(newest?.time) > courseSeconds * 1000)
+  if (isSilent && !request.config.requestLog?.isFiltered && counted.values().some(isBusy))
     request.noteSource?.({ ...reportSource(logName, silentLog), needsRequests: true })
   const logged: Traffics = await followLog(
     request,
@@ -109,24 +114,26 @@ export async function followStatistics(
   )
   const chosen = pools.flatMap(({ keys, isHarmed }) => {
     const [own, seen] = [counted, logged].map(each => each.get(keys[0]))
-    const isBetter: boolean =
-      own?.source === 'counters' &&
-      (isHarmed || Number(seen?.stretches.length) > 1) &&
-      showsClients(seen) &&
-      agrees(own, keys[0], log, request, deadline.today())
+    const isComplete: boolean =
+      own?.source === 'counters' && agrees(own, keys[0], log, request, deadline.today())
+    const isRestless: boolean = isHarmed || Number(seen?.stretches.length) > 1 || mayAlarm(seen?.past)
+    const isBetter: boolean = isComplete && isRestless && showsClients(seen)
     return keys.flatMap((key): [[string, Traffic]] | [] => {
       const [ofCounters, ofLog] = [counted.get(key), logged.get(key)]
       if (ofCounters === undefined || ofLog === undefined) return []
       // The end of a log may be too short to learn what is usual.
-      return [[key, isBetter ? { ...ofLog, usual: ofCounters.usual } : addDetails(ofCounters, ofLog)]]
+      const usual = { share: ofCounters.usual?.share, ms: ofCounters.usual?.ms ?? ofLog.usual?.ms }
+      // Only the log tells visitors apart.
+      const { past } = isComplete ? ofLog : ofCounters
+      return [[key, isBetter ? { ...ofLog, usual } : { ...addDetails(ofCounters, ofLog), past }]]
     })
   })
   return new Map([...counted, ...chosen, ...listUnplaced(request, logged)])
 }
 
-/** The whole log, but only if it has failures that belong to no pool. */
+/** The whole log, but only if its past has failures that belong to no pool. */
 function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [string, Traffic][] {
-  const count = (key: string): number => sumPresent(logged.get(key) ?? { stretches: [] }).failed
+  const count = (key: string): number => sumStretches(logged.get(key)?.past ?? []).failed
   const unplaced: number = pools.reduce((left, { name }) => left - count(name), count(keyOfAll))
   const whole: Traffic | undefined = logged.get(keyOfAll)
   return whole && unplaced >= fewestFailures && !config.requestLog?.isFiltered ? [[keyOfAll, whole]] : []
@@ -186,7 +193,7 @@ function isBusy(traffic: Traffic): boolean {
 function looksHarmed(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const isSlow: boolean = traffic.stretches.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
-  return isSlow || findFailures(traffic, { limit: suspiciousShare }) !== undefined
+  return isSlow || findHarm({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
 }
 
 /** A first look only sees a few seconds. The log shows whether the earlier failures are recent. */
@@ -197,22 +204,29 @@ function hasUnseenFailures(whole: Counts | undefined, traffic: Traffic | undefin
 }
 
 interface Log {
+  readonly name: string
+  readonly earlier: EarlierVisits
   readonly byPool: ReadonlyMap<string | undefined, readonly LoggedRequest[]>
   /** The time of its oldest line, in milliseconds since the epoch. */
   readonly since: number
 }
 
 async function readRequests(
-  { proxy, config, pools, noteSource }: WatchRequest,
+  { proxy, services, config, pools, noteSource }: WatchRequest,
   bytes: number,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Log> {
+  // The past of a filtered log must not outlast its filter.
+  const name: string = nameMemory({ proxy, services }, config.requestLog?.isFiltered ? 'filtered-log' : 'log')
+  const earlier: EarlierVisits = await loadVisits({ name }, probes, deadline)
   const patterns = compileFormats(config.requestLog?.formats ?? [])
   const messages =
-    patterns.length * pools.length > 0 ? await readLastMessages(proxy, bytes, probes, deadline) : []
+    patterns.length * pools.length > 0
+      ? await readLastMessages(proxy, bytes, probes, deadline, earlier.start)
+      : []
   const now: number = deadline.today()
-  const since: number = Math.max((messages.at(-1)?.time ?? now) - 500, now - courseSeconds * 1000)
+  const since: number = Math.max((messages.at(-1)?.time ?? now) - 500, earlier.start)
   const names = new Set(pools.map(({ name }) => name))
   const requests: LoggedRequest[] = []
   for (const { time, text } of messages) {
@@ -238,20 +252,20 @@ async function readRequests(
   // Without a line, an idle log looks like one that goes to another host.
   if (requests.length > 0 || denial)
     noteSource?.({ ...reportSource(logName, denial), hidesRequests: denial && true })
-  return { byPool: Map.groupBy(requests, ({ keys }) => keys[0]), since }
+  return { name, earlier, byPool: Map.groupBy(requests, ({ keys }) => keys[0]), since }
 }
 
 async function followLog(
   request: WatchRequest,
   pools: readonly Keys[],
-  { byPool, since }: Log,
+  { name, earlier, byPool, since }: Log,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Traffics> {
-  if (byPool.size === 0) return new Map()
+  if (byPool.size + earlier.visits.length === 0) return new Map()
   const log = {
-    // The past of a filtered log must not outlast its filter.
-    name: nameMemory(request, request.config.requestLog?.isFiltered ? 'filtered-log' : 'log'),
+    name,
+    earlier,
     requests: [...byPool.values()].flat(),
     since: new Map([keyOfAll, ...pools.flat()].map(key => [key, since])),
     hasOwn: true,
@@ -264,7 +278,9 @@ async function followLog(
 function showsClients(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const { requests, failed } = sumPresent(traffic)
-  return requests > ownRequests || failed > 0 || traffic.lone !== undefined
+  return (
+    requests > ownRequests || failed > 0 || traffic.lone !== undefined || traffic.past?.some(hasHarm) === true
+  )
 }
 
 /** A filter, a second log host or the rate limit of journald may have removed lines. */

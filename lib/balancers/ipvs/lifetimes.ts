@@ -2,7 +2,7 @@
  * How long the connections of each real server last, and how they end. Keep-alive and websockets last long too, and
  * many clients end with a reset. So only a difference between siblings is worth a measurement.
  */
-import { diverge } from '../traffic/harm.ts'
+import { diverge } from '../traffic/chance.ts'
 import { keyOfServer } from '../traffic/memory.ts'
 import { fewestFailures, roundSeconds, type Stretch, slowMs } from '../traffic/traffic.ts'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'

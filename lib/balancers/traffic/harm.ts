@@ -1,19 +1,26 @@
-/** Decides whether the traffic of one subject shows harm that has not ended. */
+/** One sequential test for failures and slow answers. Its window grows until the requests prove harm. */
+
+import { evidence, weighMore } from './chance.ts'
+import { hasEnded, type OpenFault } from './repair.ts'
 import {
   fewestFailures,
+  maxHarmAge,
+  medianShare,
+  ownRequests,
+  type PastStretch,
   presentSeconds,
+  type Sample,
   type Stretch,
   shareOf,
   slowMs,
   sumStretches,
   type Traffic,
+  usualLimit,
 } from './traffic.ts'
+import { countsWaits, listWindows, measureCourse, selectHarm, type Window } from './windows.ts'
 
-/** The newest stretches that show it best. */
-export interface Harm extends Stretch {
-  /** It is proven to have lasted so many seconds. */
-  readonly lasted: number
-}
+/** The newest window that shows it best. */
+export type Harm = Window & OpenFault
 
 export interface Expectation {
   /** The share that is too much. */
@@ -22,114 +29,114 @@ export interface Expectation {
   readonly share?: number | undefined
   /** Something was repaired so many seconds ago, so earlier requests do not count. */
   readonly since?: number | undefined
+  /** The test is about answers that take so long. A source that does not count them needs so many requests. */
+  readonly slow?: { readonly minMs: number; readonly minRequests: number }
 }
 
-/** Chance explains so much evidence about once in 5,000 looks, and that for an end once in 1,000. */
-const evidence = { ofHarm: 6.5, ofEnd: 7 }
+/** Healthy traffic may have this part of the limit. */
+const healthyPart: number = 0.4
+/** Within days, even the errors of single scanners add up. */
+const maxWindowSeconds: number = 10 * 3_600
 /** Seconds. A shorter time only counts if nothing more is known. */
-const shortestHarm: number = 5
-/** The least that proves an end. */
-const shortestEnd = { seconds: 2.5, requests: 5 }
-/** Seconds. After a longer pause, a new fault begins. */
-const longestPause: number = 30
+const minHarmSeconds: number = 5
 
-export function findFailures(traffic: Traffic, { limit, share = 0, since }: Expectation): Harm | undefined {
-  const all: readonly Stretch[] = selectSince(traffic, since)
-  if (!all.some(({ age, failed }) => failed > 0 && age < presentSeconds)) return undefined
-  const expected: number = Math.min(0.9, Math.max(share, limit * 0.4, (traffic.usual?.share ?? 0) * 1.25))
-  const weigh = (sum: Stretch): number => sum.requests * diverge(shareOf(sum), expected)
-  const sums: Stretch[] = listSums(all)
-  const proving: Stretch[] = sums.filter(
-    (sum, at) =>
-      (sum.seconds >= shortestHarm || at === sums.length - 1 || hasGap(all, at)) &&
-      sum.failed >= fewestFailures &&
-      shareOf(sum) >= Math.max(limit, expected) &&
-      weigh(sum) >= evidence.ofHarm,
-  )
-  // With few requests, or a share near the limit, it takes more than a minute.
-  const present: Stretch[] = proving.filter(sum => (all[sums.indexOf(sum)]?.age ?? 0) < presentSeconds)
-  const [worst = proving[0]] = present.toSorted((one, other) => weigh(other) - weigh(one))
-  if (worst === undefined) return undefined
-  const isHarmed = (each: Stretch): boolean => shareOf(each) >= Math.max(limit / 2, shareOf(worst) / 3)
-  const { pause } = measureCourse(all, isHarmed)
-  // The repair has not helped, so the mail must not wait again.
-  const { lasted } = measureCourse(traffic.stretches, isHarmed)
-  const isEnd = (sum: Stretch, at: number): boolean => {
-    const before = { requests: worst.requests - sum.requests, failed: worst.failed - sum.failed }
-    const weighPart = (part: typeof before): number => part.requests * diverge(shareOf(part), shareOf(worst))
-    return (
-      (all[at + 1]?.age ?? 0) >= Math.max(shortestEnd.seconds, 2 * pause) &&
-      sum.requests >= shortestEnd.requests &&
-      before.requests > 0 &&
-      shareOf(sum) < Math.min(limit, shareOf(before)) &&
-      weighPart(sum) + weighPart(before) >= evidence.ofEnd
+export function findHarm(traffic: Traffic, expectation: Expectation): Harm | undefined {
+  const { since = Number.POSITIVE_INFINITY, slow } = expectation
+  const past: readonly PastStretch[] = selectPast(traffic)
+  const whole: readonly Window[] = selectHarm(past, slow?.minMs)
+  const all: Window[] = whole.filter(({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds)
+  const newest: Window | undefined = all.find(({ failed }) => failed > 0)
+  if (newest === undefined || newest.age >= (newest.visitors ? maxHarmAge : presentSeconds)) return undefined
+  const isOfMedian: boolean = slow !== undefined && !countsWaits(past, slow.minMs)
+  const limit: number = isOfMedian ? medianShare : expectation.limit
+  const minFailed: number = slow && isOfMedian ? slow.minRequests : fewestFailures
+  const healthy: number = expectation.limit * healthyPart
+  const usual: number = slow ? 0 : 1.25 * (traffic.usual?.share ?? 0)
+  const expected: number = Math.min(0.9, Math.max(expectation.share ?? 0, healthy, usual))
+  const weigh = (window: Window): number =>
+    Math.max(
+      0,
+      ...listSamples(window, healthy).map(each => (shareOf(each) >= limit ? weighMore(each, expected) : 0)),
     )
-  }
+  const windows: Window[] = listWindows(all)
+  const proving: Window[] = windows.filter(
+    (window, at) =>
+      (window.seconds >= minHarmSeconds || at === windows.length - 1 || hasGap(all, at)) &&
+      window.failed >= minFailed &&
+      weigh(window) >= evidence.ofHarm,
+  )
+  const ranked: Window[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
+  const shown = ranked.find(each => Number(all[windows.indexOf(each)]?.age) < presentSeconds) ?? proving[0]
+  if (shown === undefined) return undefined
+  const proof: Window = ranked[0] ?? shown
+  if (hasEnded(all, proof, limit)) return undefined
+  // The past of a busy log may end before the last run, but its stretches do not.
+  const stretches = traffic.stretches.map(each =>
+    slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
+  )
+  // A repair that has not helped must not delay the mail again, so `since` does not count here.
+  const courses: number[] = [whole, stretches].map(each => measureCourse(each, shown).lasted)
+  // Below a second, an agent joins the stretches. Only the site file sets such a limit.
+  const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
+  const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
-  const { failure } = sums.find(({ failed }) => failed >= 2 * fewestFailures) ?? worst
-  return sums.some(isEnd) ? undefined : { ...worst, failure, lasted }
+  const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * fewestFailures)
+  const { failure } = sumStretches(enough < 0 ? harmed : harmed.slice(0, enough + 1))
+  return {
+    ...shown,
+    failure,
+    ms: sumStretches(harmed).ms,
+    lasted,
+    lastSeen: newest.age,
+    proof,
+  }
 }
 
-/** The newest requests, if they all take so long. */
-export function findDelay(
+/** Returns the samples that may prove harm. A few hurt visitors among many prove nothing, whatever they have asked. */
+function listSamples(window: Window, healthy: number): Sample[] {
+  if (window.visitors === undefined) return [window]
+  const { count, hurt, rejected = 0, equal, main } = window.visitors
+  const isWide: boolean =
+    weighMore({ requests: count + rejected, failed: hurt }, healthy) >= evidence.ofVisitors
+  return [isWide ? equal : undefined, main].filter(each => each !== undefined)
+}
+
+/** Returns the evidence that the failures have reached a limit, and not only half of it. */
+export function weighLimit(window: Window, limit: number): number {
+  return Math.max(
+    0,
+    ...listSamples(window, usualLimit * healthyPart).map(each =>
+      shareOf(each) >= limit ? weighMore(each, limit / 2) : 0,
+    ),
+  )
+}
+
+/** Returns the window of the last minute that has clearly reached a limit. Otherwise more failures before it could lower the state. */
+export function findPeak(
   traffic: Traffic,
-  leastMs: number,
-  fewest: number,
-  since?: number,
-): Harm | undefined {
-  const timed: Stretch[] = selectSince(traffic, since).filter(({ ms }) => ms !== undefined)
-  const isSlow = ({ ms = 0 }: Stretch): boolean => ms >= leastMs
-  // A single quick answer does not end it.
-  const end: number = timed.findIndex(each => !isSlow(each) && each.requests >= Math.min(3, fewest))
-  const run: Stretch[] = end < 0 ? timed : timed.slice(0, end)
-  const sum: Stretch = sumStretches(run.filter(({ age }) => age < presentSeconds))
-  // Below a second, the agent sends no course, but only the last minute. Only the site file sets such a limit.
-  const isCalm: boolean = timed.length === 1 && Number(sum.ms) < slowMs
-  const lasted: number = isCalm ? Math.round(sum.seconds) : measureCourse(run, isSlow).lasted
-  return isSlow(sum) && sum.requests >= fewest ? { ...sum, lasted } : undefined
+  limit: number,
+  since: number = Number.POSITIVE_INFINITY,
+): Window | undefined {
+  const present = selectPast(traffic).filter(
+    ({ age, seconds }) => age < presentSeconds && age + seconds <= since,
+  )
+  return listWindows(present).findLast(
+    each => each.seconds >= minHarmSeconds && weighLimit(each, limit) >= evidence.ofCritical,
+  )
 }
 
-/** Some pages are slow on each server, and one server may get several of them in a row. @param usual their share */
-export function isLateByChance({ requests, late = 0 }: Stretch, usual: number): boolean {
-  const share: number = Math.min(1, late / requests)
-  return usual > 0 && (share <= usual || requests * diverge(share, usual) < 1.5 * evidence.ofHarm)
-}
-
-function selectSince({ stretches }: Traffic, since: number = Number.POSITIVE_INFINITY): Stretch[] {
-  return stretches.filter(({ age, seconds }) => age + seconds <= since)
-}
-
-/** The first one, the first two, and so on. */
-function listSums(all: readonly Stretch[]): Stretch[] {
-  return all.map((_, at) => sumStretches(all.slice(0, at + 1)))
+/** Over hours, scanners leave many failed connections. So their past only ends an alarm. */
+function selectPast({ source, past, stretches }: Traffic): readonly PastStretch[] {
+  return source === 'connections' ? stretches : (past ?? stretches)
 }
 
 /** The end of a busy log only shows a moment of each look. */
 function hasGap(all: readonly Stretch[], at: number): boolean {
   const [newer, older] = all.slice(at, at + 2)
-  return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + shortestHarm
+  return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minHarmSeconds
 }
 
-/** How long the newest fault has lasted, and its longest pause. */
-function measureCourse(
-  all: readonly Stretch[],
-  isHarmed: (stretch: Stretch) => boolean,
-): { readonly lasted: number; readonly pause: number } {
-  const places: number[] = all.flatMap((each, at) => (isHarmed(each) ? at : []))
-  const newest: Stretch | undefined = all[places[0] ?? -1]
-  let lasted: number = 0
-  let pause: number = 0
-  for (const [number, at] of places.slice(1).entries()) {
-    const between: Stretch = sumStretches(all.slice((places[number] ?? 0) + 1, at))
-    if (between.seconds > longestPause && between.requests >= 2 * shortestEnd.requests) break
-    pause = Math.max(pause, Math.min(between.seconds, longestPause))
-    lasted = (all[at]?.age ?? 0) - (newest?.age ?? 0) - (newest?.seconds ?? 0)
-  }
-  return { lasted: Math.max(0, Math.round(lasted)), pause }
-}
-
-/** The evidence that each request gives against the expected share (Kullback and Leibler). */
-export function diverge(share: number, expected: number): number {
-  const term = (seen: number, other: number): number => (seen === 0 ? 0 : seen * Math.log(seen / other))
-  return term(share, expected) + term(1 - share, 1 - expected)
+/** Whether the requests of the monitoring host could have caused all of it. */
+export function mayBeOwn({ failed, seconds, visitors }: Window): boolean {
+  return visitors?.equal === undefined && failed <= 2 * ownRequests * Math.max(1, seconds / 60)
 }

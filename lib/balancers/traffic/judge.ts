@@ -1,8 +1,11 @@
 /** The one judge of traffic. It compares a server with its siblings, and a pool with its past and with a limit. */
+
 import { listChosen, type Pool, type Server } from '../tree.ts'
-import { findDelay, findFailures, type Harm, isLateByChance } from './harm.ts'
+import { findHarm, findPeak, type Harm } from './harm.ts'
+import { joinTraffic } from './join.ts'
+import { hasHarm } from './past.ts'
 import {
-  joinTraffic,
+  medianShare,
   type Stretch,
   scaleTraffic,
   shareOf,
@@ -14,6 +17,7 @@ import {
   trafficSources,
   usualLimit,
 } from './traffic.ts'
+import { rateHarm, sumRecent, type Window } from './windows.ts'
 
 /** What the site file can set. */
 export interface TrafficLimits {
@@ -37,6 +41,8 @@ export interface Verdict {
   readonly source: TrafficSource
   /** Of the whole subject. */
   readonly harm: Harm
+  /** An answer is slow from so many milliseconds. */
+  readonly minMs?: number | undefined
   readonly usualMs?: number | undefined
   /** Only this share of the requests is slow. */
   readonly slowShare?: number | undefined
@@ -52,34 +58,50 @@ const factors = { failed: 4, slow: 10 }
 /** The requests that show that siblings work, that a server is slow, and that a pool is. */
 const fewest = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }
 
-/** @param since seconds since our own requests have last failed for everybody */
-export function judgePool(pool: Pool, limits: TrafficLimits, since?: number): Verdict | undefined {
-  const chosen: Server[] = listChosen(pool).filter(({ alive }) => alive !== 'no')
+export interface TrafficQuestion {
+  readonly kind: Verdict['kind']
+  readonly limits: TrafficLimits
+  /** Seconds since the last repair. Earlier requests do not count. */
+  readonly since?: number | undefined
+}
+
+export function listJudged(pool: Pool): Server[] {
+  return listChosen(pool).filter(({ alive }) => alive !== 'no')
+}
+
+export function judgePool(pool: Pool, question: TrafficQuestion): Verdict | undefined {
+  const { kind, limits, since = Number.POSITIVE_INFINITY } = question
+  const chosen: Server[] = listJudged(pool)
+  // The failures before a server has left or returned have had an alarm of their own.
+  const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(sinceChange), since) }
   const verdicts = trafficSources.flatMap((source): Verdict | [] => {
-    const members = chosen.flatMap((server): Member | [] => {
-      const traffic: Traffic | undefined = server.traffic?.find(each => each.source === source)
-      // An estimate only proves as much as its sample.
-      return traffic === undefined ? [] : { server, traffic: scaleTraffic(traffic, 1 / (traffic.oneIn ?? 1)) }
-    })
-    const whole: Traffic | undefined = findWhole(pool, source, members)
+    const members: Member[] = listMembers(chosen, source, since)
+    const isCalm: boolean =
+      pool.traffic === undefined &&
+      limits.slowMs === undefined &&
+      members.every(({ traffic }) => isHarmless(traffic))
+    const whole: Traffic | undefined = isCalm ? undefined : findPoolTraffic(pool, source)
     if (whole === undefined) return []
-    // The failures before a server has left or returned have had an alarm of their own.
-    const repaired: number = Math.min(...pool.servers.map(sinceChange), since ?? Number.POSITIVE_INFINITY)
-    const verdict: Verdict | undefined =
-      compareFailures(members, whole, limits) ??
-      judgeFailures(whole, limits, repaired) ??
-      compareDenials(members, limits) ??
-      compareTimes(members, whole) ??
-      judgeTime(whole, limits, repaired)
+    const found: Verdict | undefined =
+      kind === 'failed'
+        ? (compareFailures(members, whole, limits) ??
+          judgeFailures(whole, ofPool) ??
+          compareDenials(members, limits))
+        : (compareTimes(members, whole) ?? judgeTime(whole, ofPool))
+    if (found === undefined) return []
+    const verdict: Verdict = showPeak(found, whole, ofPool)
     const isWhole: boolean =
       !showsStatus(whole) || members.length === chosen.length || pool.traffic?.includes(whole) === true
     const part = { servers: members.map(({ server }) => server), share: members.length / chosen.length }
-    return verdict === undefined ? [] : isWhole ? verdict : { ...verdict, part }
+    return isWhole ? verdict : { ...verdict, part }
   })
-  const rank = ({ kind, outliers }: Verdict): number =>
-    2 * Number(kind === 'slow') + Number(outliers.length === 0)
-  const [first] = verdicts.toSorted((one, other) => rank(one) - rank(other))
+  const first: Verdict | undefined = verdicts.find(({ outliers }) => outliers.length > 0) ?? verdicts[0]
   return first && { ...first, harm: roundCounts(first.harm) }
+}
+
+/** Most of a thousand virtual servers are calm, and their sums would cost time. */
+function isHarmless({ stretches, past = [] }: Traffic): boolean {
+  return !stretches.some(each => hasHarm(each) || each.denied) && !past.some(hasHarm)
 }
 
 function roundCounts(harm: Harm): Harm {
@@ -87,60 +109,90 @@ function roundCounts(harm: Harm): Harm {
 }
 
 /** For a website or a program, whose servers are unknown. */
-export function judgeWhole(
-  all: readonly Traffic[],
-  limits: TrafficLimits,
-  since?: number,
-): Verdict | undefined {
-  return all.flatMap(each => judgeFailures(each, limits, since) ?? judgeTime(each, limits, since) ?? [])[0]
+export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): Verdict | undefined {
+  const judge = question.kind === 'failed' ? judgeFailures : judgeTime
+  return all.flatMap(each => {
+    const verdict: Verdict | undefined = judge(each, question)
+    return verdict ? showPeak(verdict, each, question) : []
+  })[0]
+}
+
+function showPeak(verdict: Verdict, whole: Traffic, { limits, since }: TrafficQuestion): Verdict {
+  if (verdict.kind === 'slow' || rateHarm(verdict.harm) >= limits.critical) return verdict
+  return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
 }
 
 interface Member {
   readonly server: Server
   readonly traffic: Traffic
+  readonly since: number
 }
 
 function sinceChange({ seconds = Number.POSITIVE_INFINITY }: Server): number {
   return seconds
 }
 
-function findWhole(
-  { traffic }: Pool,
+function listMembers(
+  servers: readonly Server[],
   source: TrafficSource,
-  members: readonly Member[],
-): Traffic | undefined {
-  const own: Traffic | undefined = traffic?.find(each => each.source === source)
-  return (
-    own ??
-    (members.length === 0
-      ? undefined
-      : joinTraffic(
-          source,
-          members.map(each => each.traffic),
-        ))
-  )
+  repaired: number = Number.POSITIVE_INFINITY,
+): Member[] {
+  return servers.flatMap((server): Member | [] => {
+    const own: Traffic | undefined = server.traffic?.find(each => each.source === source)
+    if (own === undefined) return []
+    // An estimate only proves as much as its sample.
+    const traffic: Traffic = own.oneIn ? scaleTraffic(own, 1 / own.oneIn) : own
+    return {
+      server,
+      traffic,
+      since: Math.min(
+        sinceChange(server),
+        own.past && showsStatus(own) ? repaired : Number.POSITIVE_INFINITY,
+      ),
+    }
+  })
+}
+
+/** Returns the own traffic of a pool, or else the sum of its servers. */
+export function findPoolTraffic(pool: Pool, source: TrafficSource): Traffic | undefined {
+  const own: Traffic | undefined = pool.traffic?.find(each => each.source === source)
+  const parts: Traffic[] = own ? [] : listMembers(listJudged(pool), source).map(({ traffic }) => traffic)
+  return parts.length > 0 ? joinTraffic(source, parts) : own
 }
 
 /** Scanners and long connections make some sources look bad for all servers alike. */
-function showsStatus({ source }: Traffic): boolean {
+export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
   return source === 'counters' || source === 'log'
 }
 
-function judgeFailures(traffic: Traffic, { warning }: TrafficLimits, since?: number): Verdict | undefined {
+function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): Verdict | undefined {
   const isOfClients: boolean = showsStatus(traffic) || traffic.source === 'handshakes'
-  const harm = isOfClients ? findFailures(traffic, { limit: warning, since }) : undefined
+  const harm = isOfClients ? findHarm(traffic, { limit: limits.warning, since }) : undefined
   return harm && { kind: 'failed', source: traffic.source, harm, outliers: [], siblings: [] }
 }
 
-function judgeTime(traffic: Traffic, limits: TrafficLimits, since?: number): Verdict | undefined {
+function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdict | undefined {
   const { source, usual, slowShare } = traffic
   // A few long polls raise a mean.
   const ofPast: number | undefined =
     source === 'log' && usual?.ms !== undefined ? Math.max(2 * slowMs, factors.slow * usual.ms) : undefined
-  const least: number | undefined = limits.slowMs ?? (slowShare === undefined ? ofPast : 2 * slowMs)
-  const harm =
-    least !== undefined && showsStatus(traffic) ? findDelay(traffic, least, fewest.ofPool, since) : undefined
-  return harm && { kind: 'slow', source, harm, usualMs: usual?.ms, slowShare, outliers: [], siblings: [] }
+  const minMs: number | undefined = limits.slowMs ?? (slowShare === undefined ? ofPast : 2 * slowMs)
+  if (minMs === undefined || !showsStatus(traffic)) return undefined
+  // The site file limits the usual time, which half of the answers need.
+  const limit: number = limits.slowMs !== undefined && slowShare === undefined ? medianShare : usualLimit
+  const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: fewest.ofPool } })
+  return (
+    harm && {
+      kind: 'slow',
+      source,
+      harm,
+      minMs,
+      usualMs: usual?.ms,
+      slowShare: harm.visitors ? shareOf(harm) : slowShare,
+      outliers: [],
+      siblings: [],
+    }
+  )
 }
 
 function compareFailures(
@@ -148,26 +200,20 @@ function compareFailures(
   whole: Traffic,
   { warning }: TrafficLimits,
 ): Verdict | undefined {
-  const find = ({ server, traffic }: Member, share?: number): Harm | undefined =>
-    findFailures(traffic, { limit: warning, share, since: sinceChange(server) })
-  const suspects: Harm[] = members.flatMap(each => find(each) ?? [])
-  const seconds: number = sumStretches(suspects).seconds
-  const siblings: Witness[] = listWitnesses(
-    members.filter(each => !find(each)),
-    seconds,
-  )
+  const find = ({ traffic, since }: Member, share?: number): Harm | undefined =>
+    findHarm(traffic, { limit: warning, share, since })
+  const { suspects, others, harm, siblings } = splitMembers(members, find)
   const rest: Stretch = sumStretches(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
-  const outliers = members.flatMap(each => {
-    const seen: Harm | undefined = find(each) && find(each, share)
+  const outliers = suspects.flatMap(each => {
+    const seen: Harm | undefined = find(each, share)
     return seen === undefined ? [] : { server: each.server, seen }
   })
   // Each real server needs its own proof that a 4xx has failed, and one has it first.
-  const harm: Stretch = sumStretches(suspects)
   const isShared = ({ traffic: { rejected } }: Member): boolean =>
     rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
-  if (members.some(each => !find(each) && isShared(each))) return undefined
+  if (others.some(isShared)) return undefined
   const isClear: boolean = rest.requests >= fewest.ofSiblings && outliers.length === suspects.length
   return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
 }
@@ -175,14 +221,14 @@ function compareFailures(
 /** All real servers get the same requests. So the 4xx that only some of them give are not mistakes of the clients. */
 function compareDenials(members: readonly Member[], limits: TrafficLimits): Verdict | undefined {
   if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
-  const recounted = members.map(({ server, traffic }): Member => {
+  const recounted = members.map(({ traffic, ...member }): Member => {
     const failure = { kind: 'status', code: traffic.rejected?.code } as const
     const stretches = traffic.stretches.map(each => ({
       ...each,
       failed: Math.min(each.requests, each.denied ?? 0),
       failure,
     }))
-    return { server, traffic: { ...traffic, stretches } }
+    return { ...member, traffic: { ...traffic, stretches, past: undefined } }
   })
   const verdict = compareFailures(
     recounted,
@@ -201,19 +247,21 @@ function compareTimes(members: readonly Member[], whole: Traffic): Verdict | und
   const { source } = whole
   const enough: number = source === 'own requests' ? fewest.ofOwn : fewest.ofServer
   const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
-  const find = ({ server, traffic }: Member, ms: number = 0): Harm | undefined =>
-    findDelay(traffic, Math.max(least, factors.slow * ms), enough, sinceChange(server))
-  const siblings: Witness[] = listWitnesses(members.filter(each => !find(each)))
+  const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
+    findHarm(traffic, { limit: usualLimit, share, since, slow: { minMs, minRequests: enough } })
+  const { suspects, siblings } = splitMembers(members, find)
   const { ms, requests, late = 0 } = sumStretches(siblings.map(({ seen }) => seen))
   if (ms === undefined || requests < enough) return undefined
-  const outliers = members.flatMap(each => {
-    const seen: Harm | undefined = find(each, ms)
+  const minMs: number = source === 'log' ? least + ms : Math.max(least, factors.slow * ms)
+  // Some pages are slow on each server, and one server may get several of them in a row.
+  const share: number = (factors.failed * (late + (source === 'log' ? 0.5 : 0))) / (requests + 1)
+  const outliers = suspects.flatMap(each => {
+    const seen: Harm | undefined = find(each, minMs, share)
     const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(each.server)
-    return seen === undefined || isRefuted || isLateByChance(seen, late / requests)
-      ? []
-      : { server: each.server, seen }
+    return seen === undefined || isRefuted ? [] : { server: each.server, seen }
   })
-  return describeOutliers('slow', whole, outliers, siblings)
+  const verdict: Verdict | undefined = describeOutliers('slow', whole, outliers, siblings)
+  return verdict && { ...verdict, minMs }
 }
 
 /** Then its connections only last because it allows a longer keep-alive than its siblings. */
@@ -223,8 +271,26 @@ function hasQuickLog({ traffic }: Server): boolean {
   return ms < slowMs && requests >= fewest.ofPool
 }
 
-function listWitnesses(members: readonly Member[], seconds?: number): Witness[] {
-  return members.map(({ server, traffic }) => ({ server, seen: sumPresent(traffic, seconds) }))
+interface Split {
+  readonly suspects: readonly Member[]
+  readonly others: readonly Member[]
+  /** The sum of the suspects. */
+  readonly harm: Stretch
+  /** The others, within the same time. */
+  readonly siblings: readonly Witness[]
+}
+
+function splitMembers(members: readonly Member[], find: (member: Member) => Harm | undefined): Split {
+  const harms = new Map(members.map(each => [each, find(each)]))
+  const { suspects = [], others = [] } = Object.groupBy(members, each =>
+    harms.get(each) ? 'suspects' : 'others',
+  )
+  const harm: Stretch = sumStretches(suspects.flatMap(each => harms.get(each) ?? []))
+  const siblings = others.map(({ server, traffic }) => ({
+    server,
+    seen: sumRecent(traffic, harm.age + harm.seconds),
+  }))
+  return { suspects, others, harm, siblings }
 }
 
 function describeOutliers(
@@ -235,13 +301,18 @@ function describeOutliers(
 ): Verdict | undefined {
   if (outliers.length === 0) return undefined
   const own: Stretch = sumStretches(outliers.map(({ seen }) => seen))
-  const all: Stretch = sumPresent(whole, own.age + own.seconds - 0.5)
-  const lasted: number = Math.max(...outliers.map(({ seen }) => seen.lasted))
+  const sumWhole = (parts: readonly Stretch[]): Window => {
+    const sum: Stretch = sumStretches(parts)
+    const all: Window = sumRecent(whole, sum.age + sum.seconds - 0.5)
+    return shareOf(all) > 0 || kind === 'slow' ? all : sum
+  }
   const harm: Harm = {
-    ...(shareOf(all) > 0 || kind === 'slow' ? all : own),
+    ...sumWhole([own]),
     failure: own.failure,
     ms: own.ms,
-    lasted,
+    lasted: Math.max(...outliers.map(({ seen }) => seen.lasted)),
+    lastSeen: Math.min(...outliers.map(({ seen }) => seen.lastSeen)),
+    proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
   }
   return { kind, source: whole.source, harm, outliers, siblings }
 }

@@ -3,11 +3,14 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import { openStored, type StoredFile } from '../../probe/files/stored-file.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { calmStretches, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
 import {
   countIdle,
   courseSeconds,
   fewestFailures,
+  maxPastStretches,
   mostStretches,
+  type PastStretch,
   roundSeconds,
   type Stretch,
   shareOf,
@@ -26,6 +29,12 @@ export const keyOfAll: string = 'all requests'
 /** Servers have the key of their pool, a line break, and their own name. */
 export function keyOfServer(pool: string, server: string): string {
   return `${pool}\n${server}`
+}
+
+/** Returns the key of the pool of a server, and any other key as it is. */
+export function poolOf(key: string): string {
+  const end: number = key.indexOf('\n')
+  return end < 0 ? key : key.slice(0, end)
 }
 
 /** The traffic of a real server in one virtual server. */
@@ -47,6 +56,7 @@ export function listByServer(all: Iterable<readonly [key: string, Traffic]>): Se
 interface Kept {
   /** Their ages count from the time of the file. */
   readonly stretches: readonly Stretch[]
+  readonly past?: readonly PastStretch[] | undefined
   readonly usual?: Usual | undefined
 }
 
@@ -71,17 +81,23 @@ const learningSeconds: number = 1_800
 /** The requests that a look needs to change them. */
 const fewestToLearn: number = 50
 
+/** Several network namespaces may share a store. Returns undefined if ours is unknown. */
+export async function openOfNamespace<Content>(
+  kind: 'traffic' | 'visitors',
+  name: string,
+  probes: Probes,
+): Promise<StoredFile<Content> | undefined> {
+  const namespace = await probes.describeFile('/proc/self/ns/net')
+  return namespace.ok ? openStored<Content>(kind, `${name}-${namespace.value.inode}`, probes) : undefined
+}
+
 /** @param name tells this source from the others of its host */
 export async function recallTraffic<Own = never>(
   name: string,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Memory<Own>> {
-  // Several network namespaces may share a store.
-  const namespace = await probes.describeFile('/proc/self/ns/net')
-  const file = namespace.ok
-    ? openStored<Saved<Own>>('traffic', `${name}-${namespace.value.inode}`, probes)
-    : undefined
+  const file = await openOfNamespace<Saved<Own>>('traffic', name, probes)
   const saved: Saved<Own> | undefined = await file?.load()
   if (saved === undefined || !file?.isFresh(saved.time, deadline.today()))
     return { file, subjects: new Map() }
@@ -95,26 +111,29 @@ export interface News<Own> {
   readonly time: number
   /** The newest first. A subject without any is forgotten. */
   readonly stretches: ReadonlyMap<string, readonly Stretch[]>
+  /** A log gets them from its visits. */
+  readonly pasts?: ReadonlyMap<string, readonly PastStretch[]>
   readonly own?: Own | undefined
 }
 
 /** Joins the news with the past, and keeps both for the next look. */
 export async function continueTraffic<Own>(
   memory: Memory<Own>,
-  { source, time, stretches, own }: News<Own>,
+  { source, time, stretches, pasts, own }: News<Own>,
 ): Promise<Map<string, Traffic>> {
   const pause: number = (time - (memory.time ?? time)) / 1000
   const all = [...stretches].map(([key, fresh]) => {
     const earlier: Kept | undefined = memory.subjects.get(key)
-    return { key, stretches: addPast(fresh, earlier?.stretches ?? [], pause), usual: earlier?.usual }
+    const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
+    return { key, stretches: addEarlier(fresh, earlier?.stretches ?? [], pause), past, usual: earlier?.usual }
   })
   const subjects = all.map(({ key, ...each }): [string, Kept] => [
     key,
-    { stretches: joinCalm(each.stretches), usual: learn(each, pause) },
+    { stretches: joinCalm(each.stretches), past: pasts ? undefined : each.past, usual: learn(each, pause) },
   ])
   await memory.file?.save({ time, subjects, own })
   // The judge compares the servers of a pool within the same seconds.
-  const poolOf = (key: string): string | undefined => key.split('\n', 1)[0]
+  const alarming = new Set(all.flatMap(({ key, past }) => (mayAlarm(past) ? poolOf(key) : [])))
   const restless = new Set(all.flatMap(({ key, ...each }) => (isCalm(each) ? [] : poolOf(key))))
   return new Map(
     all.map(({ key, ...each }) => [
@@ -123,26 +142,31 @@ export async function continueTraffic<Own>(
         source,
         usual: each.usual,
         stretches: restless.has(poolOf(key)) ? each.stretches : condense(each),
+        past:
+          each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastStretches : calmStretches),
       },
     ]),
   )
 }
 
-function addPast(fresh: readonly Stretch[], past: readonly Stretch[], pause: number): Stretch[] {
+/** A director may have thousands of real servers, so connections only keep a past with failures. */
+function followPast(
+  source: TrafficSource,
+  fresh: readonly Stretch[],
+  earlier: Kept | undefined,
+  pause: number,
+): Stretch[] | undefined {
+  if (source !== 'counters' && source !== 'connections') return undefined
+  const past: Stretch[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
+  return source === 'counters' || sumStretches(past).failed >= fewestFailures ? past : undefined
+}
+
+function addEarlier(fresh: readonly Stretch[], earlier: readonly Stretch[], pause: number): Stretch[] {
   const { age, seconds } = sumStretches(fresh)
-  const older: Stretch[] = past
+  const older: Stretch[] = earlier
     .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
     .filter(each => each.age > age + seconds - 0.5 && each.age < courseSeconds)
-  const all: Stretch[] = [...fresh, ...older]
-  while (all.length > mostStretches) {
-    const weights: number[] = all
-      .slice(1)
-      .map((each, at) => sumStretches([each, ...all.slice(at, at + 1)]))
-      .map(pair => pair.seconds / (pair.age + 10))
-    const at: number = weights.indexOf(Math.min(...weights))
-    all.splice(at, 2, sumStretches(all.slice(at, at + 2)))
-  }
-  return all
+  return shortenPast([...fresh, ...older], mostStretches)
 }
 
 /** No limit could make a fault of it. */
@@ -174,9 +198,14 @@ function joinCalm(all: readonly Stretch[]): Stretch[] {
 }
 
 /** @param pause seconds since the last look */
-function learn({ stretches, usual }: Kept, pause: number): Usual | undefined {
+function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
   const present: Stretch = sumPresent({ stretches })
-  if (present.requests < fewestToLearn || shareOf(present) >= usualLimit) return usual
+  if (shareOf(present) >= usualLimit) return usual
+  if (present.requests < fewestToLearn) {
+    // Thin traffic never has enough requests in one minute.
+    const { timed = 0, ms } = sumPast(usual?.ms === undefined ? past : [])
+    return timed < fewestFailures ? usual : { ...usual, ms }
+  }
   const weight: number = Math.min(0.2, pause / learningSeconds)
   const follow = (old: number | undefined, now: number): number =>
     Number((old === undefined ? now : old + (now - old) * weight).toPrecision(3))

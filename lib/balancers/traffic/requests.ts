@@ -1,4 +1,5 @@
 /** Turns the lines of a log into traffic. Addresses and paths only serve to recognize clients and pages, and stay on this host. */
+
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { LoggedRequest } from './logged-request.ts'
@@ -11,22 +12,26 @@ import {
   listPages,
   type Page,
   rememberPages,
-  scopeOf,
   selectKnown,
 } from './pages/page.ts'
 import { isUncounted, summarizeRejected } from './pages/rejected.ts'
-import { findLongPolls, findSlowed, type Slowed } from './pages/slow.ts'
+import { rateWaits } from './pages/slow.ts'
+import { sumPast } from './past.ts'
 import {
   borders,
+  courseSeconds,
   fewestFailures,
-  ownRequests,
+  type PastStretch,
   presentSeconds,
   roundSeconds,
   type Stretch,
   slowMs,
   sumStretches,
   type Traffic,
+  usualLimit,
 } from './traffic.ts'
+import { followVisitors } from './visitors/follow.ts'
+import { type EarlierVisits, minSlotMs } from './visitors/visits.ts'
 
 export interface ReadLog {
   /** A part of a file name. */
@@ -35,6 +40,7 @@ export interface ReadLog {
   readonly requests: readonly LoggedRequest[]
   /** Each subject that the log would show, with the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
+  readonly earlier: EarlierVisits
   readonly config?: LoadedConfig | undefined
   /** The log does not mark our own requests, so `requests` has them after all. */
   readonly hasOwn?: boolean
@@ -42,18 +48,15 @@ export interface ReadLog {
   readonly isOfRealServer?: true | undefined
 }
 
-/** Nearly all, or nearly nothing. */
-const bulk: number = 0.9
-
 export async function followRequests(
-  { name, requests: logged, since: shown, config, hasOwn = false, isOfRealServer }: ReadLog,
+  { name, requests: logged, since: shown, earlier, config, hasOwn = false, isOfRealServer }: ReadLog,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const time: number = deadline.today()
   const memory = await recallTraffic<readonly KnownPage[]>(name, probes, deadline)
   const known: KnownPage[] = selectKnown(memory.own, time)
-  const pages: Page[] = listPages(logged, known, config)
+  const pages: Page[] = listPages(withoutOldDenials(logged), known, config)
   const losses: Loss[] = findLosses(pages, time)
   const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
   // The log has no line for a pool that has lost its route.
@@ -61,10 +64,52 @@ export async function followRequests(
   for (const { keys } of failed.values())
     for (const key of keys) since.getOrInsert(key, shown.get(keyOfAll) ?? time)
   const requests = logged.flatMap(each => failed.get(each) ?? (each.keys.length > 0 ? each : []))
-  const lone: ReadonlySet<LoggedRequest> = findLoneFailures(requests, hasOwn)
-  const waiting: ReadonlySet<string | undefined> = findLongPolls(requests)
-  const slowed: ReadonlyMap<string, Slowed> = findSlowed(pages)
-  const byKey = new Map<string, LoggedRequest[]>([...since.keys()].map(key => [key, []]))
+  const { slow, slowed, isQuick } = rateWaits(
+    pages,
+    known.some(each => each.isQuick),
+  )
+  const pasts = await followVisitors({ earlier, requests, pages, known, slow, since, hasOwn }, time)
+  const byKey = groupBySubject(
+    requests.filter(each => time - each.time < courseSeconds * 1000),
+    since,
+  )
+  const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
+  const stretches = new Map<string, Stretch[]>()
+  const details = new Map<string, Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>>()
+  for (const [key, own] of byKey) {
+    const isLone: boolean = hasLoneFailures(pasts.get(key))
+    const slowShare: number | undefined = measureSlowShare(own, slowed)
+    const isTimed = (each: LoggedRequest): boolean => slow.has(each) || Number(each.ms) < slowMs
+    const reach: number = (time - (since.get(key) ?? time)) / 1000
+    stretches.set(
+      key,
+      listStretches(isLone ? own.filter(each => !each.failure) : own, reach, time, isTimed, regulars),
+    )
+    const present = own.filter(each => time - each.time < presentSeconds * 1000)
+    const lone: number = isLone ? present.filter(each => each.failure).length : 0
+    details.set(key, { lone: lone || undefined, rejected: summarizeRejected(present), slowShare })
+  }
+  const slowPages: Page[] =
+    slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
+  const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
+  const own: KnownPage[] = rememberPages(pages, harmed, isQuick, known, time, config)
+  const all = await continueTraffic(memory, { source: 'log', time, stretches, pasts, own })
+  return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...details.get(key) }]))
+}
+
+/** The log may reach back for hours. Within so much time, scanners get as many 4xx as a lost page causes in minutes. */
+function withoutOldDenials(requests: readonly LoggedRequest[]): LoggedRequest[] {
+  const newest: number = requests.reduce((most, { time }) => Math.max(most, time), 0)
+  return requests.filter(
+    ({ status = 0, time }) => status < 400 || newest - time <= courseSeconds * 1000 + minSlotMs,
+  )
+}
+
+function groupBySubject(
+  requests: readonly LoggedRequest[],
+  since: ReadLog['since'],
+): Map<string, LoggedRequest[]> {
+  const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
   for (const each of requests) for (const key of each.keys) byKey.get(key)?.push(each)
   // A lost page may have no pool left.
   const start: number | undefined = since.get(keyOfAll)
@@ -73,60 +118,25 @@ export async function followRequests(
       keyOfAll,
       requests.filter(each => each.time >= start),
     )
-  const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
-  const stretches = new Map(
-    [...byKey].map(([key, own]) => {
-      const counted: LoggedRequest[] = own.filter(each => !lone.has(each))
-      const { late } = slowed.get(scopeOf({ keys: [key] })) ?? {}
-      const isTimed = (each: LoggedRequest): boolean => late?.has(each) ?? !waiting.has(each.path)
-      return [key, listStretches(counted, (time - (since.get(key) ?? time)) / 1000, time, isTimed, regulars)]
-    }),
-  )
-  const harmed = new Set([...losses.map(({ page }) => page), ...slowed.values().flatMap(each => each.pages)])
-  const own: KnownPage[] = rememberPages(pages, harmed, known, time, config)
-  const all = await continueTraffic(memory, { source: 'log', time, stretches, own })
-  const complete = (key: string, traffic: Traffic): Traffic => {
-    const present = byKey.get(key)?.filter(each => time - each.time < presentSeconds * 1000) ?? []
-    return {
-      ...traffic,
-      lone: present.filter(each => lone.has(each)).length || undefined,
-      rejected: summarizeRejected(present),
-      slowShare: slowed.get(scopeOf({ keys: [key] }))?.share,
-    }
-  }
-  return new Map([...all].map(([key, traffic]) => [key, complete(key, traffic)]))
+  return byKey
 }
 
-/** The failures of a scanner, or of a client that hammers a broken URL: it gets no page, and the fault is in its requests. */
-function findLoneFailures(requests: readonly LoggedRequest[], hasOwn: boolean): Set<LoggedRequest> {
-  const failed: LoggedRequest[] = requests.filter(({ failure }) => failure)
-  const [own = []] = [...Map.groupBy(failed, ({ client }) => client).values()].toSorted(
-    (one, other) => other.length - one.length,
-  )
-  const client: string | undefined = own[0]?.client
-  if (client === undefined || own.length < fewestFailures) return new Set()
-  const served: LoggedRequest[] = requests.filter(({ failure, status = 0 }) => !failure && status < 400)
-  const paths = new Set(own.map(({ path }) => path))
-  const isServed: boolean = served.filter(each => each.client === client).length > own.length * (1 - bulk)
-  const others: LoggedRequest[] = served.filter(each => each.client !== client)
-  const hasOthers: boolean = hasOwn ? exceedOwn(others) : others.length > 0
-  // A limit of the proxy answers it with errors for pages that work.
-  const isLimited: boolean = own.every(({ failure }) => failure?.kind === 'proxy') && hasOthers
-  const hasWorked: boolean = served.some(({ path }) => paths.has(path))
-  // Its parameters may break a page that works for others, on the same servers.
-  const since: number = own.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
-  const working = new Set(others.flatMap(({ time, keys }) => (time > since ? [keys.at(-1)] : [])))
-  const isStranger: boolean =
-    hasOthers && others.length === served.length && own.every(({ keys }) => working.has(keys.at(-1)))
-  const isAlone: boolean = own.length >= failed.length * 0.5 && (paths.size === 1 || hasOthers)
-  return isAlone && (isLimited || isStranger || (!isServed && !hasWorked)) ? new Set(own) : new Set()
+/** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
+function hasLoneFailures(past: readonly PastStretch[] = []): boolean {
+  const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
+  return failed >= fewestFailures && !visitors?.main?.failed && !visitors?.equal
 }
 
-/** The monitoring hosts are few, and they ask rarely. */
-function exceedOwn(requests: readonly LoggedRequest[]): boolean {
-  const newest: number = requests.reduce((most, { time }) => Math.max(most, time), 0)
-  const present: LoggedRequest[] = requests.filter(({ time }) => newest - time < presentSeconds * 1000)
-  return present.length > 3 * ownRequests || new Set(requests.map(({ client }) => client)).size > 3
+/** Returns the share of the requests for pages that used to be quick, since the first of them. */
+function measureSlowShare(
+  requests: readonly LoggedRequest[],
+  slowed: ReadonlySet<LoggedRequest>,
+): number | undefined {
+  const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(each => slowed.has(each))
+  if (late.length < fewestFailures) return undefined
+  const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
+  const share: number = late.length / requests.filter(({ time }) => time >= since).length
+  return share >= usualLimit ? share : undefined
 }
 
 /** @param reach seconds that the log reaches back */

@@ -49,6 +49,35 @@ export interface Stretch {
   readonly denied?: number | undefined
 }
 
+export type Sample = Pick<Stretch, 'requests' | 'failed'>
+
+/** Visitors counts the addresses in a stretch and in all newer ones, for one kind of harm. */
+export interface Visitors {
+  readonly count: number
+  readonly hurt: number
+  /** Further ones that have only got 4xx, as scanners do. They show no repair. */
+  readonly rejected?: number | undefined
+  /** Their harm if each has one vote. Absent if fewer than three are hurt. */
+  readonly equal?: Sample | undefined
+  /** The harm of the addresses that usually bring most requests, such as those of a CDN. Absent if they were never hurt. */
+  readonly main?: Sample | undefined
+  /** The requests of the visitors that were hurt last, once most of them are back. Absent if the past has no harm. */
+  readonly returned?: Sample | undefined
+  /** The requests for the pages that were harmed again and again. Absent if the host knows no harm. */
+  readonly brokenPages?: Sample | undefined
+}
+
+/** Only a log gives a PastStretch more than a Stretch has. Its times then omit the pages that are slow by design. */
+export interface PastStretch extends Stretch {
+  /** The requests with a time. */
+  readonly timed?: number | undefined
+  /** The slowest 5 % of them have taken so long. */
+  readonly lateMs?: number | undefined
+  /** For the failures, and for the late answers. */
+  readonly visitors?: Visitors | undefined
+  readonly waiting?: Visitors | undefined
+}
+
 /** The values of the healthy past. A fault does not change them. */
 export interface Usual {
   readonly share?: number | undefined
@@ -59,14 +88,16 @@ export interface Traffic {
   readonly source: TrafficSource
   /** The newest first. They may have gaps. A calm subject has only one or two. */
   readonly stretches: readonly Stretch[]
+  /** The last requests, the newest first. With thin traffic, they reach back for days. Agents up to 0.12.0 send none. */
+  readonly past?: readonly PastStretch[] | undefined
   readonly usual?: Usual | undefined
-  /** The failures of one client that repeats a broken request. The stretches do not contain them. */
+  /** The failures of one or two visitors among others. The stretches do not contain them. */
   readonly lone?: number | undefined
   /** The most frequent 4xx that has not counted as a failure, if it is frequent. `isWide`: many clients get it. */
   readonly rejected?:
     | { readonly code: number; readonly share: number; readonly isWide?: true | undefined }
     | undefined
-  /** This share of the requests is for pages that used to be quick. The stretches then have the times of these alone. */
+  /** This share of the requests is for pages that used to be quick. Up to 0.12.0, the stretches then have the times of these alone. */
   readonly slowShare?: number | undefined
   /** The numbers are an estimate: the source has only shown one of so many. */
   readonly oneIn?: number | undefined
@@ -76,15 +107,23 @@ export interface Traffic {
 export const presentSeconds: number = 55
 /** Traffic shows what clients get now if its last requests have ended within so many seconds. */
 export const freshSeconds: number = 10
-/** Nothing older is read or kept. */
+/** The stretches reach back so many seconds. */
 export const courseSeconds: number = 300
 /** Seconds. An older look says little about the present. */
 export const longestLookSeconds: number = 660
 export const mostStretches: number = 24
+export const maxPastStretches: number = 48
+export const maxPastSeconds: number = 7 * 86_400
+/** Seconds. Older harm opens no alarm, although it may add to newer harm. */
+export const maxHarmAge: number = 3_600
+/** A mail needs so many seconds of harm. Two snapshots in a row prove them. */
+export const minSecondsForMail: number = 45
 /** Fewer failures prove nothing. */
 export const fewestFailures: number = 5
 /** The default limit for the share of failed requests. */
 export const usualLimit: number = 0.05
+/** The limit for the share of slow answers, if only the usual time counts. */
+export const medianShare: number = 0.5
 /** One look sends about so many requests to a proxy. */
 export const ownRequests: number = 10
 /** The shares of resent segments that are too much, by what confirms them. */
@@ -92,7 +131,7 @@ export const resentLimits = { withPings: 0.03, withPeers: 0.04 } as const
 /** A quicker answer is never slow. */
 export const slowMs: number = 1_000
 
-export function shareOf({ requests, failed }: Pick<Stretch, 'requests' | 'failed'>): number {
+export function shareOf({ requests, failed }: Sample): number {
   return requests === 0 ? 0 : failed / requests
 }
 
@@ -125,12 +164,17 @@ export function roundSeconds(seconds: number): number {
   return Math.round(seconds * 10) / 10
 }
 
-function findFrequent(all: readonly Stretch[]): RequestFailure | undefined {
-  const counts = new Map<string, { readonly failure: RequestFailure; failed: number }>()
-  for (const { failure, failed } of all)
-    if (failure !== undefined)
-      counts.getOrInsert(`${failure.kind} ${failure.code}`, { failure, failed: 0 }).failed += failed
-  return [...counts.values()].toSorted((one, other) => other.failed - one.failed)[0]?.failure
+export function findFrequent(
+  all: readonly Pick<Stretch, 'failure' | 'failed'>[],
+): RequestFailure | undefined {
+  const counts: { readonly failure: RequestFailure; failed: number }[] = []
+  for (const { failure, failed } of all) {
+    if (failure === undefined) continue
+    const same = counts.find(each => each.failure.kind === failure.kind && each.failure.code === failure.code)
+    if (same === undefined) counts.push({ failure, failed })
+    else same.failed += failed
+  }
+  return counts.sort((one, other) => other.failed - one.failed)[0]?.failure
 }
 
 function findMiddle(all: readonly Stretch[]): number | undefined {
@@ -171,29 +215,8 @@ export const borders: readonly number[] = [
   ...[90, 120, 150, 180, 210, 240, 270, courseSeconds],
 ]
 
-/** The sum for a pool whose servers have their own logs. It assumes that the requests of a stretch are spread evenly, so its numbers have fractions. */
-export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
-  const stretches = borders.slice(1).flatMap((begin, at): Stretch | [] => {
-    const parts = all
-      .flatMap(each => each.stretches)
-      .flatMap(each => cutStretch(each, borders[at] ?? 0, begin))
-    return parts.length === 0 ? [] : sumStretches(parts)
-  })
-  const findMost = (key: keyof Usual): number | undefined => {
-    const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
-    return known.length === 0 ? undefined : Math.max(...known)
-  }
-  const lone: number = all.reduce((sum, each) => sum + (each.lone ?? 0), 0)
-  return {
-    source,
-    stretches,
-    usual: { share: findMost('share'), ms: findMost('ms') },
-    lone: lone || undefined,
-    slowShare: all.every(each => each.slowShare) ? all[0]?.slowShare : undefined,
-  }
-}
-
-function cutStretch(whole: Stretch, end: number, begin: number): Stretch | [] {
+/** Returns the part between two ages. Its numbers have fractions. */
+export function cutStretch(whole: Stretch, end: number, begin: number): Stretch | [] {
   const age: number = Math.max(whole.age, end)
   const seconds: number = Math.min(whole.age + whole.seconds, begin) - age
   const part: number = seconds / whole.seconds

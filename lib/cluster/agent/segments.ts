@@ -3,7 +3,7 @@
 import { findProxies } from '../../balancers/proxy/running.ts'
 import type { NoteSource } from '../../balancers/source.ts'
 import { followCounters, type Reading } from '../../balancers/traffic/counters.ts'
-import { findFailures } from '../../balancers/traffic/harm.ts'
+import { findHarm } from '../../balancers/traffic/harm.ts'
 import { resentLimits, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { splitAddress } from '../../balancers/tree.ts'
 import { parseCounters } from '../../parsers/host/counters.ts'
@@ -55,8 +55,7 @@ export async function watchSegments(
     if (own === undefined) return undefined
     // A lasting loss must not become the usual one.
     const traffic: Traffic = { ...own, usual: undefined }
-    const isSuspicious: boolean =
-      findFailures(traffic, { limit }) !== undefined && remaining(deadline) > reserve
+    const isSuspicious: boolean = findHarm(traffic, { limit }) !== undefined && remaining(deadline) > reserve
     return { traffic, ...(isSuspicious && (await askWitnesses(realServers, context))) }
   }
 }

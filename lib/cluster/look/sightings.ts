@@ -18,7 +18,8 @@ export function openSightings(layout: Layout, key: ClusterKey, probes: Storing):
   return openOfCluster<Sightings>('sightings', [key, listMembers(layout, key)], probes, sightingsSchema)
 }
 
-export type SightingOptions = ClusterOptions & Partial<Pick<StatusOptions, 'forget-sources'>>
+export type SightingOptions = ClusterOptions &
+  Partial<Pick<StatusOptions, 'forget-sources' | 'confirm-repair'>>
 
 export async function loadSightings(
   layout: Layout,
@@ -30,8 +31,19 @@ export async function loadSightings(
   const saved: Sightings | undefined = await file.load()
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
   const { run, list } = saved ?? (await loadOlder(layout, options, probes))
-  const kept = options['forget-sources'] ? list.filter(({ kind }) => kind !== 'source') : list
-  return { observer, sightings: { run, list: kept } }
+  const kept: readonly Sighting[] = options['forget-sources'] ? forgetSources(list) : list
+  return { observer, sightings: { run, list: options['confirm-repair'] ? kept.map(endAlarm) : kept } }
+}
+
+/** Nothing could end an alarm whose source is gone. */
+function forgetSources(list: readonly Sighting[]): Sighting[] {
+  const unseen = new Set(list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)))
+  return list.filter(({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => unseen.has(key)))
+}
+
+/** Harm after its last run opens a new one. */
+function endAlarm(sighting: Sighting): Sighting {
+  return sighting.kind === 'alarm' ? { ...sighting, after: sighting.after ?? sighting.last } : sighting
 }
 
 /** The user and the login decide what an agent may read. */

@@ -127,7 +127,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   )
   const grouped: Grouped = groupByCause(weighed, parts)
   const grace: number = snapshot.grace ?? usualGrace
-  const sightings: Sighting[] = continueSightings(taken, { ...facts, ...grouped, grace })
+  const sightings: Sighting[] = continueSightings(taken, { ...facts, ...grouped, evaluated, grace })
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, preferences, accepted, naming, notes },

@@ -1,3 +1,4 @@
+import { minSecondsForMail } from '../../balancers/traffic/traffic.ts'
 import type { Action } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import type { Phrase } from '../../core/phrase.ts'
@@ -8,7 +9,7 @@ import type { ConcernId, ConcernValues } from '../rules/concerns.ts'
 import { findLinks, findRule, hasTrait } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/plan/address-index.ts'
 import type { Report } from '../wire/answer.ts'
-import type { TrafficFinding } from './evaluate/traffic/findings.ts'
+import type { TrafficFinding } from './evaluate/traffic/subject.ts'
 import type { Parts, Service } from './parts.ts'
 
 /** A Concern is something that would be wrong after an event. */
@@ -119,9 +120,6 @@ export function findBasis(problem: Problem): Basis {
   const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
-
-/** Seconds. Two snapshots in a row prove so many. */
-const minSecondsForMail: number = 45
 
 /** The harm to real clients is too new for a mail. Agents before 0.12.0 do not measure that. */
 export function isBrief({ rule, values: { lasted = minSecondsForMail } }: Problem): boolean {

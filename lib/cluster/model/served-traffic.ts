@@ -1,5 +1,6 @@
 /** Gives each real server of IPVS the traffic that its own proxy has recorded. */
-import { joinTraffic, type Traffic } from '../../balancers/traffic/traffic.ts'
+import { joinTraffic } from '../../balancers/traffic/join.ts'
+import type { Traffic } from '../../balancers/traffic/traffic.ts'
 import { type Server, splitAddress } from '../../balancers/tree.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { VirtualService } from '../wire/layout.ts'

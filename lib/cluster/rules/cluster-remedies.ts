@@ -300,6 +300,7 @@ export const clusterRemedies = {
     fix: [
       { text: 'Read the log of the application. If it has just been deployed, roll it back.' },
       { text: 'If this share is normal for a website, raise its limits with traffic in the site file.' },
+      { text: 'If too few visitors come to prove your repair, run lvs-checks status --confirm-repair.' },
     ],
   },
   'requests-slow': {

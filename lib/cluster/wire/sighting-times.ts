@@ -1,5 +1,5 @@
 /** How long a sighting counts. The quick scripts need that, so this file loads no schema. */
-import { courseSeconds } from '../../balancers/traffic/traffic.ts'
+import { maxPastSeconds } from '../../balancers/traffic/traffic.ts'
 import { storedFiles } from '../../probe/files/stored-files.ts'
 import type { Replica } from './replication.ts'
 import type { Sighting } from './sightings.ts'
@@ -16,7 +16,10 @@ export function isCurrent(
   if (first > now + maxAhead || now - last > lifetime) return false
   switch (kind) {
     case 'outage':
-      return last <= now + maxAhead && now - last < 2 * courseSeconds * 1000
+    case 'planned':
+    case 'alarm':
+      // The hosts keep the requests of that time for so long.
+      return last <= now + maxAhead && now - last < maxPastSeconds * 1000
     case 'replica':
       // After a longer pause, the same state may be a new one.
       return after === undefined && now - last < 15 * minuteMs

@@ -1,19 +1,41 @@
 /** The one record of when the monitoring host has first and last seen something. */
+
 import * as z from 'zod'
+import { trafficSources } from '../../balancers/traffic/traffic.ts'
 import { limits } from '../../core/limits.ts'
-import { flag, name, names, type TypeOf, time } from './fields.ts'
+import { amount, flag, name, names, type TypeOf, time } from './fields.ts'
+import { windowSchema } from './traffic.ts'
 
 const kinds = [
   'lost server',
   'absence', // of a director
   'downtime', // of a director
+  'planned', // a website or a pool in a downtime
   'fault', // of a director or a service, by its rule
   'problem', // each single one, for the changes of settings before it
   'outage', // of a service, or of one of its pools
   'unused page', // that fails for our request, although real clients are served
   'replica', // that does not follow its primary
   'source', // that a host could read
+  'alarm', // about real clients
 ] as const
+
+const alarmSchema = z.object({
+  kind: z.enum(['failed', 'slow']),
+  source: z.enum(trafficSources),
+  services: names,
+  isCritical: z.boolean(),
+  lasted: amount,
+  lastHarm: time,
+  minMs: amount.optional(),
+  slowShare: amount.optional(),
+  /** The numbers of its sentence, and those from which a repair must differ. */
+  shown: windowSchema,
+  proof: windowSchema,
+  outliers: z.array(z.object({ name, proof: windowSchema })).max(limits.partsOfAlarm),
+})
+/** An Alarm is the last proof of harm to real clients. */
+export type Alarm = TypeOf<typeof alarmSchema>
 
 export const sightingSchema = z.object({
   kind: z.enum(kinds),
@@ -35,6 +57,7 @@ export const sightingSchema = z.object({
   /** Of a source: the services whose harm it has shown in its last run. */
   alarms: names.optional(),
   needsRequests: flag,
+  alarm: alarmSchema.optional().catch(undefined),
 })
 /** A Sighting stands for runs in a row that have seen the same thing. */
 export type Sighting = TypeOf<typeof sightingSchema>

@@ -1,15 +1,20 @@
 /** The traffic of real clients. Agents before 0.12.0 send none. */
+
 import * as z from 'zod'
 import { maxSources, type SourceReport } from '../../balancers/source.ts'
 import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
 import {
   failureKinds,
+  maxPastStretches,
   mostStretches,
+  type PastStretch,
   type RequestFailure,
+  type Sample,
   type Stretch,
   type Traffic,
   trafficSources,
   type Usual,
+  type Visitors,
 } from '../../balancers/traffic/traffic.ts'
 import { actions, amount, flag, type KeysOf, longText, name, names, seconds, type TypeOf } from './fields.ts'
 
@@ -23,22 +28,48 @@ const failure = z.object({
   isMisrouted: flag,
 } satisfies KeysOf<RequestFailure>)
 
-const stretch = z
+const stretchKeys = {
+  age: seconds,
+  seconds,
+  requests: amount,
+  failed: amount,
+  failure: failure.optional(),
+  ms: amount.optional(),
+  denied: amount.optional(),
+  late: amount.optional(),
+} satisfies KeysOf<Stretch>
+
+const isPossible = ({ requests, failed }: Sample): boolean => failed <= requests
+const stretch = z.object(stretchKeys).refine(isPossible)
+const sample = z.object({ requests: amount, failed: amount }).optional()
+const visitors = z
   .object({
-    age: seconds,
-    seconds,
-    requests: amount,
-    failed: amount,
-    failure: failure.optional(),
-    ms: amount.optional(),
-    denied: amount.optional(),
-    late: amount.optional(),
-  } satisfies KeysOf<Stretch>)
-  .refine(each => each.failed <= each.requests)
+    count: amount,
+    hurt: amount,
+    rejected: amount.optional(),
+    equal: sample,
+    main: sample,
+    returned: sample,
+    brokenPages: sample,
+  } satisfies KeysOf<Visitors>)
+  .optional()
+
+const pastStretch = z
+  .object({
+    ...stretchKeys,
+    timed: amount.optional(),
+    lateMs: amount.optional(),
+    visitors,
+    waiting: visitors,
+  } satisfies KeysOf<PastStretch>)
+  .refine(isPossible)
+
+export const windowSchema = z.object({ ...stretchKeys, visitors })
 
 const traffic = z.object({
   source: z.enum(trafficSources),
   stretches: z.array(stretch).max(mostStretches),
+  past: z.array(pastStretch).max(maxPastStretches).optional(),
   usual: z.object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<Usual>).optional(),
   lone: amount.optional(),
   rejected: z.object({ code, share, isWide: flag }).optional(),

@@ -1,6 +1,7 @@
 import { withoutTree } from '../../balancers/program.ts'
 import { limitSources, type SourceReport } from '../../balancers/source.ts'
 import type { ServerTraffic } from '../../balancers/traffic/memory.ts'
+import { hasHarm, mayAlarm, shortenPast } from '../../balancers/traffic/past.ts'
 import { sumStretches, type Traffic } from '../../balancers/traffic/traffic.ts'
 import { cutLists } from '../../core/finding.ts'
 import { formatSize, limits, outputLimits } from '../../core/limits.ts'
@@ -112,7 +113,9 @@ const trafficEdits: readonly TrafficEdit[] = [
 /** The virtual servers whose traffic may show a fault. */
 function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isRestless = ({ traffic }: ServerTraffic): boolean =>
-    traffic.some(({ source, stretches }) => source === 'lifetimes' || stretches.length > 1)
+    traffic.some(
+      ({ source, stretches, past }) => source === 'lifetimes' || mayAlarm(past) || stretches.length > 1,
+    )
   const services = new Set(all.filter(isRestless).map(({ service }) => service))
   return all.filter(({ service }) => services.has(service))
 }
@@ -120,7 +123,8 @@ function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
 /** Four stretches still show a repair, the last minute, and how long a fault has lasted. */
 function shortenCourse(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
-  return { ...traffic, stretches: [...groups.values()].map(sumStretches) }
+  const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined
+  return { ...traffic, stretches: [...groups.values()].map(sumStretches), past }
 }
 
 function stringify(answer: object, edit: TrafficEdit): string {

@@ -123,7 +123,8 @@ async function findLooks(
 function validatePast(values: StatusOptions): string | undefined {
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
   const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
-  if (values['forget-sources'] && conflict) return `use only one of --forget-sources and --${conflict}`
+  const change = (['forget-sources', 'confirm-repair'] as const).find(name => values[name])
+  if (change && conflict) return `use only one of --${change} and --${conflict}`
   if (!values.history) return undefined
   if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
   const other = (

@@ -61,7 +61,20 @@ const stretch: Shape = {
 }
 const traffic: Shape = {
   time: 'number',
-  subjects: [['string', { stretches: [stretch], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } }]],
+  subjects: [
+    [
+      'string',
+      { stretches: [stretch], 'past?': [stretch], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } },
+    ],
+  ],
+}
+
+const visitors: Shape = {
+  time: 'number',
+  pages: [['amount', 'number', 'amount']],
+  groups: [
+    { keys: ['string'], outcome: 'string', rows: [['number', 'amount', 'amount', 'amount', 'amount']] },
+  ],
 }
 
 export const storedFiles = {
@@ -78,6 +91,13 @@ export const storedFiles = {
   traffic: {
     name: 'traffic-*',
     schema: traffic,
+    readers: 'owner',
+    lifetime: untilReplaced,
+    maxBytes: 8 * MB,
+  },
+  visitors: {
+    name: 'visitors-*',
+    schema: visitors,
     readers: 'owner',
     lifetime: untilReplaced,
     maxBytes: 8 * MB,

@@ -1,7 +1,7 @@
 /** A director with random clients, under a fake clock. It writes its list of connections as the kernel does. */
 import { vi } from 'vitest'
 import { followConnections } from '../../../lib/balancers/ipvs/traffic.ts'
-import { defaultLimits, judgePool, type Verdict } from '../../../lib/balancers/traffic/judge.ts'
+import { defaultLimits, type Verdict } from '../../../lib/balancers/traffic/judge.ts'
 import type { ServerTraffic } from '../../../lib/balancers/traffic/memory.ts'
 import { type Connection, parseConnections, usualTimes } from '../../../lib/parsers/ipvs/connections.ts'
 import type { TableServer, TableService } from '../../../lib/parsers/ipvs/table.ts'
@@ -9,6 +9,7 @@ import { success } from '../../../lib/probe/outcome.ts'
 import { Switch } from '../../../lib/probe/signal.ts'
 import { makeRandom } from '../../oracle/predictions/random.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
+import { judgeBoth } from '../traffic/clients.ts'
 import { makePool } from '../trees.ts'
 
 export interface Visit {
@@ -53,7 +54,7 @@ export async function lookAt(
   const own = ['.21:80', '.22:80'].map(end => ({
     traffic: sent.find(({ server }) => server.endsWith(end))?.traffic,
   }))
-  return { sent, verdict: judgePool(makePool('web', [], own), defaultLimits) }
+  return { sent, verdict: judgeBoth(makePool('web', [], own), defaultLimits) }
 }
 
 /** `web2 slow 4000` */

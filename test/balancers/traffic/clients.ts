@@ -1,4 +1,5 @@
 /** Random clients of one pool with two servers, under a fake clock. A look reads them as counters or as a log. */
+
 import { vi } from 'vitest'
 import { type Counts, followCounters, type Reading } from '../../../lib/balancers/traffic/counters.ts'
 import { defaultLimits, judgePool, type Verdict } from '../../../lib/balancers/traffic/judge.ts'
@@ -6,6 +7,8 @@ import type { LoggedRequest } from '../../../lib/balancers/traffic/logged-reques
 import { keyOfServer } from '../../../lib/balancers/traffic/memory.ts'
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import type { Traffic } from '../../../lib/balancers/traffic/traffic.ts'
+import { loadVisits } from '../../../lib/balancers/traffic/visitors/visits.ts'
+import type { Pool } from '../../../lib/balancers/tree.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { Switch } from '../../../lib/probe/signal.ts'
 import { makeRandom } from '../../oracle/predictions/random.ts'
@@ -24,6 +27,10 @@ export type Behaviour = (request: {
 export const error = { status: 500, failure: { kind: 'status', code: 500 } } as const
 const servers = ['app1', 'app2']
 const keys = ['app', ...servers.map(each => keyOfServer('app', each))]
+
+export function judgeBoth(pool: Pool, limits = defaultLimits): Verdict | undefined {
+  return judgePool(pool, { kind: 'failed', limits }) ?? judgePool(pool, { kind: 'slow', limits })
+}
 
 export class Clients {
   /** Requests a second. */
@@ -62,7 +69,7 @@ export class Clients {
     const traffic = await reading
     const of = (key: string) => ({ traffic: [traffic.get(key) ?? []].flat() })
     const own = servers.map(each => of(keyOfServer('app', each)))
-    return judgePool(makePool('app', [], own, traffic.has('app') ? of('app') : {}), defaultLimits)
+    return judgeBoth(makePool('app', [], own, traffic.has('app') ? of('app') : {}))
   }
 
   /** One after each pause. */
@@ -89,10 +96,11 @@ export class Clients {
     }
     const since = this.#log.length < 2_000 ? this.#loaded : (this.#log[0]?.time ?? 0)
     if (this.#source !== 'log') {
-      const logs = keys.slice(1).map(key => {
+      const logs = keys.slice(1).map(async key => {
+        const earlier = await loadVisits({ name: key }, probes, deadline)
         const requests = this.#log.filter(each => each.keys.includes(key))
         return followRequests(
-          { name: key, requests, since: new Map([[key, since]]), isOfRealServer: true },
+          { name: key, earlier, requests, since: new Map([[key, since]]), isOfRealServer: true },
           probes,
           deadline,
         )
@@ -100,7 +108,7 @@ export class Clients {
       return new Map((await Promise.all(logs)).flatMap(each => [...each]))
     }
     const log = { name: 'app', requests: this.#log, since: new Map(keys.map(key => [key, since])) }
-    return followRequests(log, probes, deadline)
+    return followRequests({ ...log, earlier: await loadVisits(log, probes, deadline) }, probes, deadline)
   }
 
   #count(): Reading {

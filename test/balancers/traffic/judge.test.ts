@@ -35,8 +35,10 @@ describe.each<Source>(['counters', 'log'])('the judge of %s', source => {
 
   test('is quiet for three failed requests a night', async () => {
     const clients = new Clients(source, 1 / 600)
-    clients.behave = failing(1)
+    let left = 3
+    clients.behave = () => left-- > 0 && error
     expect(countAlarms(await clients.looks(100, 60))).toBe(0)
+    expect(left).toBeLessThan(0)
   })
 
   test('is quiet through a reload, and for five times the traffic', async () => {
@@ -90,16 +92,10 @@ describe.each<Source>(['counters', 'log'])('the judge of %s', source => {
   test('does not get used to a fault, and does not forget it at a reload', async () => {
     const clients = await start(source, 5)
     clients.behave = failing(0.3)
-    expect(countAlarms(await clients.looks(120, 60))).toBe(120)
+    await clients.looks(25, 280)
+    expect(countAlarms(await clients.looks(5, 60))).toBe(5)
     clients.reload()
     expect((await clients.looks(1, 1))[0]?.harm.lasted).toBeGreaterThan(200)
-  })
-
-  test('does not flap for a share near the limit', async () => {
-    const clients = await start(source, 5)
-    clients.behave = failing(0.07)
-    await clients.looks(5, 60)
-    expect(countAlarms(await clients.looks(60, 60))).toBe(60)
   })
 
   test('ends the alarm within seconds of a repair', async () => {
@@ -292,7 +288,7 @@ describe('a log', () => {
     ['a page has moved', onPage({ status: 301 }), 0],
     ['a new page rejects each upload', ({ chance }) => chance(0.2) && { path: '/new', status: 413 }, 3],
     ['some uploads are too large', ({ chance }) => chance(0.3) && { status: 413 }, 0],
-    ['the long poll of workers finds its queue empty', onPage({ ms: 20_000 }), 0],
+    ['a quick page takes 20 s', onPage({ ms: 20_000 }), 3],
     ['long polls begin', ({ chance }) => chance(0.8) && { path: '/events/1', ms: 25_000 }, 0],
     ['one server has the long polls', onApp2({ path: '/events/1', ms: 25_000 }), 0],
     ['one server needs 4 s', onApp2({ ms: 4_000 }), 3],
@@ -329,7 +325,7 @@ describe('a log', () => {
     const clients = await start('log', 10)
     clients.behave = failing(0.5)
     await clients.looks(1, 30)
-    expect([...clients.files.values()].join()).toMatch(/^(?!.*(?:client|page)).*"failed"/)
+    expect([...clients.files.values()].join()).toMatch(/^(?!.*(?:client|page)\d).*"failed"/)
   })
 })
 

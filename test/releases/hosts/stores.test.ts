@@ -8,6 +8,7 @@ import { nameMemory } from '../../../lib/balancers/proxy/proxy.ts'
 import { type Counts, followCounters } from '../../../lib/balancers/traffic/counters.ts'
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import { sumStretches, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
+import { loadVisits } from '../../../lib/balancers/traffic/visitors/visits.ts'
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { findReplicas } from '../../../lib/cluster/look/replicas.ts'
 import { loadSightings } from '../../../lib/cluster/look/sightings.ts'
@@ -134,7 +135,12 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
       client: `198.51.100.${at % 5}`,
     }))
     const traffic = await followRequests(
-      { name, requests, since: new Map([[pool, start]]) },
+      {
+        name,
+        requests,
+        earlier: await loadVisits({ name }, probes, deadline),
+        since: new Map([[pool, start]]),
+      },
       probes,
       deadline,
     )

@@ -8,7 +8,7 @@ import { checkGenerated } from '../../../lib/cluster/look/generated.ts'
 import { findOutputs, findShared } from '../../../lib/cluster/look/shared.ts'
 import { recallUsedPools } from '../../../lib/cluster/look/used-pools.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { listOutages } from '../../../lib/cluster/model/sightings/outages.ts'
+import { listEarlierSightings } from '../../../lib/cluster/model/sightings/outages.ts'
 import { recallCertificates } from '../../../lib/cluster/recall-certificates.ts'
 import { addOwnPast } from '../../../lib/cluster/remember-settings.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
@@ -297,7 +297,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
       expect(makeCluster(snapshot).sightings, run).toContainEqual(
         expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
       )
-      expect(listOutages(snapshot), run).toHaveLength(2)
+      expect(listEarlierSightings(snapshot, 'outage'), run).toHaveLength(2)
       expect(Number(snapshot.sightings?.run?.ended) < time).toBe(run === 'first')
     }
     expect(await recallUsedPools(next, readOptions(), probes)).toEqual(['web'])

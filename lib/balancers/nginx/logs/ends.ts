@@ -35,6 +35,12 @@ export interface LogEnd {
   readonly cutAt: number | undefined
 }
 
+/** The run needs the lines between these times, in milliseconds since the epoch. */
+interface Span {
+  readonly start: number
+  readonly now: number
+}
+
 const mostLogs: number = 500
 const maxDescriptors: number = 5_000
 const fewestBytes: number = 4_096
@@ -71,30 +77,30 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
 }
 
 /** A log without a line of the last minutes proves nothing, because nginx may be unable to write it. */
-export async function readLogEnds(request: EndsRequest, probes: Probes, now: number): Promise<LogEnd[]> {
+export async function readLogEnds(request: EndsRequest, probes: Probes, span: Span): Promise<LogEnd[]> {
   const { noteSource } = request
-  const live: UsableLog[] = await selectLive(request, probes, now)
+  const live: UsableLog[] = await selectLive(request, probes, span)
   const share: number = Math.max(fewestBytes, Math.floor(limits.proxyLog / live.length))
   const first: LogEnd[] = []
   for (const log of live) {
-    const end: LogEnd[] = await readEnd(log, share, probes, now)
+    const end: LogEnd[] = await readEnd(log, share, probes, span)
     if (end.length === 0 && (await hasOtherFormat(log, probes))) noteSource(reportLog(log, 'other format'))
     first.push(...end)
   }
-  const extras: number[] = planMore(first, now)
+  const extras: number[] = planMore(first, span.now)
   const ends: LogEnd[] = []
   for (const [at, end] of first.entries()) {
     const bytes: number = extras[at] ?? 0
-    ends.push(...(bytes > 1.5 * (end.cutAt ?? bytes) ? await readEnd(end.log, bytes, probes, now) : [end]))
+    ends.push(...(bytes > 1.5 * (end.cutAt ?? bytes) ? await readEnd(end.log, bytes, probes, span) : [end]))
   }
   return ends
 }
 
-/** Returns the logs that have changed in the last minutes, and reports the state of all. */
+/** Returns the logs that have changed within the span, and reports the state of all. */
 async function selectLive(
   { logs, worker, noteSource }: EndsRequest,
   probes: Probes,
-  now: number,
+  { start, now }: Span,
 ): Promise<UsableLog[]> {
   const folders = new Map<string, Promise<boolean>>()
   const isFull = async (folder: string): Promise<boolean> => {
@@ -120,7 +126,7 @@ async function selectLive(
     if (age <= freshSeconds) noteSource(reportLog(log, undefined))
     else if (!log.hasVariable && (await isClosed(log.path))) noteSource(reportLog(log, 'closed'))
     else noteSource(reportLog(log, log.isDelayed ? 'delayed' : undefined))
-    if (age <= courseSeconds) live.push(log)
+    if (age <= (now - start) / 1000) live.push(log)
   }
   return live
 }
@@ -164,8 +170,12 @@ function planMore(ends: readonly LogEnd[], now: number): number[] {
 }
 
 /** Empty if no line has the format of the log. */
-async function readEnd(log: UsableLog, bytes: number, probes: Probes, now: number): Promise<LogEnd[]> {
-  const start: number = now - courseSeconds * 1000
+async function readEnd(
+  log: UsableLog,
+  bytes: number,
+  probes: Probes,
+  { start, now }: Span,
+): Promise<LogEnd[]> {
   const lines: AccessLine[] = []
   const reachesStart = (file: FileEnd | undefined): boolean => {
     const text: string = file?.bytes.toString('latin1') ?? ''

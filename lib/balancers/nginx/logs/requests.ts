@@ -2,9 +2,12 @@
 
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { NoteSource } from '../../source.ts'
 import type { LoggedRequest } from '../../traffic/logged-request.ts'
+import { hasHarm } from '../../traffic/past.ts'
 import { followRequests, type ReadLog } from '../../traffic/requests.ts'
-import { slowMs, type Traffic } from '../../traffic/traffic.ts'
+import { courseSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
+import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors/visits.ts'
 import { type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
 import { type Ending, type ErrorLine, isServerError, prepareBreaks, prepareEndings } from './failures.ts'
 import type { AccessLine } from './format.ts'
@@ -41,11 +44,28 @@ export async function followLogs(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const ends: LogEnd[] = await readLogEnds(request, probes, deadline.today())
+  const { name, config, isOfRealServer, logs } = request
+  const earlier: EarlierVisits = await loadVisits(
+    { name, isDelayed: logs.some(each => each.isDelayed) },
+    probes,
+    deadline,
+  )
+  const now: number = deadline.today()
+  let isReadable: boolean = logs.length > 0
+  const noteSource: NoteSource = report => {
+    isReadable &&= report.isReadable
+    request.noteSource(report)
+  }
+  const ends: LogEnd[] = await readLogEnds({ ...request, noteSource }, probes, { start: earlier.start, now })
   const read = new Set<AccessLog>(ends.map(({ log }) => log.origin))
   const bySubject = new Map<string, LogEnd[]>()
   const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))
   const since = new Map<string, number>([...bySubject].map(([key, own]) => [key, findStart(own)]))
+  // An outage causes silence, so harm stays visible in an idle log.
+  const harmed = new Set(isReadable ? earlier.visits.filter(isHarmed).flatMap(({ keys }) => keys) : [])
+  const ofIdle: number = Math.max(earlier.start, ...ends.map(each => each.since))
+  for (const key of harmed)
+    for (const each of [key, ...request.listSiblings(key)]) since.getOrInsert(each, ofIdle)
   if (since.size === 0) return new Map()
   const errors: readonly ErrorLine[] = await request.readErrors()
   const findEnding = prepareEndings(errors)
@@ -72,13 +92,19 @@ export async function followLogs(
       isOfProxy: upstream === '' || (entry.hasPool && !upstream && status === 413),
       failure: kind === undefined || kind === 'deliberate' ? undefined : { kind, code: status },
       ms: findTime(entry),
-      client: ending === 'exhausted' ? undefined : client,
+      // No client is to blame if nginx lacks space or connections, so each such request counts as a visitor.
+      client: ending === 'exhausted' ? `${time} ${at}` : client,
       path,
     })
   }
   const hasOwn: boolean = ends.some(({ log }) => log.lineFormat.groups.agent === undefined)
-  const { name, config, isOfRealServer } = request
-  return followRequests({ name, config, isOfRealServer, requests, since, hasOwn }, probes, deadline)
+  const all = await followRequests(
+    { name, config, isOfRealServer, requests, since, earlier, hasOwn },
+    probes,
+    deadline,
+  )
+  const isIdle: boolean = requests.every(({ time }) => now - time > courseSeconds * 1000)
+  return isIdle && !all.values().some(({ past }) => past?.some(hasHarm)) ? new Map() : all
 }
 
 /** A log that was read in whole lacks nothing before its first line, so it must not shorten the others. */
@@ -125,6 +151,6 @@ function isLimitTight(entries: readonly Entry[], endings: readonly (Ending | und
 function findTime({ line: { status, upstream, ms = Number.NaN }, hasPool }: Entry): number | undefined {
   // A client that gives up late has waited at least so long.
   if (status === 499) return ms >= slowMs ? ms : undefined
-  const isAnswer: boolean = status >= 200 && status < 400 && !(hasPool && upstream === '')
+  const isAnswer: boolean = status >= 200 && status < (upstream ? 500 : 400) && !(hasPool && upstream === '')
   return isAnswer && ms >= 0 ? ms : undefined
 }

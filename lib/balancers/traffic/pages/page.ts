@@ -1,7 +1,9 @@
 /** The pages of a log, each with its past. A status or a time may be normal for one page, but a fault for another. */
+
 import { checksum } from '../../../core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { presentSeconds, slowMs } from '../traffic.ts'
+import { poolOf } from '../memory.ts'
+import { presentSeconds } from '../traffic.ts'
 
 /** What a host keeps about a page that has worked. Its times are milliseconds since the epoch. */
 export interface KnownPage {
@@ -17,6 +19,7 @@ export interface KnownPage {
   /** When it has last had many clients. */
   readonly busy?: number | undefined
   readonly isQuick?: boolean | undefined
+  readonly isSlowByDesign?: boolean | undefined
 }
 
 export interface LoadedConfig {
@@ -74,7 +77,7 @@ export function listPages(
 }
 
 /** `/orders/17` and `/orders/18` are one page. */
-function namePage({ path = '' }: LoggedRequest): string {
+export function namePage({ path = '' }: LoggedRequest): string {
   return path.replace(/\/(?:\d+|[\da-f-]{16,})(?=\/|$)/g, '/0')
 }
 
@@ -84,7 +87,7 @@ function isServed({ status = 0, keys }: LoggedRequest): boolean {
 
 /** Its pool, or else the smallest subject that the log shows. */
 export function scopeOf({ keys }: Pick<LoggedRequest, 'keys'>): string {
-  return keys.at(-1)?.split('\n', 1)[0] ?? ''
+  return poolOf(keys.at(-1) ?? '')
 }
 
 export function collectClients(requests: readonly LoggedRequest[]): Set<string | undefined> {
@@ -99,22 +102,11 @@ export function findLastSuccess({ known, served }: Page): number {
   return served.at(-1)?.time ?? known?.time ?? 0
 }
 
-/** The answers since its last quick one. */
-export function listLate({ served }: Page): LoggedRequest[] {
-  return served.slice(served.findLastIndex(({ ms = 0 }) => ms < slowMs) + 1)
-}
-
-/** A long poll has quick answers too, but between slow ones. */
-export function wasQuick(page: Page): boolean {
-  const earlier: LoggedRequest[] = page.served.slice(0, page.served.length - listLate(page).length)
-  const quick: number = earlier.filter(({ ms = slowMs }) => ms < slowMs / 2).length
-  return earlier.length < fewestOfBusy ? page.known?.isQuick === true : quick >= 0.9 * earlier.length
-}
-
 /** For the next look. A harmed page keeps its place and its age, and the pages with the most requests follow. */
 export function rememberPages(
   pages: readonly Page[],
   harmed: ReadonlySet<Page>,
+  isQuick: ReadonlyMap<Page, boolean>,
   known: readonly KnownPage[],
   now: number,
   config?: LoadedConfig,
@@ -131,7 +123,8 @@ export function rememberPages(
       isLost: isLost || undefined,
       size: config?.size,
       busy: harmed.has(page) || present >= fewestOfBusy ? now : earlier?.busy,
-      isQuick: wasQuick(page),
+      isQuick: isQuick.get(page),
+      isSlowByDesign: isQuick.get(page) === false || undefined,
     }
   }
   const works = ({ name, scopes, served, unserved, known: earlier }: Page): boolean => {

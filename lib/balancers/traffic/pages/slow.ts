@@ -1,53 +1,167 @@
-/** The median of a pool hides one page that has become slow, and long polls raise it. So not each time counts. */
+/** Decides which long waits are a fault. Long polls, downloads and reports take long by design, so each page has its own past. */
+
 import type { LoggedRequest } from '../logged-request.ts'
-import { fewestFailures, slowMs, usualLimit } from '../traffic.ts'
-import { collectClients, fewestClients, listLate, type Page, scopeOf, wasQuick } from './page.ts'
+import { slowMs } from '../traffic.ts'
+import { collectClients, fewestOfBusy, type Page } from './page.ts'
 
-/** The pages of one scope that used to be quick. */
-export interface Slowed {
-  readonly pages: readonly Page[]
-  readonly late: ReadonlySet<LoggedRequest>
-  /** Of the requests since then. */
-  readonly share: number
+export interface Waits {
+  readonly slow: ReadonlySet<LoggedRequest>
+  /** Those of them whose page used to be quick. */
+  readonly slowed: ReadonlySet<LoggedRequest>
+  /** For the next run. A page is absent while nothing shows its usual time. */
+  readonly isQuick: ReadonlyMap<Page, boolean>
 }
 
-/** Milliseconds. The long poll of a worker is quick until its queue is empty, and then waits at least so long. */
-const shortestPoll: number = 15_000
+/** The answers of one server for one page, the oldest first. */
+interface Series {
+  readonly page: Page
+  readonly place: string | undefined
+  readonly answers: readonly LoggedRequest[]
+  readonly late: readonly LoggedRequest[]
+}
 
-/** By their scope. */
-export function findSlowed(pages: readonly Page[]): Map<string, Slowed> {
-  const all = pages.filter(hasSlowed).flatMap(page => listLate(page).map(request => ({ page, request })))
-  const served = Map.groupBy(all.length === 0 ? [] : pages.flatMap(page => page.served), scopeOf)
-  const found = new Map<string, Slowed>()
-  for (const [scope, own] of Map.groupBy(all, ({ request }) => scopeOf(request))) {
-    const late: LoggedRequest[] = own.map(({ request }) => request)
-    const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
-    const share: number = late.length / (served.get(scope) ?? late).filter(({ time }) => time >= since).length
-    if (share >= usualLimit && collectClients(late).size >= fewestClients)
-      found.set(scope, { pages: own.map(({ page }) => page), late: new Set(late), share })
+/** The time of a download depends on the line of its client. */
+const download: RegExp =
+  /\.(?:zip|t?gz|xz|bz2|zst|7z|rar|tar|iso|img|bin|exe|msi|dmg|apk|deb|rpm|pdf|mp[34]|mkv|mov|webm)$/i
+const poll: RegExp = /[/_-](?:(?:long-?)?poll(?:ing)?|sse|cometd?|signalr|sockjs|socket\.io)(?:\/|$)/i
+const neighbours = { count: 9, maxMs: 60_000, minShare: 0.6 }
+const minInRow: number = 4
+/** No healthy website lets several of its quick pages take so many milliseconds now and then. */
+const stallMs: number = 5_000
+/** More slow pages than these are not a design. */
+const maxSlowByDesign: number = 3
+/** Milliseconds within which a worker asks again. */
+const maxWorkerPause: number = 1_500
+
+/** @param hasQuickPast other pages of this log were quick in earlier runs */
+export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits {
+  if (!pages.some(({ served, unserved }) => served.some(isLate) || unserved.some(isLate)))
+    return rateQuick(pages)
+  const all: Series[] = pages.flatMap(listSeries)
+  const places = new Map(
+    [...Map.groupBy(all, ({ place }) => place)].map(([place, own]) => [place, countKinds(own)]),
+  )
+  const hasQuickPage: boolean = places.values().some(({ quick }) => quick > 0)
+  const workers = findWorkers(hasQuickPage && all.some(({ late }) => late.length > 0) ? pages : [])
+  const slow = new Set<LoggedRequest>()
+  const slowed = new Set<LoggedRequest>()
+  const isQuick = new Map<Page, boolean>()
+  for (const [page, own] of Map.groupBy(all, each => each.page)) {
+    const wasQuick: boolean | undefined = recallSpeed(page, own)
+    const before: number = slow.size
+    for (const series of isPolled(page, workers) ? [] : own) {
+      const { late = 0, quick = 0 } = places.get(series.place) ?? {}
+      const isGeneral: boolean = late > Math.max(maxSlowByDesign, quick)
+      const isAllThereIs: boolean = !hasQuickPage && (wasQuick === undefined || !hasQuickPast)
+      if (wasQuick || isGeneral || isAllThereIs) for (const each of series.late) slow.add(each)
+      if (wasQuick) for (const each of series.late) slowed.add(each)
+    }
+    const next: boolean | undefined = slow.size > before ? wasQuick : (wasQuick ?? false)
+    if (next !== undefined) isQuick.set(page, next)
   }
-  return found
+  const stalls = new Set<LoggedRequest>(
+    listStalls(all.filter(({ page }) => isQuick.get(page) && !isPolled(page, workers))),
+  )
+  return { slow: slow.union(stalls), slowed: slowed.union(stalls), isQuick }
 }
 
-function hasSlowed(page: Page): boolean {
-  const late = listLate(page).filter(({ ms = 0 }) => ms >= 2 * slowMs && ms < shortestPoll)
-  const lasted: number = (late.at(-1)?.time ?? 0) - (late[0]?.time ?? 0)
-  // After one pause of a server, many late answers come at once.
-  const isLasting: boolean = lasted >= 2 * slowMs || late.length === page.served.length
-  return late.length >= fewestFailures && isLasting && wasQuick(page)
+/** Most logs have no late answer, and a busy one must stay cheap. */
+function rateQuick(pages: readonly Page[]): Waits {
+  const timed: Page[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
+  const isQuick = new Map(
+    timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= fewestOfBusy]),
+  )
+  return { slow: new Set(), slowed: new Set(), isQuick }
 }
 
-/** The few paths that take long by design: none of them has had a quick answer. */
-export function findLongPolls(requests: readonly LoggedRequest[]): Set<string | undefined> {
-  const { slow = [], quick = [] } = Object.groupBy(requests, ({ ms }) =>
-    ms === undefined ? 'unknown' : ms >= slowMs ? 'slow' : 'quick',
+/** Returns the very long waits, also between quick answers, if many pages have them. */
+function listStalls(all: readonly Series[]): LoggedRequest[] {
+  const isStall = ({ ms = 0 }: LoggedRequest): boolean => ms >= stallMs
+  const stalled: Series[] = all.filter(({ answers }) => answers.some(isStall))
+  return new Set(stalled.map(({ page }) => page)).size > maxSlowByDesign
+    ? stalled.flatMap(({ answers }) => answers.filter(isStall))
+    : []
+}
+
+function isLate({ ms = 0 }: LoggedRequest): boolean {
+  return ms >= slowMs
+}
+
+function listSeries(page: Page): Series[] {
+  if (download.test(page.name) || poll.test(page.name)) return []
+  const timed: LoggedRequest[] = [...page.served, ...page.unserved]
+    .filter(
+      ({ ms, status = 0, keys }) => ms !== undefined && status >= 200 && status !== 206 && keys.length > 0,
+    )
+    .sort((one, other) => one.time - other.time)
+  return [...Map.groupBy(timed, ({ keys }) => keys.at(-1))].map(([place, answers]) => {
+    return { page, place, answers, late: answers.some(isLate) ? selectLate(answers) : [] }
+  })
+}
+
+/** Each page is late now and then. So an answer only counts if most around it are late too, or if all since it are. */
+function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
+  const lastQuick: number = answers.findLastIndex(each => !isLate(each))
+  return answers.filter((answer, at) => {
+    if (!isLate(answer)) return false
+    if (at > lastQuick && answers.length - lastQuick > minInRow) return true
+    const first: number = Math.max(
+      0,
+      Math.min(at - (neighbours.count - 1) / 2, answers.length - neighbours.count),
+    )
+    const around: LoggedRequest[] = answers
+      .slice(first, first + neighbours.count)
+      .filter(({ time }) => Math.abs(time - answer.time) < neighbours.maxMs)
+    return around.filter(isLate).length >= around.length * neighbours.minShare
+  })
+}
+
+/** A page was quick if it was so before its late answers, or is so on another server. A long poll has quick answers between slow ones. */
+function recallSpeed({ known }: Page, own: readonly Series[]): boolean | undefined {
+  const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
+    first ? answers.slice(0, answers.indexOf(first)) : answers,
   )
-  // Their last part is often the id of a session.
-  const kindOf = ({ path }: LoggedRequest): string | undefined => path?.split('/', 2).join('/')
-  const kinds: Set<string | undefined> = new Set(slow.map(kindOf))
-  if (kinds.size === 0) return kinds
-  const neverQuick = kinds.difference(new Set([undefined, ...quick.map(kindOf)]))
-  return new Set(
-    neverQuick.size > 3 ? [] : slow.flatMap(each => (neverQuick.has(kindOf(each)) ? each.path : [])),
+  const isClear: boolean = earlier.length >= fewestOfBusy
+  const isQuick: boolean = earlier.filter(isLate).length <= earlier.length / 10
+  // A lasting fault must not become normal.
+  if (known?.isQuick || (known?.isSlowByDesign && !isClear)) return known.isQuick === true
+  const isMixed: boolean = own.some(
+    ({ answers, late: [first] }) => first && !answers.slice(answers.indexOf(first)).every(isLate),
   )
+  return earlier.length === 0 || (isMixed && !isClear) ? undefined : isQuick
+}
+
+/** Counts the kinds of pages that are late on one server, and those that have been quick meanwhile. A cache may keep the start page quick. */
+function countKinds(own: readonly Series[]): { readonly late: number; readonly quick: number } {
+  const { late = [], quick = [] } = Object.groupBy(own, each => (each.late.length > 0 ? 'late' : 'quick'))
+  const first: number = late.reduce(
+    (least, each) => Math.min(least, Number(each.late[0]?.time)),
+    Number.POSITIVE_INFINITY,
+  )
+  const isMeanwhile = ({ page, answers }: Series): boolean =>
+    page.name !== '/' && (late.length === 0 || Number(answers.at(-1)?.time) >= first)
+  // The last part of a path is often the id of a session.
+  const count = (some: readonly Series[]): number =>
+    new Set(some.map(({ page }) => page.name.split('/', 2)[1])).size
+  return { late: count(late), quick: count(quick.filter(isMeanwhile)) }
+}
+
+/** Returns the clients that only ask for one page. */
+function findWorkers(pages: readonly Page[]): Set<string | undefined> {
+  const counts = new Map<string | undefined, number>()
+  for (const { served } of pages)
+    for (const client of collectClients(served)) counts.set(client, (counts.get(client) ?? 0) + 1)
+  return new Set(counts.keys().filter(client => counts.get(client) === 1))
+}
+
+/** The long poll of a worker is quick until its queue is empty. But the worker asks again as soon as it has an answer. */
+function isPolled({ served }: Page, workers: ReadonlySet<string | undefined>): boolean {
+  const lastEnds = new Map<string | undefined, number>()
+  let balance: number = 0
+  for (const { client, time, ms = 0 } of workers.size > 0 ? served : []) {
+    const pause: number = time - ms - (lastEnds.get(client) ?? 0)
+    if (ms >= slowMs) balance += workers.has(client) && Math.abs(pause) <= maxWorkerPause ? 1 : -2
+    lastEnds.set(client, time)
+  }
+  return balance > 0
 }

@@ -32,6 +32,15 @@ export function judgeLostSources(facts: Facts): Problem[] {
   })
 }
 
+/** Returns the keys of the services about which this rule reports a doubt. */
+export function listUnseenServices(facts: Facts): Set<string> {
+  return new Set(
+    listFailing(facts)
+      .flatMap(each => listUnproven(each, facts))
+      .map(({ key }) => key),
+  )
+}
+
 /** Returns the services whose alarm has rested on this source, unless their clients have left its host since. */
 function listUnproven({ source, sighting: { alarms = [] } }: Failing, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? facts.realServers.find(({ name }) => name === source.host)

@@ -3,7 +3,7 @@
 import { ownRequests, shareOf } from '../../../balancers/traffic/traffic.ts'
 import type { Server } from '../../../balancers/tree.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import type { TrafficFinding } from '../evaluate/traffic/findings.ts'
+import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import { listAskedPools } from '../evaluate/trees.ts'
 import type { Service } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../problem.ts'

@@ -9,12 +9,14 @@ import type { Seen, Sighting } from '../../wire/sightings.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
 import type { Problem } from '../problem.ts'
+import { continueAlarms } from './alarms.ts'
 import { listPresentOutages } from './outages.ts'
 import { continueSources } from './sources.ts'
 import { findFamily, gracePeriods, identifyPage, identifyProblem, listTroubles } from './troubles.ts'
 
 interface Present extends Facts {
   readonly problems: readonly Problem[]
+  readonly evaluated: readonly Problem[]
   readonly faults: readonly Fault[]
   readonly grace: number
 }
@@ -26,7 +28,7 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
   const present = new Map(listSeen(snapshot, cluster).map(each => [identify(each), each]))
   const isKept = (each: Sighting): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
   const known: Sighting[] = list
-    .filter(each => each.kind !== 'source' && isKept(each))
+    .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
     .map(each => {
       const isUnknown: boolean = each.kind === 'replica' && snapshot.replicas === undefined
       if (each.after !== undefined || isUnknown) return each
@@ -45,15 +47,30 @@ export function continueSightings(snapshot: Snapshot, cluster: Present): Sightin
     }
     return { ...each, before, active, first, last: now }
   })
-  const all: Sighting[] = [...known.filter(isKept), ...begun, ...continueSources(cluster, cluster.faults)]
+  const all: Sighting[] = [
+    ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
+    ...continueSources(cluster, cluster.faults),
+  ]
   // The oldest ones stay, because a trouble that began again in each run would never notify.
   return [...Map.groupBy(all, ({ kind }) => kind).values()].flatMap(same => same.slice(0, limits.sightings))
+}
+
+/** Some kinds stay for days, but only their last end counts. */
+function withoutRepeats(all: readonly Sighting[]): Sighting[] {
+  const isRepair = ({ kind, after }: Sighting): boolean =>
+    after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
+  const repairs: Sighting[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
+  const newest = new Map(repairs.map(each => [`${identify(each)} ${each.alarm?.services}`, each]))
+  return [...all.filter(each => !isRepair(each)), ...newest.values()]
 }
 
 function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Present): Seen[] {
   const replicas = (snapshot.replicas ?? []).filter(isWaitingReplica)
   return [
     ...planned.filter(findDirector).map((subject): Seen => ({ kind: 'downtime', subject })),
+    ...(snapshot.planned ?? [])
+      .filter(each => !findDirector(each))
+      .map((subject): Seen => ({ kind: 'planned', subject })),
     ...problems.flatMap(listTroubles),
     ...problems.map((each): Seen => ({ kind: 'problem', subject: identifyProblem(each) })),
     ...problems

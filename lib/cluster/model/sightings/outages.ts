@@ -1,17 +1,25 @@
 /** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
-import { hasServer } from '../../../balancers/tree.ts'
+import { hasServer, type Pool } from '../../../balancers/tree.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { readOlderSightings } from '../../wire/older-sightings.ts'
 import { readTree } from '../../wire/older-trees.ts'
 import { isCurrent } from '../../wire/sighting-times.ts'
 import type { Seen, Sighting } from '../../wire/sightings.ts'
 
-/** Returns the outages that earlier runs have seen, with the seconds since then. */
-export function listOutages(snapshot: Snapshot): (Sighting & { readonly seconds: number })[] {
-  const { sightings, ended } = snapshot
-  return (sightings?.list ?? readOlderSightings(snapshot))
-    .filter(each => each.kind === 'outage' && isCurrent(each, ended))
-    .map(each => ({ ...each, seconds: Math.max(0, Math.ceil((ended - each.last) / 1000)) }))
+/** Returns what earlier runs have seen. */
+export function listEarlierSightings(snapshot: Snapshot, kind: Sighting['kind']): Sighting[] {
+  return (snapshot.sightings?.list ?? readOlderSightings(snapshot)).filter(
+    each => each.kind === kind && isCurrent(each, snapshot.ended),
+  )
+}
+
+export function measureSince(time: number, { ended }: Snapshot): number {
+  return Math.max(0, Math.ceil((ended - time) / 1000))
+}
+
+/** @param pool undefined for a website or a program */
+export function isOutageOf(outage: Seen, services: readonly string[], pool: Pool | undefined): boolean {
+  return services.includes(outage.subject) && (pool === undefined || (outage.pool ?? pool.name) === pool.name)
 }
 
 export function listPresentOutages({ reports, views, websites, began }: Snapshot): Seen[] {

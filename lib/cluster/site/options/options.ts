@@ -282,6 +282,11 @@ export const statusOptions = {
     section: 'Output',
     since: '0.11.0',
   }),
+  'confirm-repair': flag({
+    help: 'End the alarms about real clients. Use it after a repair, if too few visitors come to prove it.',
+    section: 'Alarms',
+    since: '0.13.0',
+  }),
   'forget-sources': flag({
     help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
     section: 'Alarms',

@@ -52,7 +52,7 @@ export function describeBasis(cluster: Cluster): string[] {
     connections.requests > ownRequests
       ? `${formatCount(connections.requests)} connections have come ${describeWindow(connections.seconds)}, but no source shows their answers`
       : [],
-    lone > 0 ? `Not counted: ${formatCount(lone)} errors of a single client that gets no page` : [],
+    lone > 0 ? `Not counted: ${formatCount(lone)} errors of one or two visitors` : [],
   ].flat()
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }

@@ -10,7 +10,7 @@ import { canDrain } from '../../../../simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '../../../../simulation/ipvs/pool.ts'
 import type { TableRow } from '../../../../simulation/situation.ts'
 import type { Parts } from '../../parts.ts'
-import type { TrafficFinding } from './findings.ts'
+import type { TrafficFinding } from './subject.ts'
 import { lacksServers, listSuspects } from './words.ts'
 
 /** Nothing shows whether a server can take more than so many times its load. */

@@ -1,12 +1,9 @@
 /** Asks the judge about each pool, and about the websites and programs whose harm no pool shows. */
 
-import {
-  judgePool,
-  judgeWhole,
-  type TrafficLimits,
-  type Verdict,
-} from '../../../../balancers/traffic/judge.ts'
-import { ownRequests, sumPresent } from '../../../../balancers/traffic/traffic.ts'
+import { joinTraffic } from '../../../../balancers/traffic/join.ts'
+import { showsStatus, type Verdict } from '../../../../balancers/traffic/judge.ts'
+import { hasHarm, mayAlarm } from '../../../../balancers/traffic/past.ts'
+import { minSecondsForMail } from '../../../../balancers/traffic/traffic.ts'
 import {
   hasServer,
   listPoolNames,
@@ -14,73 +11,118 @@ import {
   type Pool,
   type Website,
 } from '../../../../balancers/tree.ts'
-import type { Snapshot } from '../../../wire/look.ts'
-import type { OwnTree, Parts } from '../../parts.ts'
-import { listOutages } from '../../sightings/outages.ts'
-import { findLimits, listActiveTrees } from '../../traffic.ts'
+import type { Facts } from '../../facts.ts'
+import type { OwnTree } from '../../parts.ts'
+import { listActiveTrees } from '../../traffic.ts'
+import {
+  type EarlierRuns,
+  findOpenAlarm,
+  isExcused,
+  judgeSubject,
+  readEarlierRuns,
+  sharesClients,
+  type TrafficFinding,
+  type TrafficSubject,
+} from './subject.ts'
 
-/** Harm to the clients of a pool, of a website, or of a whole program. */
-export interface TrafficFinding extends Verdict {
-  readonly tree: OwnTree
-  readonly pool: Pool | undefined
-  /** As people call them. */
-  readonly websites: readonly string[]
-  /** As formatService() writes them. */
-  readonly services: readonly string[]
-  readonly limits: TrafficLimits
+/** @param unseen the services whose alarm has lost its source */
+export function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding[] {
+  const runs: EarlierRuns = readEarlierRuns(facts.snapshot, unseen)
+  const trees: OwnTree[] = listActiveTrees(facts)
+  const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
+  // A short burst of failures must not end an alarm about slow answers.
+  const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
+    sighting !== undefined ||
+    !failed.some(each => each.tree === tree && (pool === undefined || each.pool === pool))
+  const slow: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'slow', runs)).filter(isShown)
+  return [failed, slow].flatMap(joinShared)
 }
 
-type Subject = Pick<TrafficFinding, 'tree' | 'pool' | 'websites' | 'services'>
-
-export function listFindings(snapshot: Snapshot, parts: Parts): TrafficFinding[] {
-  return joinShared(listActiveTrees(parts).flatMap(tree => judgeTree(tree, snapshot)))
-}
-
-function judgeTree(tree: OwnTree, snapshot: Snapshot): TrafficFinding[] {
-  const hasTraffic = ({ traffic, servers }: Pool): boolean =>
-    traffic !== undefined || servers.some(each => each.traffic !== undefined)
+function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): TrafficFinding[] {
+  const { snapshot } = runs
   const byPool = Map.groupBy(
     tree.websites.flatMap(website => listPoolNames([website]).map(pool => ({ pool, website }))),
     ({ pool }) => pool,
   )
-  const listWebsites = ({ name }: Pool): Website[] =>
-    name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
-  const ofPools = tree.pools.filter(hasTraffic).flatMap(pool => {
-    const websites: Website[] = listWebsites(pool)
-    const subject = {
+  // The harm of a settled pool would count again for its websites, and for the whole program.
+  const settled = new Set<string>()
+  const ofPools = tree.pools.flatMap(pool => {
+    const { name, services } = pool
+    const own: Website[] = name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
+    const names: string[] = [name, ...own.flatMap(each => each.names)]
+    const subject: TrafficSubject = {
+      kind,
       tree,
       pool,
-      services: pool.services,
-      websites: nameWebsites(websites, new Set([pool.name])),
+      services,
+      websites: nameWebsites(own, new Set([name])),
+      names,
+      label: `pool ${name}`,
     }
     // An empty pool has an alarm of its own.
-    return hasServer(pool) === 'no'
+    const isSkipped: boolean = hasServer(pool) === 'no' || isExcused(names, services, snapshot)
+    const finding: TrafficFinding | undefined = isSkipped ? undefined : judgeSubject(subject, runs)
+    if (isSkipped || finding || findOpenAlarm(subject, runs)) settled.add(name)
+    return finding ?? []
+  })
+  const found: TrafficFinding[] = [...ofPools]
+  /** An open alarm only gives way to a more exact one that has lasted. */
+  const judgeRest = (
+    subject: TrafficSubject,
+    isSettled: boolean,
+    exact: readonly TrafficFinding[],
+  ): TrafficFinding[] => {
+    const isReplaced: boolean = exact.some(({ harm }) => harm.lasted >= minSecondsForMail)
+    return (findOpenAlarm(subject, runs) ? isReplaced : isSettled)
       ? []
-      : (judge(subject, [pool.name, ...listNames(websites)], snapshot) ?? [])
-  })
-  const isSettled = (pool: Pool): boolean =>
-    hasServer(pool) === 'no' ||
-    ofPools.some(each => each.pool === pool) ||
-    isExcused([pool.name, ...listNames(listWebsites(pool))], pool.services, snapshot)
-  const settled = new Set(tree.pools.filter(isSettled).map(({ name }) => name))
-  const ofWebsites = tree.websites.flatMap(website => {
+      : [judgeSubject(subject, runs) ?? []].flat()
+  }
+  for (const website of tree.websites) {
     const { names, services, traffic } = website
-    if (traffic === undefined || listPoolNames([website]).some(name => settled.has(name))) return []
-    return (
-      judge({ tree, pool: undefined, services, websites: names.slice(0, 1) }, names, snapshot, traffic) ?? []
+    const pools: string[] = listPoolNames([website])
+    const subject: TrafficSubject = {
+      kind,
+      tree,
+      pool: undefined,
+      services,
+      websites: names.slice(0, 1),
+      names,
+      traffic,
+      label: `website ${names[0]}`,
+    }
+    const exact: TrafficFinding[] = ofPools.filter(({ pool }) => pools.includes(pool?.name ?? ''))
+    found.push(
+      ...judgeRest(
+        subject,
+        pools.some(name => settled.has(name)),
+        exact,
+      ),
     )
-  })
-  const found: TrafficFinding[] = [...ofPools, ...ofWebsites]
-  if (found.length > 0 || tree.traffic === undefined) return found
-  // The failures of a part that is settled would count again.
-  const mayHaveFailures = (part: Pool | Website): boolean =>
-    part.traffic?.some(({ stretches }) => stretches.some(({ failed }) => failed > 0)) ?? true
-  if (tree.pools.some(pool => settled.has(pool.name) && mayHaveFailures(pool))) return []
-  if (tree.websites.some(each => isExcused(each.names, each.services, snapshot) && mayHaveFailures(each)))
-    return []
+  }
+  const mayHaveHarm = (part: Pool | Website): boolean =>
+    part.traffic?.some(each => each.stretches.some(hasHarm) || mayAlarm(each.past)) ?? true
   const services: string[] = [...new Set(tree.websites.flatMap(each => each.services))]
-  const rest = judge({ tree, pool: undefined, services, websites: [] }, [], snapshot, tree.traffic)
-  return rest === undefined ? [] : [rest]
+  const program: TrafficSubject = {
+    kind,
+    tree,
+    pool: undefined,
+    services,
+    websites: [],
+    names: [],
+    label: 'program',
+  }
+  const isSettled: boolean =
+    found.length > 0 ||
+    runs.alarms.some(each => each.after === undefined && sharesClients(each, program)) ||
+    tree.pools.some(pool => settled.has(pool.name) && mayHaveHarm(pool)) ||
+    tree.websites.some(each => isExcused(each.names, each.services, snapshot) && mayHaveHarm(each))
+  // HAProxy only sends its sum while that has failures outside of all pools. Afterwards, the pools show the repair.
+  const traffic =
+    tree.traffic ??
+    (findOpenAlarm(program, runs) && [
+      joinTraffic('log', tree.pools.flatMap(each => each.traffic ?? []).filter(showsStatus)),
+    ])
+  return [...found, ...judgeRest({ ...program, traffic }, isSettled, found)]
 }
 
 /** The log of a real server may not tell its virtual servers apart. Then they all have the same finding. */
@@ -92,42 +134,11 @@ function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
     const own = pool?.traffic
       ? []
       : servers?.flatMap(({ traffic = [] }) => traffic.filter(each => each.source === source))
-    return own?.[0] ?? finding
+    return finding.held ?? own?.[0] ?? finding
   })
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first?.pool === undefined || others.length === 0) return first ?? []
     const services: string[] = [first, ...others].flatMap(each => each.services)
     return { ...first, services, pool: { ...first.pool, services } }
   })
-}
-
-function listNames(websites: readonly Website[]): string[] {
-  return websites.flatMap(({ names }) => names)
-}
-
-/** It has a downtime, or the site file has turned it off. */
-function isExcused(names: readonly string[], services: readonly string[], snapshot: Snapshot): boolean {
-  const isPlanned: boolean = names.some(name => snapshot.planned?.includes(name))
-  return isPlanned || findLimits(snapshot.trafficSettings, names, services) === undefined
-}
-
-function judge(
-  subject: Subject,
-  names: readonly string[],
-  snapshot: Snapshot,
-  traffic: OwnTree['traffic'] = [],
-): TrafficFinding | undefined {
-  const { pool, services } = subject
-  const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
-  if (limits === undefined || isExcused(names, services, snapshot)) return undefined
-  const outages = listOutages(snapshot).filter(
-    each => services.includes(each.subject) && (pool === undefined || (each.pool ?? pool.name) === pool.name),
-  )
-  // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.
-  const failed: number = Math.max(0, ...(pool?.traffic ?? traffic).map(each => sumPresent(each).failed))
-  const since: number = Math.min(
-    ...outages.flatMap(({ isOfPage, seconds }) => (isOfPage && failed > 2 * ownRequests ? [] : seconds)),
-  )
-  const verdict = pool === undefined ? judgeWhole(traffic, limits, since) : judgePool(pool, limits, since)
-  return verdict && { ...verdict, ...subject, limits }
 }

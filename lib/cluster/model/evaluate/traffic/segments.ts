@@ -1,6 +1,6 @@
 /** Reports the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
 
-import { findFailures, type Harm } from '../../../../balancers/traffic/harm.ts'
+import { findHarm, type Harm } from '../../../../balancers/traffic/harm.ts'
 import { resentLimits, shareOf } from '../../../../balancers/traffic/traffic.ts'
 import { describeWindow } from '../../../../balancers/traffic/words.ts'
 import { type Server, splitAddress } from '../../../../balancers/tree.ts'
@@ -15,7 +15,7 @@ import type { Segments } from '../../../wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
 import type { Parts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
-import { listOutages } from '../../sightings/outages.ts'
+import { listEarlierSightings, measureSince } from '../../sightings/outages.ts'
 import { findLimits } from '../../traffic.ts'
 
 interface Loss {
@@ -70,7 +70,10 @@ function findCalmSeconds(snapshot: Snapshot): number {
         : []
     }),
   )
-  return Math.min(...failovers, ...listOutages(snapshot).map(({ seconds }) => seconds))
+  return Math.min(
+    ...failovers,
+    ...listEarlierSightings(snapshot, 'outage').map(({ last }) => measureSince(last, snapshot)),
+  )
 }
 
 /** Counters cannot tell one client with a bad line from a loss for all. So pings or several peers must confirm them. */
@@ -82,7 +85,7 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
     others.peers >= fewest.peers && others.resent >= others.sent * resentLimits.withPings
   if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
   // A loss of pings is a present state, so no earlier event explains it.
-  const harm = findFailures(traffic, {
+  const harm = findHarm(traffic, {
     limit,
     share: usualShare,
     since: lossy.length > 0 ? undefined : since,
@@ -90,7 +93,7 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
   if (harm === undefined || harm.failed < fewest.resent) return undefined
   // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
   const isHeavy: boolean = lossy.length === 0 && shareOf(harm) >= heavyLoss.begin
-  if (isHeavy && !findFailures(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
+  if (isHeavy && !findHarm(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
   const server = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
   return {
     host,

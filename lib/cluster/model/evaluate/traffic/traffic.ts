@@ -1,31 +1,62 @@
 /** Reports the harm that real clients have had, and the servers that stand out. */
 
-import { presentSeconds, shareOf } from '../../../../balancers/traffic/traffic.ts'
+import { courseSeconds, presentSeconds } from '../../../../balancers/traffic/traffic.ts'
 import type { Action } from '../../../../core/action.ts'
+import { elsewhere, fix } from '../../../../core/action.ts'
 import type { About } from '../../../../core/finding.ts'
+import { writeCommandLine } from '../../../site/options/command-line.ts'
 import type { Facts } from '../../facts.ts'
 import type { Parts, Service } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
+import { listUnseenServices } from '../lost-sources.ts'
 import { adviseOnTraffic } from './actions.ts'
-import { listFindings, type TrafficFinding } from './findings.ts'
+import { listFindings } from './findings.ts'
+import type { TrafficFinding } from './subject.ts'
 import { describeCause, describeHarm, describeNumbers } from './words.ts'
 
-/** A broken agent must not keep the judge busy. */
+/** A broken agent must not keep the judge busy. The open alarms come first, because they would end otherwise. */
 const maxFindings: number = 50
+/** An alarm outlasts a night without visitors. After a day, nobody knows whether its fault still exists. */
+const maxUnprovenSeconds: number = 86_400
 export function judgeTraffic(facts: Facts): Problem[] {
-  const findings: TrafficFinding[] = listFindings(facts.snapshot, facts)
-    .toSorted((one, other) => other.harm.failed - one.harm.failed)
+  const findings: TrafficFinding[] = listFindings(facts, listUnseenServices(facts))
+    .toSorted(
+      (one, other) => Number(!one.sighting) - Number(!other.sighting) || other.harm.failed - one.harm.failed,
+    )
     .slice(0, maxFindings)
   return findings.flatMap((traffic, at) => {
-    const actions: Action[] = adviseOnTraffic(traffic, findings, facts)
+    const actions: Action[] = addConfirmation(adviseOnTraffic(traffic, findings, facts), traffic, facts)
     // The variant lets a cause name this harm, and no other.
     const harm: Problem = { ...reportHarm(traffic, facts), variant: `${at}`, actions, traffic }
+    if (traffic.harm.lastSeen > maxUnprovenSeconds)
+      return [
+        {
+          ...harm,
+          state: 'UNKNOWN',
+          clients: 'unknown',
+          values: { ...harm.values, symptom: describeHarm(traffic) },
+        },
+      ]
     return traffic.outliers.length === 0 ? [harm] : [reportOutliers(traffic, harm), harm]
   })
 }
 
+/** Without visitors, only a person can tell that a fault is fixed. */
+function addConfirmation(
+  actions: Action[],
+  { harm, sighting }: TrafficFinding,
+  { snapshot }: Facts,
+): Action[] {
+  if (sighting === undefined || harm.lastSeen < courseSeconds) return actions
+  const command: string = `${writeCommandLine('status', snapshot.naming ?? [])} --confirm-repair`
+  const confirm: Action = elsewhere(
+    fix('If you have fixed and tested it, run on the monitoring host', command),
+  )
+  return [confirm, ...actions.slice(0, 1)]
+}
+
 function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actions'> {
-  const { kind, harm, limits, websites, pool, tree } = finding
+  const { kind, harm, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
   const about: About = {
@@ -34,8 +65,6 @@ function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actio
     ...(websites.length > 0 && { websites }),
     ...(pool?.name && { pools: [pool.name] }),
   }
-  const isCritical: boolean =
-    kind === 'failed' && shareOf(harm) * (finding.part?.share ?? 1) >= limits.critical
   return {
     rule: kind === 'failed' ? 'requests-failing' : 'requests-slow',
     state: isCritical ? 'CRITICAL' : 'WARNING',

@@ -1,16 +1,20 @@
 /** The sentences about harm to real clients. */
+
 import {
+  courseSeconds,
   type RequestFailure,
   type Stretch,
   shareOf,
   tooLarge,
 } from '../../../../balancers/traffic/traffic.ts'
+import { rateHarm } from '../../../../balancers/traffic/windows.ts'
 import { describeUnit, describeWait, describeWindow } from '../../../../balancers/traffic/words.ts'
 import { listServing, type Server } from '../../../../balancers/tree.ts'
+import { describeAge } from '../../../../core/days.ts'
 import { formatCount } from '../../../../core/limits.ts'
 import { shortenKey } from '../../../../core/service.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
-import type { TrafficFinding } from './findings.ts'
+import type { TrafficFinding } from './subject.ts'
 
 const mostNamed: number = 3
 
@@ -19,10 +23,19 @@ export function describeHarm(finding: TrafficFinding): string {
   const { kind, harm, source, outliers } = finding
   const seen: string[] = finding.part?.servers.map(({ name }) => name) ?? []
   const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, mostNamed)}` : '')
-  if (kind === 'slow')
-    return `${outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'} wait ${describeWait(harm.ms ?? 0)} for ${subject}`
+  const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
+  const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`
+  const isPresent: boolean = finding.held === undefined && harm.lastSeen < courseSeconds
+  const end: string = `${describeAge(harm.lastSeen)} ago, and no repair is proven`
+  if (kind === 'slow') return isPresent ? `${clients} wait ${wait}` : `${clients} waited ${wait} ${end}`
+  const time: string = isPresent ? describeWindow(harm.age + harm.seconds) : end
+  const have: string = isPresent ? 'have ' : ''
+  const { visitors } = harm
+  // A crawler or a monitor may send most requests.
+  if (visitors?.equal && rateHarm(harm) > 2 * shareOf(harm))
+    return `${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors of ${subject} ${have}got errors ${time}`
   const percent: number = Math.max(1, Math.round(100 * shareOf(harm)))
-  return `${percent} % of the ${describeUnit(source)}s for ${subject} have failed ${describeWindow(harm.age + harm.seconds)}`
+  return `${percent} % of the ${describeUnit(source)}s for ${subject} ${have}failed ${time}`
 }
 
 function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
@@ -140,8 +153,8 @@ export function describeNumbers(finding: TrafficFinding): string {
     return `These pages get ${Math.round(100 * Number(finding.slowShare))} % of the requests`
   if (outliers.length === 0)
     return kind === 'slow'
-      ? `That is the usual time of ${formatCount(harm.requests)} ${unit}s ${describeWindow(harm.age + harm.seconds)}`
-      : `${describe(harm)} ${unit}s have failed`
+      ? `That is the usual time of ${formatCount(harm.requests)} ${unit}s${finding.held ? '' : ` ${describeWindow(harm.age + harm.seconds)}`}`
+      : `${describe(harm)} ${unit}s have failed${describeVisitors(harm)}`
   const busy = siblings.filter(
     ({ seen }) => seen.requests > 0 && (kind === 'failed' || seen.ms !== undefined),
   )
@@ -151,4 +164,9 @@ export function describeNumbers(finding: TrafficFinding): string {
         `${server.name}: ${describe(seen)}${at === 0 && kind === 'failed' ? ' failed' : ''}`,
     )
     .join('. ')
+}
+
+function describeVisitors({ visitors }: TrafficFinding['harm']): string {
+  if (visitors?.equal === undefined) return ''
+  return `, for ${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors`
 }

@@ -1,0 +1,24 @@
+/** Measures how badly chance explains a share. */
+import { type Sample, shareOf } from './traffic.ts'
+
+/** Chance explains the evidence n once in e^n trials. An open alarm has a trial in each run, for hours. */
+export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 4, ofOpenAlarm: 14 }
+/** Even a total outage lets some requests succeed, and a tiny share must not need more requests than a host keeps. */
+const faultShares = { min: 0.03, max: 0.76 }
+
+/** Returns the evidence that the true share is above this one. */
+export function weighMore(sample: Sample, share: number): number {
+  return shareOf(sample) > share ? sample.requests * diverge(shareOf(sample), share) : 0
+}
+
+/** Returns the evidence that the true share is below that of a fault. */
+export function weighLess(sample: Sample, ofFault: number): number {
+  const share: number = Math.min(faultShares.max, Math.max(faultShares.min, ofFault))
+  return shareOf(sample) < share ? sample.requests * diverge(shareOf(sample), share) : 0
+}
+
+/** The evidence that each request gives against the expected share (Kullback and Leibler). */
+export function diverge(share: number, expected: number): number {
+  const term = (seen: number, other: number): number => (seen <= 0 ? 0 : seen * Math.log(seen / other))
+  return term(share, expected) + term(1 - share, 1 - expected)
+}

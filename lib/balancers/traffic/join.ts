@@ -1,0 +1,87 @@
+/** Joins the traffic of servers that have their own sources. */
+import { shortenPast, sumPast } from './past.ts'
+import {
+  borders,
+  cutStretch,
+  maxPastStretches,
+  type PastStretch,
+  type Sample,
+  type Stretch,
+  sumStretches,
+  type Traffic,
+  type TrafficSource,
+  type Usual,
+  type Visitors,
+} from './traffic.ts'
+
+/** The sum for a pool whose servers have their own logs. It assumes that the requests of a stretch are spread evenly, so its numbers have fractions. */
+export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
+  const stretches = borders.slice(1).flatMap((begin, at): Stretch | [] => {
+    const parts = all
+      .flatMap(each => each.stretches)
+      .flatMap(each => cutStretch(each, borders[at] ?? 0, begin))
+    return parts.length === 0 ? [] : sumStretches(parts)
+  })
+  const findMost = (key: keyof Usual): number | undefined => {
+    const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
+    return known.length === 0 ? undefined : Math.max(...known)
+  }
+  const lone: number = all.reduce((sum, each) => sum + (each.lone ?? 0), 0)
+  return {
+    source,
+    stretches,
+    past: all.every(({ past }) => past) ? joinPasts(all.map(({ past = [] }) => past)) : undefined,
+    usual: { share: findMost('share'), ms: findMost('ms') },
+    lone: lone || undefined,
+    slowShare: all.every(each => each.slowShare) ? all[0]?.slowShare : undefined,
+  }
+}
+
+function joinPasts(pasts: readonly (readonly PastStretch[])[]): PastStretch[] {
+  const findBorder = ({ age }: PastStretch): number =>
+    borders.find(each => each > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
+  const sorted: PastStretch[] = pasts.flat().sort((one, other) => one.age - other.age)
+  const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): PastStretch => {
+    const join = (key: 'visitors' | 'waiting'): Visitors | undefined =>
+      joinVisitors(
+        pasts.flatMap(past => {
+          const known: Visitors | undefined = past.findLast(each => findBorder(each) <= border)?.[key]
+          // A server with harm, but without requests since, shows no repair.
+          return known ?? (past[0]?.[key]?.returned ? { count: 0, hurt: 0, returned: sumSamples([]) } : [])
+        }),
+      )
+    return { ...sumPast(own), visitors: join('visitors'), waiting: join('waiting') }
+  })
+  return shortenPast(joined, maxPastStretches)
+}
+
+/** One visitor may reach all servers, so only the server with most of them is certain. */
+function joinVisitors(all: readonly Visitors[]): Visitors | undefined {
+  if (all.length === 0) return undefined
+  const joinShares = (key: 'equal' | 'main'): Sample | undefined => {
+    const known: Visitors[] = all.filter(each => each[key])
+    if (known.length === 0) return undefined
+    const count = (some: readonly Visitors[]): number => some.reduce((sum, each) => sum + each.count, 0)
+    const { requests, failed } = sumSamples(known.flatMap(each => each[key] ?? []))
+    return { requests: (requests * count(all)) / Math.max(1, count(known)), failed }
+  }
+  const returned: Sample[] = all.flatMap(each => each.returned ?? [])
+  const ofPages: Sample[] = all.flatMap(each => each.brokenPages ?? [])
+  const isBack: boolean = returned.filter(({ requests }) => requests > 0).length > returned.length / 2
+  return {
+    count: Math.max(...all.map(({ count }) => count)),
+    hurt: Math.max(...all.map(({ hurt }) => hurt)),
+    rejected: Math.max(...all.map(({ rejected = 0 }) => rejected)),
+    brokenPages: ofPages.length === 0 ? undefined : sumSamples(ofPages),
+    equal: joinShares('equal'),
+    main: joinShares('main'),
+    returned: returned.length === 0 ? undefined : sumSamples(isBack ? returned : []),
+  }
+}
+
+function sumSamples(all: readonly Sample[]): Sample {
+  return {
+    requests: all.reduce((sum, each) => sum + each.requests, 0),
+    failed: all.reduce((sum, each) => sum + each.failed, 0),
+  }
+}

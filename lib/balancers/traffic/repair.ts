@@ -1,0 +1,137 @@
+/** The other half of the sequential test: whether the requests since a fault prove its end. Often they prove nothing. */
+import { evidence, weighLess } from './chance.ts'
+import {
+  courseSeconds,
+  fewestFailures,
+  maxHarmAge,
+  ownRequests,
+  type Sample,
+  shareOf,
+  type Traffic,
+  type Visitors,
+} from './traffic.ts'
+import { listWindows, measureCourse, rateHarm, selectHarm, type Window } from './windows.ts'
+
+/** What is known about the fault of an open alarm. Its times are seconds. */
+export interface OpenFault {
+  /** The window with the most evidence. A repair must differ from it. */
+  readonly proof: Window
+  /** It is proven to have lasted so long. */
+  readonly lasted: number
+  /** Since its last harmed request. */
+  readonly lastSeen: number
+}
+
+/** An open alarm only ends below this part of its limit. */
+const repairedPart: number = 0.5
+/** A slow answer only reaches the log at its end, so a shorter time shows as much. */
+const minRepairSeconds = { ofFailures: 2.5, ofWaits: 2 }
+/** Each run only sees a moment of a very busy log, which may be a pause of the fault. So it takes two runs. */
+const ofMoments = { minPerSecond: 100, minRepairSeconds: 90 }
+/** A long fault meets swarms of robots that it spares. So its repair must last a part of its time, up to so many seconds. */
+const afterLongFault = { part: 0.5, ifThin: 900, ifBusy: 170, busyRequests: 120 }
+/** So many visitors stand for all. */
+const manyVisitors: number = 100
+
+/** Whether the newest requests of a proof show its end. That needs little evidence, because isRepaired() guards an open alarm. */
+export function hasEnded(all: readonly Window[], proof: Window, limit: number): boolean {
+  const weighEnd = (window: Window): number => {
+    const before = { requests: proof.requests - window.requests, failed: proof.failed - window.failed }
+    const share: number = (rateFault(proof) * shareOf(before)) / shareOf(proof)
+    return before.failed >= proof.failed / 2 && coversPages(window, proof) && rateHarm(window) < limit
+      ? weighRepair(window, proof, share, proof.visitors && countUntouched(window, proof))
+      : 0
+  }
+  return listEnds(all, proof).some(each => weighEnd(each) >= evidence.ofEnd)
+}
+
+/** Whether the requests since an open alarm prove its end. */
+export function isRepaired(
+  traffic: Traffic,
+  { proof, lasted, lastSeen }: OpenFault,
+  limit: number,
+  minMs?: number,
+): boolean {
+  const all: readonly Window[] = selectHarm(traffic.past ?? traffic.stretches, minMs)
+  const usual: number = minMs === undefined ? 1.25 * (traffic.usual?.share ?? 0) : 0
+  const maxShare: number = Math.max(limit * repairedPart, Math.min(limit, usual))
+  // A fault has few pauses of hours, so it has few chances to pass for a repair.
+  const needed: number = lastSeen > 2 * maxHarmAge ? evidence.ofEnd : evidence.ofOpenAlarm
+  const weigh = (window: Window): number => {
+    // A calm past has long stretches, which may begin before the harm.
+    const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
+    if (newPart < 1 && window.failed >= Math.min(fewestFailures, proof.failed / 2)) return 0
+    return newPart * weighRepair(window, proof, rateFault(proof), countUntouched(window, proof))
+  }
+  const isLongEnough = ({ age, seconds, requests }: Window): boolean => {
+    const { part, ifThin, ifBusy, busyRequests } = afterLongFault
+    const isBusy: boolean = requests >= busyRequests
+    const ofLong: number = Math.min(part * (lasted - courseSeconds), isBusy ? ifBusy : ifThin)
+    const older: Window | undefined = all.find(each => each.age + each.seconds > age + seconds + 0.05)
+    const isMoment: boolean = isBusy && requests > ofMoments.minPerSecond * seconds
+    return (older?.age ?? lastSeen) >= ofLong && (!isMoment || lastSeen >= ofMoments.minRepairSeconds)
+  }
+  // A rollback may remove the broken pages, so nobody waits for them longer than an hour.
+  const hasPages = (window: Window): boolean => lastSeen > maxHarmAge || coversPages(window, proof)
+  return listEnds(all, proof).some(
+    each => rateHarm(each) <= maxShare && hasPages(each) && isLongEnough(each) && weigh(each) >= needed,
+  )
+}
+
+/** If a few pages had most of the harm, the success of other pages shows nothing. */
+function coversPages({ visitors }: Window, fault: Window): boolean {
+  const isOfFewPages: boolean = Number(fault.visitors?.brokenPages?.failed) > fault.failed / 2
+  const pages: Sample | undefined = isOfFewPages ? visitors?.brokenPages : undefined
+  return pages === undefined || pages.requests - pages.failed >= 2
+}
+
+/** Our own requests and those of other monitors may have succeeded during the fault too. So as many prove nothing afterwards. */
+function countUntouched({ seconds }: Window, { requests, failed, visitors, ...fault }: Window): number {
+  const ofHurt: number = visitors?.returned?.requests ?? 0
+  const perSecond: number = (requests - Math.max(ofHurt, failed)) / Math.max(1, fault.seconds)
+  // Their rate varies.
+  return seconds * (ofHurt > 0 ? 1.5 * perSecond : Math.min(ownRequests / 60, perSecond))
+}
+
+/** Returns the windows that are longer than the pauses of a fault that comes and goes. */
+function listEnds(all: readonly Window[], fault: Window): Window[] {
+  const least: number = all.some(({ failure }) => failure)
+    ? minRepairSeconds.ofFailures
+    : minRepairSeconds.ofWaits
+  const minSeconds: number = Math.max(least, 2 * measureCourse(all, fault).pause)
+  return listWindows(all).filter((_, at) => (all[at + 1]?.age ?? minSeconds) >= minSeconds)
+}
+
+function rateFault(fault: Window): number {
+  return Math.max(rateHarm(fault), shareOf(fault))
+}
+
+/** Returns the evidence against a fault. It needs the visitors that were hurt, or enough others: one poller or one burst is not enough. */
+function weighRepair(window: Window, fault: Window, share: number, untouched: number = 0): number {
+  const { requests, visitors } = window
+  const weighRequests = (count: number): number =>
+    weighLess({ requests: count, failed: count * rateHarm(window) }, share)
+  if (visitors === undefined || fault.visitors === undefined) return weighRequests(requests - untouched)
+  const { returned, main, brokenPages = window } = visitors
+  const before: Sample = toSample(fault.visitors)
+  const after: Sample = toSample(visitors)
+  const isCalm: boolean = shareOf(after) <= shareOf(before) / 4
+  const ofOthers: number =
+    isCalm && after.requests >= manyVisitors ? Number.POSITIVE_INFINITY : weighLess(after, shareOf(before))
+  const ofVisitors: number = Math.max(
+    Math.min(ofOthers, weighRequests(requests)),
+    returned ? weighLess(returned, share) : 0,
+  )
+  // A main address may have changed, and after a failover nobody knows it. Then its requests must be back.
+  if (fault.visitors.main !== undefined && shareOf(fault.visitors.main) >= share / 2) {
+    const back: number = Math.min(brokenPages.requests, requests - untouched)
+    return Math.max(ofVisitors, main ? weighLess(main, share) : 0, weighRequests(back))
+  }
+  // A small website has no more visitors than these, and a new director cannot tell whether they are the same.
+  const areAll: boolean = returned === undefined && isCalm && after.requests >= before.requests
+  return Math.max(ofVisitors, areAll ? weighRequests(requests - untouched) : 0)
+}
+
+function toSample({ count, hurt }: Visitors): Sample {
+  return { requests: count, failed: hurt }
+}

@@ -1,0 +1,118 @@
+/** Gives failures and slow answers the same form, so that one test judges both. */
+import {
+  courseSeconds,
+  type PastStretch,
+  roundSeconds,
+  type Sample,
+  type Stretch,
+  shareOf,
+  slowMs,
+  sumPresent,
+  sumStretches,
+  type Traffic,
+  type Visitors,
+} from './traffic.ts'
+
+/** A Window reaches from the newest request backwards. `failed` counts the harmed requests, also if they were only slow. */
+export interface Window extends Stretch {
+  readonly visitors?: Visitors | undefined
+}
+
+/** After a longer pause with so many requests, a new fault begins. */
+const maxPause = { seconds: 30, requests: 10 }
+
+/** @param minMs if given, a request is harmed if it takes so long, and not if it fails */
+export function selectHarm(all: readonly PastStretch[], minMs: number | undefined): readonly Window[] {
+  if (minMs === undefined) return all
+  if (!countsWaits(all, minMs))
+    return all.flatMap(({ age, seconds, requests, ms }) =>
+      ms === undefined ? [] : { age, seconds, requests, ms, failed: ms >= minMs ? requests : 0 },
+    )
+  const total = { requests: 0, failed: 0 }
+  return all.flatMap(({ age, seconds, timed, late = 0, lateMs = 0, ms = 0, waiting }): Window | [] => {
+    // If the median is late, but below the limit, only a part of the late answers has reached the limit.
+    const failed: number =
+      lateMs < minMs ? 0 : Math.min(late, ms >= minMs || ms < slowMs ? late : (timed ?? 0) / 3)
+    total.requests += late
+    total.failed += failed
+    const visitors = waiting && scaleHarm(waiting, shareOf(total))
+    return timed === undefined ? [] : { age, seconds, requests: timed, failed, ms: lateMs, visitors }
+  })
+}
+
+/** Only a log counts the slow answers. Other sources have one time for all requests of a stretch. */
+export function countsWaits(all: readonly PastStretch[], minMs: number): boolean {
+  return minMs >= slowMs && all.some(({ waiting }) => waiting)
+}
+
+function scaleHarm({ count, hurt, equal, main, returned, brokenPages }: Visitors, factor: number): Visitors {
+  const scale = (sample: Sample | undefined): Sample | undefined =>
+    sample && { requests: sample.requests, failed: sample.failed * factor }
+  return {
+    count,
+    hurt: Math.round(hurt * factor),
+    equal: scale(equal),
+    main: scale(main),
+    returned: scale(returned),
+    brokenPages: scale(brokenPages),
+  }
+}
+
+/** Returns the windows of the first stretch, of the first two, and so on. They only have counts. */
+export function listWindows(all: readonly Window[]): Window[] {
+  const age: number = all[0]?.age ?? 0
+  let requests: number = 0
+  let failed: number = 0
+  return all.map(each => {
+    requests += each.requests
+    failed += each.failed
+    return {
+      age,
+      seconds: roundSeconds(each.age + each.seconds - age),
+      requests,
+      failed,
+      visitors: each.visitors,
+    }
+  })
+}
+
+/** Returns the share of harm that the typical visitor has. Without addresses, each request is a visitor. */
+export function rateHarm(window: Window): number {
+  const { visitors } = window
+  const samples = visitors ? [visitors.equal, visitors.main] : [window]
+  return Math.max(...samples.map(each => (each ? shareOf(each) : 0)))
+}
+
+/** Sums the failures of the last so many seconds. */
+export function sumRecent(traffic: Traffic, seconds: number): Window {
+  const { past, source } = traffic
+  if (past === undefined || source === 'connections') return sumPresent(traffic, seconds)
+  // The stretch of a single line has no length.
+  const own: PastStretch[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
+  return { ...sumStretches(own), visitors: own.at(-1)?.visitors }
+}
+
+/** Returns how long the newest fault has lasted, and its longest pause. */
+export function measureCourse(
+  all: readonly Stretch[],
+  fault: Sample,
+): { readonly lasted: number; readonly pause: number } {
+  const harmed: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
+  // One failure long before or after a burst does not make it last.
+  const isStray = (at: number = -1, neighbour: number = -1): boolean =>
+    all[at]?.failed === 1 && Math.abs(Number(all[at]?.age) - Number(all[neighbour]?.age)) > courseSeconds
+  const places: number[] = harmed.slice(
+    isStray(harmed[0], harmed[1]) ? 1 : 0,
+    isStray(harmed.at(-1), harmed.at(-2)) ? -1 : undefined,
+  )
+  const newest: Stretch | undefined = all[places[0] ?? -1]
+  let lasted: number = 0
+  let pause: number = 0
+  for (const [number, at] of places.slice(1).entries()) {
+    const { seconds = 0, requests = 0 } = listWindows(all.slice((places[number] ?? 0) + 1, at)).at(-1) ?? {}
+    if (seconds > maxPause.seconds && requests >= maxPause.requests) break
+    pause = Math.max(pause, Math.min(seconds, maxPause.seconds))
+    lasted = (all[at]?.age ?? 0) - (newest?.age ?? 0) - (newest?.seconds ?? 0)
+  }
+  return { lasted: Math.max(0, Math.round(lasted)), pause }
+}

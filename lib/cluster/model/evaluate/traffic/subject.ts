@@ -1,0 +1,143 @@
+/** Judges one pool, website or program, with what the earlier runs know about it. */
+
+import { mayBeOwn } from '../../../../balancers/traffic/harm.ts'
+import {
+  judgePool,
+  judgeWhole,
+  type TrafficLimits,
+  type TrafficQuestion,
+  type Verdict,
+} from '../../../../balancers/traffic/judge.ts'
+import type { Traffic } from '../../../../balancers/traffic/traffic.ts'
+import { minSecondsForMail, presentSeconds } from '../../../../balancers/traffic/traffic.ts'
+import type { Pool } from '../../../../balancers/tree.ts'
+import { shorten } from '../../../../core/text.ts'
+import type { Snapshot } from '../../../wire/look.ts'
+import type { Sighting } from '../../../wire/sightings.ts'
+import type { OwnTree } from '../../parts.ts'
+import { isOutageOf, listEarlierSightings, measureSince } from '../../sightings/outages.ts'
+import { findLimits } from '../../traffic.ts'
+import { type AlarmVerdict, continueAlarm } from './alarm.ts'
+
+/** Harm to the clients of a pool, of a website, or of a whole program. */
+export interface TrafficFinding extends AlarmVerdict {
+  /** The subject and the kind of harm. It is the same in each run, and on each director. */
+  readonly id: string
+  /** Of its open alarm. */
+  readonly sighting: Sighting | undefined
+  readonly hasPast: boolean
+  readonly tree: OwnTree
+  readonly pool: Pool | undefined
+  /** As people call them. */
+  readonly websites: readonly string[]
+  /** As formatService() writes them. */
+  readonly services: readonly string[]
+}
+
+export interface TrafficSubject
+  extends Pick<TrafficFinding, 'kind' | 'tree' | 'pool' | 'websites' | 'services'> {
+  readonly label: string
+  /** Those that the site file and a downtime may use. */
+  readonly names: readonly string[]
+  /** Of a website or a program. */
+  readonly traffic?: readonly Traffic[] | undefined
+}
+
+export interface EarlierRuns {
+  readonly snapshot: Snapshot
+  readonly alarms: readonly Sighting[]
+  readonly outages: readonly Sighting[]
+  readonly downtimes: readonly Sighting[]
+  /** The services whose alarm has lost its source. Another rule reports that. */
+  readonly unseen: ReadonlySet<string>
+}
+
+export function readEarlierRuns(snapshot: Snapshot, unseen: ReadonlySet<string>): EarlierRuns {
+  return {
+    snapshot,
+    unseen,
+    alarms: listEarlierSightings(snapshot, 'alarm'),
+    outages: listEarlierSightings(snapshot, 'outage'),
+    downtimes: listEarlierSightings(snapshot, 'planned'),
+  }
+}
+
+/** The subject has a downtime, or the site file has turned it off. */
+export function isExcused(
+  names: readonly string[],
+  services: readonly string[],
+  snapshot: Snapshot,
+): boolean {
+  const isPlanned: boolean = names.some(name => snapshot.planned?.includes(name))
+  return isPlanned || findLimits(snapshot.trafficSettings, names, services) === undefined
+}
+
+function identify({ kind, tree, label }: TrafficSubject): string {
+  return shorten(`${kind} ${tree.balancer.name} ${label}`, 300)
+}
+
+/** Whether an alarm is about the same kind of harm on one of the same services. */
+export function sharesClients({ alarm }: Sighting, { kind, services }: TrafficSubject): boolean {
+  return alarm?.kind === kind && alarm.services.some(key => services.includes(key))
+}
+
+export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns): Sighting | undefined {
+  return alarms.find(
+    each => each.after === undefined && sharesClients(each, subject) && each.subject === identify(subject),
+  )
+}
+
+export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): TrafficFinding | undefined {
+  const { kind, tree, pool, websites, services, names, traffic = [] } = subject
+  const { snapshot } = runs
+  const sighting: Sighting | undefined = findOpenAlarm(subject, runs)
+  const all: readonly Traffic[] = pool ? [pool, ...pool.servers].flatMap(each => each.traffic ?? []) : traffic
+  if (all.length === 0 && sighting === undefined) return undefined
+  const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
+  if (limits === undefined || isExcused(names, services, snapshot)) return undefined
+  const ask = (repairs: readonly number[]): Verdict | undefined => {
+    const question: TrafficQuestion = {
+      kind,
+      limits,
+      since: Math.min(...repairs.map(each => measureSince(each, snapshot))),
+    }
+    return pool ? judgePool(pool, question) : judgeWhole(traffic, question)
+  }
+  const { repairs, failedPages } = listRepairs(subject, runs)
+  const first: Verdict | undefined = ask(repairs)
+  // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.
+  const fresh =
+    first && failedPages.length > 0 && mayBeOwn(first.harm) ? ask([...repairs, ...failedPages]) : first
+  const verdict = continueAlarm(sighting?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
+  if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
+  // A short burst needs no proof of its end.
+  if (verdict.harm.lasted < minSecondsForMail && verdict.harm.lastSeen >= presentSeconds) return undefined
+  const hasPast: boolean = all.some(each => each.source === verdict.source && each.past !== undefined)
+  return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting, hasPast }
+}
+
+/** Returns the times up to which the requests are explained: by an outage, a downtime, or an alarm that has ended. */
+function listRepairs(
+  subject: TrafficSubject,
+  runs: EarlierRuns,
+): { readonly repairs: number[]; readonly failedPages: number[] } {
+  const { pool, services, names } = subject
+  const { ofPages = [], ofAll = [] } = Object.groupBy(
+    runs.outages.filter(each => isOutageOf(each, services, pool)),
+    ({ isOfPage }) => (isOfPage ? 'ofPages' : 'ofAll'),
+  )
+  const downtimes = runs.downtimes.filter(
+    each =>
+      names.includes(each.subject) || (names.length === 0 && !runs.snapshot.planned?.includes(each.subject)),
+  )
+  const alarms = runs.alarms.filter(
+    each => sharesClients(each, subject) && (pool === undefined || each.subject === identify(subject)),
+  )
+  return {
+    repairs: [
+      ...[...ofAll, ...downtimes].map(({ last }) => last),
+      ...alarms.flatMap(({ after }) => after ?? []),
+    ],
+    failedPages: ofPages.map(({ last }) => last),
+  }
+}
