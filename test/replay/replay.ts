@@ -1,8 +1,10 @@
 /** Plays requests under a simulated clock: from the lines of a log, through agent, model and pager, to the mails of Clients. */
 import { readFileSync } from 'node:fs'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { type Served, trafficSchema } from '../../lib/cluster/wire/traffic.ts'
 import { playRun } from '../cluster/next-run.ts'
 import { Monitor } from '../cluster/pager/monitor.ts'
+import { healthy } from '../cluster/support.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { deafProbes, makeStore } from '../support/probes.ts'
 import { minute, type Request } from './generate.ts'
@@ -15,34 +17,46 @@ export interface Mail {
   readonly text: string
 }
 
-const recorded: Snapshot = openLook(
+const pair: Snapshot = openLook(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
 )
-
-/** The certificate of the recording must not expire during a replay. */
-const pair: Snapshot = {
-  ...recorded,
-  reports: recorded.reports.map(({ certificateEnd: _, ...report }) => report),
-}
 
 /** As in the generated objects. */
 const schedule = { interval: minute, retry: 20_000, attempts: 3 }
 
+export interface ReplayOptions extends ProxyOptions {
+  /** The directors have IPVS, and each of four real servers has a log of its own. */
+  readonly isBehindIpvs?: boolean
+  /** The traffic passes the schema of an agent's answer. That costs time. */
+  readonly isValidated?: boolean
+}
+
 export class Replay {
+  /** Changes each snapshot, for example to add a downtime. */
+  edit = (snapshot: Snapshot): Snapshot => snapshot
   readonly mails: Mail[] = []
   /** The active one. */
   director: Director
-  readonly #options: ProxyOptions
+  readonly #options: ReplayOptions
+  readonly #realServers: readonly Director[]
   readonly #requests: readonly Request[]
   readonly #monitor = new Monitor('clients', schedule.attempts)
   readonly #probes = { ...deafProbes, store: makeStore() }
 
   /** @param begin the time of the first run. The log already has the earlier requests. */
-  constructor(requests: readonly Request[], options: ProxyOptions, begin: number = 30_300) {
+  constructor(requests: readonly Request[], options: ReplayOptions, begin: number = 30_300) {
     this.#requests = requests
     this.#options = options
     this.director = new Director(requests, options, pair.ended)
     this.director.advance(begin)
+    const length: number = options.isBehindIpvs ? 4 : 0
+    // The last one gets all requests for server 1.
+    const findServer = ({ server, time }: Request): number =>
+      server === 1 ? length - 1 : time % (length - 1)
+    this.#realServers = Array.from({ length }, (_, at) => {
+      const own: Request[] = requests.filter(each => findServer(each) === at)
+      return new Director(own, options, pair.ended)
+    })
   }
 
   /** Returns all mails so far. */
@@ -71,10 +85,36 @@ export class Replay {
   }
 
   async takeSnapshot(options?: Parameters<typeof playRun>[2]): Promise<Snapshot> {
-    const program = await this.director.observe()
+    const taken: Snapshot = await (this.#options.isBehindIpvs ? this.#askRealServers() : this.#askDirector())
     const time: number = pair.ended + this.director.now
-    const views = pair.views.map((view, at) => ({ ...view, time, programs: at === 0 ? [program] : [] }))
-    const reports = pair.reports.map(report => ({ ...report, time }))
-    return playRun({ ...pair, views, reports, began: time - 500, ended: time }, this.#probes, options)
+    const views = taken.views.map(view => ({ ...view, time }))
+    // A recorded certificate would expire during a long replay.
+    const reports = taken.reports.map(({ certificateEnd: _, ...report }) => ({ ...report, time }))
+    return playRun(
+      this.edit({ ...taken, views, reports, began: time - 500, ended: time }),
+      this.#probes,
+      options,
+    )
+  }
+
+  async #askDirector(): Promise<Snapshot> {
+    const program = await this.director.observe()
+    const traffic = program.pools[0]?.traffic
+    if (this.#options.isValidated && traffic && !trafficSchema.parse(JSON.parse(JSON.stringify(traffic))))
+      throw new Error(`the schema refuses ${JSON.stringify(traffic)}`)
+    return {
+      ...pair,
+      views: pair.views.map((view, at) => ({ ...view, programs: at === 0 ? [program] : [] })),
+    }
+  }
+
+  async #askRealServers(): Promise<Snapshot> {
+    const served = new Map<string, Served[] | undefined>()
+    for (const [at, server] of this.#realServers.entries()) {
+      server.advance(this.director.now)
+      const { traffic } = await server.observe()
+      served.set(`r${at + 1}`, traffic && [{ keys: ['192.0.2.10:80'], traffic }])
+    }
+    return { ...healthy, views: healthy.views.map(view => ({ ...view, served: served.get(view.host) })) }
   }
 }
