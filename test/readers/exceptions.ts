@@ -38,6 +38,8 @@ export const directReaders: readonly string[] = [
   'checks/lvs-realserver/load/gather.ts',
   'checks/lvs-realserver/vip-script/gather.ts',
   'checks/vip-conflict/requests/gather/excuse.ts',
+  // Without the command line, it still reports the full disk.
+  'cluster/agent/resources/data-disks.ts',
   'checks/vip-service/http/gather/secrets.ts',
   'checks/vip-service/tls/gather.ts',
   'cluster/agent/boot/find/services.ts',
