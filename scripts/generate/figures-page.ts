@@ -86,6 +86,11 @@ The copies ran without containers. nginx and a small script imitated the applica
 Lines that the hosts cannot run were removed or lowered: \`lvs_sync_daemon_interface\`, \`nbproc\` and \`maxconn\`.
 The copies are not in this repository, so no command repeats this. The checks have learnt from the three misses.
 
+### Log formats
+
+The real nginx writes 46 public formats, and the checks read **43**: \`npm run test:system -- log-formats\`. The reader was developed with 36 of them.
+One lacks a time, one lacks the status, and one lets a client write whole lines. In three of the 43, the end of the User-Agent is uncertain.
+
 ## Known faults
 
 ${renderKnownFaults(read('test/lab/faults.md'))}
