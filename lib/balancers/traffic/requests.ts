@@ -12,6 +12,7 @@ import {
   listPages,
   type Page,
   rememberPages,
+  scopeOf,
   selectKnown,
 } from './pages/page.ts'
 import { isUncounted, summarizeRejected } from './pages/rejected.ts'
@@ -21,12 +22,12 @@ import {
   borders,
   courseSeconds,
   fewestFailures,
+  findFrequent,
   type PastStretch,
   presentSeconds,
   roundSeconds,
   type Stretch,
   slowMs,
-  sumStretches,
   type Traffic,
   usualLimit,
 } from './traffic.ts'
@@ -48,6 +49,9 @@ export interface ReadLog {
   readonly isOfRealServer?: true | undefined
 }
 
+/** So many requests of a pool within so many milliseconds are a flood. */
+const flood = { requests: 1_000, ms: 2_000 }
+
 export async function followRequests(
   { name, requests: logged, since: shown, earlier, config, hasOwn = false, isOfRealServer }: ReadLog,
   probes: Probes,
@@ -56,19 +60,24 @@ export async function followRequests(
   const time: number = deadline.today()
   const memory = await recallTraffic<readonly KnownPage[]>(name, probes, deadline)
   const known: KnownPage[] = selectKnown(memory.own, time)
-  const pages: Page[] = listPages(withoutOldDenials(logged), known, config)
+  const pages: Page[] = listPages(withoutOldDenials(sampleFloods(logged, hasUsualAnswers)), known, config)
   const losses: Loss[] = findLosses(pages, time)
   const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
   // The log has no line for a pool that has lost its route.
   const since = new Map(shown)
   for (const { keys } of failed.values())
     for (const key of keys) since.getOrInsert(key, shown.get(keyOfAll) ?? time)
-  const requests = logged.flatMap(each => failed.get(each) ?? (each.keys.length > 0 ? each : []))
+  const requests = logged
+    .filter(each => each.keys.length > 0 || failed.has(each))
+    .map(each => failed.get(each) ?? each)
   const { slow, slowed, isQuick } = rateWaits(
     pages,
     known.some(each => each.isQuick),
   )
-  const pasts = await followVisitors({ earlier, requests, pages, known, slow, since, hasOwn }, time)
+  const pasts = await followVisitors(
+    { earlier, requests: sampleFloods(requests), pages, known, slow, since, hasOwn },
+    time,
+  )
   const byKey = groupBySubject(
     requests.filter(each => time - each.time < courseSeconds * 1000),
     since,
@@ -95,6 +104,30 @@ export async function followRequests(
   const own: KnownPage[] = rememberPages(pages, harmed, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...details.get(key) }]))
+}
+
+/** A run only sees a moment of a flood. A shorter moment shows the same shares, and costs less. */
+function sampleFloods(
+  all: readonly LoggedRequest[],
+  isAllowed: (sample: readonly LoggedRequest[]) => boolean = () => true,
+): readonly LoggedRequest[] {
+  if (all.length <= 2 * flood.requests) return all
+  return [...Map.groupBy(all, scopeOf).values()].flatMap(own => {
+    const newest: LoggedRequest[] = own
+      .toSorted((one, other) => other.time - one.time)
+      .slice(0, flood.requests)
+    return Number(newest[0]?.time) - Number(newest.at(-1)?.time) < flood.ms && isAllowed(newest)
+      ? newest
+      : own
+  })
+}
+
+/** Otherwise each request needs its page, which may be lost or slow. */
+function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
+  const unusual = requests.filter(
+    ({ failure, status = 0, ms = 0 }) => !failure && (ms >= slowMs || (status > 300 && status !== 304)),
+  )
+  return unusual.length < usualLimit * requests.length
 }
 
 /** The log may reach back for hours. Within so much time, scanners get as many 4xx as a lost page causes in minutes. */
@@ -155,19 +188,17 @@ function listStretches(
     const age: number = borders[at] ?? 0
     if (age >= reach) return []
     const own: LoggedRequest[] = groups.get(at + 1) ?? []
-    const failures = own.flatMap(({ failure }): Stretch | [] =>
-      failure ? { age, seconds: 0, requests: 1, failed: 1, failure } : [],
-    )
-    const times: number[] = own.filter(isTimed).flatMap(({ ms }) => ms ?? [])
+    const failures = own.filter(each => each.failure).map(({ failure }) => ({ failure, failed: 1 }))
+    const times: number[] = own.filter(isTimed).map(({ ms = 0 }) => ms)
     return {
       age,
       seconds: roundSeconds(Math.min(begin, reach) - age),
       requests: own.length,
       failed: failures.length,
-      failure: sumStretches(failures).failure,
+      failure: findFrequent(failures),
       denied: own.filter(each => isUncounted(each) && regulars.has(each.client)).length || undefined,
       late: times.filter(ms => ms >= slowMs).length || undefined,
-      ms: Float64Array.from(times).sort()[Math.floor((times.length - 1) / 2)],
+      ms: new Float64Array(times).sort()[Math.floor((times.length - 1) / 2)],
     }
   })
 }

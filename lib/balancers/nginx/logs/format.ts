@@ -1,6 +1,6 @@
 /** Reads lines by their `log_format`. A status, a time or a server only counts if no text of a client can take its place. */
 import type { Run } from './layout.ts'
-import { readLast, splitRun, type Values } from './readings.ts'
+import { prepareRun, readLast, type Values } from './readings.ts'
 import type { Field } from './variables.ts'
 
 /** A field is absent if the format lacks it. */
@@ -43,6 +43,7 @@ export function* readLines(
   { pattern, groups, runs, height }: LineFormat,
 ): Generator<AccessLine> {
   let clock = { text: '', time: Number.NaN }
+  const splitters = runs.map(prepareRun)
   let found: Values | null = null
   let linesSinceMatch: number = height
   const read = (group: number | undefined): string | undefined => (group ? found?.[group] : undefined)
@@ -56,7 +57,7 @@ export function* readLines(
     const overlaps: boolean = linesSinceMatch < height
     linesSinceMatch = 0
     if (overlaps) continue
-    for (const run of runs) splitRun(run, found)
+    for (const split of splitters) split(found)
     if (read(groups.status) === undefined) continue
     const written: string = read(groups.time) ?? ''
     if (written !== clock.text) clock = { text: written, time: readTime(written) }

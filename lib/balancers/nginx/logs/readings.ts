@@ -16,6 +16,7 @@ interface Spans {
 
 /** The search gets one step for each character, and these. So its cost stays linear. */
 const extraSteps: number = 1_000
+const maxKnown: number = 1_000
 
 /** Replaces the text of a run with the values of its parts. */
 export function splitRun(run: Run, values: Values): void {
@@ -29,6 +30,19 @@ export function splitRun(run: Run, values: Values): void {
     const end: number = chooseEnd(spans, text, start)
     if (!needsProof || isCertain(spans, text)) values[group] = text.slice(start, end)
     start = end + after.length
+  }
+}
+
+/** Returns splitRun() for the lines of one log. Most of them repeat a few texts, such as a host and its server. */
+export function prepareRun(run: Run): (values: Values) => void {
+  const known = new Map<string | undefined, Values>()
+  return values => {
+    const text: string | undefined = values[run[0]?.group ?? 0]
+    const earlier: Values | undefined = known.get(text)
+    if (earlier === undefined) {
+      splitRun(run, values)
+      if (known.size < maxKnown) known.set(text, values)
+    } else for (const { group } of run) values[group] = earlier[group]
   }
 }
 

@@ -5,7 +5,7 @@ import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll, poolOf } from '../memory.ts'
 import { countHarms, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
 import type { Page } from '../pages/page.ts'
-import { type KnownPage, namePage, scopeOf } from '../pages/page.ts'
+import { type KnownPage, namePage } from '../pages/page.ts'
 import { courseSeconds, maxHarmAge, type PastStretch, slowMs } from '../traffic.ts'
 import { countVisits } from './count.ts'
 import {
@@ -36,13 +36,9 @@ export interface RatedLog {
   readonly hasOwn: boolean
 }
 
-/** So many requests within so many milliseconds are a flood. */
-const flood = { requests: 1_000, ms: 2_000 }
-
 /** Returns the past of each subject of `since`. */
 export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, PastStretch[]>> {
-  const { earlier, slow, since, hasOwn } = log
-  const requests: LoggedRequest[] = [...Map.groupBy(log.requests, scopeOf).values()].flatMap(selectSample)
+  const { earlier, requests, slow, since, hasOwn } = log
   // The lines replace the visits of their time, because a later line may change what they mean.
   const older: Visit[] = earlier.visits.filter(
     ({ time, keys }) => time < (since.get(keys.at(-1) ?? keyOfAll) ?? earlier.start),
@@ -51,7 +47,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
     earlier.pages,
     requests.filter(each => each.failure || slow.has(each)),
   )
-  const fresh: FreshVisit[] = listVisits({ ...log, requests }, matchBroken(pages), now)
+  const fresh: FreshVisit[] = listVisits(log, matchBroken(pages), now)
   const all: Visit[] = [...addMinutes(fresh), ...older].sort((one, other) => other.time - one.time)
   await saveVisits({ ...earlier, pages }, all, now)
   const byKey = new Map<string, Visit[]>(since.keys().map(key => [key, []]))
@@ -77,15 +73,6 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
       return [key, past]
     }),
   )
-}
-
-/** A run only sees a moment of a flood, and a shorter moment shows the same shares. */
-function selectSample(requests: LoggedRequest[]): LoggedRequest[] {
-  if (requests.length <= flood.requests) return requests
-  const newest: LoggedRequest[] = requests
-    .toSorted((one, other) => other.time - one.time)
-    .slice(0, flood.requests)
-  return Number(newest[0]?.time) - Number(newest.at(-1)?.time) < flood.ms ? newest : requests
 }
 
 function isSame(one: readonly Visit[], other: readonly Visit[]): boolean {
