@@ -61,7 +61,7 @@ export interface Visitors {
   readonly equal?: Sample | undefined
   /** The harm of the addresses that usually bring most requests, such as those of a CDN. Absent if they were never hurt. */
   readonly main?: Sample | undefined
-  /** The requests of the visitors that were hurt last, once most of them are back. Absent if the past has no harm. */
+  /** The requests of the visitors that were hurt last, once enough of them are back. Absent if the past has no harm. */
   readonly returned?: Sample | undefined
   /** The requests for the pages that were harmed again and again. Absent if the host knows no harm. */
   readonly brokenPages?: Sample | undefined

@@ -41,7 +41,7 @@ class Tally {
   readonly #harms = new Map<number, number>()
   #allHarms: number = 0
   readonly #everHurt = new Set<number>()
-  readonly #returned = { requests: 0, failed: 0, harms: 0 }
+  readonly #returned = { requests: 0, failed: 0, harms: 0, regulars: 0 }
   readonly #brokenPages = { requests: 0, failed: 0 }
   #count: number = 0
   /** The sum of 1 / requests of all votes. */
@@ -67,6 +67,7 @@ class Tally {
       this.#returned.requests += requests
       this.#returned.failed += harmed
       if (vote.requests === 0) this.#returned.harms += earlier
+      if (vote.requests === 0 && earlier > 1) this.#returned.regulars++
     }
     if (isOfBrokenPage) {
       this.#brokenPages.requests += requests
@@ -91,8 +92,10 @@ class Tally {
     const hurt: number = this.#hurt.length
     if (this.#allHarms === 0)
       return { count, hurt, brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined }
-    const { requests, failed, harms } = this.#returned
-    const returned = harms > this.#allHarms / 2 ? { requests, failed } : { requests: 0, failed: 0 }
+    const { requests, failed, harms, regulars } = this.#returned
+    // Most hurt visitors may never come again. Several that were hurt repeatedly show as much.
+    const areBack: boolean = harms > this.#allHarms / 2 || regulars > maxLone
+    const returned = areBack ? { requests, failed } : { requests: 0, failed: 0 }
     const rejected: number | undefined = this.#votes.size - count || undefined
     return {
       count,
