@@ -163,6 +163,20 @@ describe('a few visitors are not everybody', () => {
     expect(await play(start([...visitors, ...more]), 32)).toBe('')
   })
 
+  test('but a CDN is, although many visitors bypass it', async () => {
+    const ofCdn = repeat(0.5, at => ({ time: at * 1_500, path: `/api/${'abc'[at % 3]}` }))
+    const direct = repeat(5, at => ({ time: at * 20_000, visitor: 9_000 + at }))
+    const all = sortRequests([...inject(ofCdn, faults['all fail'], 45 * minute, 52 * minute), ...direct])
+    const replay = new Replay(all, { source: 'nginx' }, 25 * minute)
+    expect(await play(replay, 52)).toBe('CRITICAL')
+    expect(await play(replay, 59)).toBe('CRITICAL OK')
+  })
+
+  test('but the only client of an API is, although this director has never served it', async () => {
+    const all = repeat(2, () => ({ path: '/graphql', status: 500 }))
+    expect(await play(new Replay(all, { source: 'nginx' }, begin), 14)).toBe('CRITICAL')
+  })
+
   test.each<[number, keyof typeof faults, string]>([
     [1, 'half fail', 'CRITICAL OK'],
     [1, 'all are slow', 'WARNING OK'],

@@ -17,7 +17,7 @@ import {
   type Traffic,
   usualLimit,
 } from './traffic.ts'
-import { countsWaits, listWindows, measureCourse, selectHarm, type Window } from './windows.ts'
+import { countsWaits, listWindows, measureCourse, selectHarm, selectPast, type Window } from './windows.ts'
 
 /** The newest window that shows it best. */
 export type Harm = Window & OpenFault
@@ -123,11 +123,6 @@ export function findPeak(
   return listWindows(present).findLast(
     each => each.seconds >= minHarmSeconds && weighLimit(each, limit) >= evidence.ofCritical,
   )
-}
-
-/** Over hours, scanners leave many failed connections. So their past only ends an alarm. */
-function selectPast({ source, past, stretches }: Traffic): readonly PastStretch[] {
-  return source === 'connections' ? stretches : (past ?? stretches)
 }
 
 /** The end of a busy log only shows a moment of each look. */

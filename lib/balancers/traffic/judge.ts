@@ -3,21 +3,20 @@
 import { listChosen, type Pool, type Server } from '../tree.ts'
 import { findHarm, findPeak, type Harm } from './harm.ts'
 import { joinTraffic } from './join.ts'
+import { compareDenials, compareFailures, compareTimes, type Member } from './outliers.ts'
 import { hasHarm } from './past.ts'
 import {
   medianShare,
-  type Stretch,
   scaleTraffic,
   shareOf,
   slowMs,
-  sumPresent,
-  sumStretches,
   type Traffic,
   type TrafficSource,
   trafficSources,
   usualLimit,
 } from './traffic.ts'
-import { rateHarm, sumRecent, type Window } from './windows.ts'
+import { factors, fewest, type Verdict } from './verdict.ts'
+import { rateHarm } from './windows.ts'
 
 /** What the site file can set. */
 export interface TrafficLimits {
@@ -29,34 +28,6 @@ export interface TrafficLimits {
 }
 
 export const defaultLimits: TrafficLimits = { warning: usualLimit, critical: 0.2 }
-
-/** A server, and what its clients have got. */
-export interface Witness<Seen extends Stretch = Stretch> {
-  readonly server: Server
-  readonly seen: Seen
-}
-
-export interface Verdict {
-  readonly kind: 'failed' | 'slow'
-  readonly source: TrafficSource
-  /** Of the whole subject. */
-  readonly harm: Harm
-  /** An answer is slow from so many milliseconds. */
-  readonly minMs?: number | undefined
-  readonly usualMs?: number | undefined
-  /** Only this share of the requests is slow. */
-  readonly slowShare?: number | undefined
-  /** The servers that differ from their siblings. Empty if all are alike, or unknown. */
-  readonly outliers: readonly Witness<Harm>[]
-  readonly siblings: readonly Witness[]
-  /** The source only shows these servers, which are this share of all. Not every real server has an agent and a log. */
-  readonly part?: { readonly servers: readonly Server[]; readonly share: number } | undefined
-}
-
-/** An outlier has so many times the failures or the time of its siblings, and a slow pool of its own past. */
-const factors = { failed: 4, slow: 10 }
-/** The requests that show that siblings work, that a server is slow, and that a pool is. */
-const fewest = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }
 
 export interface TrafficQuestion {
   readonly kind: Verdict['kind']
@@ -84,9 +55,9 @@ export function judgePool(pool: Pool, question: TrafficQuestion): Verdict | unde
     if (whole === undefined) return []
     const found: Verdict | undefined =
       kind === 'failed'
-        ? (compareFailures(members, whole, limits) ??
+        ? (compareFailures(members, whole, limits.warning) ??
           judgeFailures(whole, ofPool) ??
-          compareDenials(members, limits))
+          compareDenials(members, limits.warning))
         : (compareTimes(members, whole) ?? judgeTime(whole, ofPool))
     if (found === undefined) return []
     const verdict: Verdict = showPeak(found, whole, ofPool)
@@ -120,12 +91,6 @@ export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): 
 function showPeak(verdict: Verdict, whole: Traffic, { limits, since }: TrafficQuestion): Verdict {
   if (verdict.kind === 'slow' || rateHarm(verdict.harm) >= limits.critical) return verdict
   return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
-}
-
-interface Member {
-  readonly server: Server
-  readonly traffic: Traffic
-  readonly since: number
 }
 
 function sinceChange({ seconds = Number.POSITIVE_INFINITY }: Server): number {
@@ -193,126 +158,4 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
       siblings: [],
     }
   )
-}
-
-function compareFailures(
-  members: readonly Member[],
-  whole: Traffic,
-  { warning }: TrafficLimits,
-): Verdict | undefined {
-  const find = ({ traffic, since }: Member, share?: number): Harm | undefined =>
-    findHarm(traffic, { limit: warning, share, since })
-  const { suspects, others, harm, siblings } = splitMembers(members, find)
-  const rest: Stretch = sumStretches(siblings.map(({ seen }) => seen))
-  // Siblings with few requests may fail as often.
-  const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
-  const outliers = suspects.flatMap(each => {
-    const seen: Harm | undefined = find(each, share)
-    return seen === undefined ? [] : { server: each.server, seen }
-  })
-  // Each real server needs its own proof that a 4xx has failed, and one has it first.
-  const isShared = ({ traffic: { rejected } }: Member): boolean =>
-    rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
-  if (others.some(isShared)) return undefined
-  const isClear: boolean = rest.requests >= fewest.ofSiblings && outliers.length === suspects.length
-  return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
-}
-
-/** All real servers get the same requests. So the 4xx that only some of them give are not mistakes of the clients. */
-function compareDenials(members: readonly Member[], limits: TrafficLimits): Verdict | undefined {
-  if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
-  const recounted = members.map(({ traffic, ...member }): Member => {
-    const failure = { kind: 'status', code: traffic.rejected?.code } as const
-    const stretches = traffic.stretches.map(each => ({
-      ...each,
-      failed: Math.min(each.requests, each.denied ?? 0),
-      failure,
-    }))
-    return { ...member, traffic: { ...traffic, stretches, past: undefined } }
-  })
-  const verdict = compareFailures(
-    recounted,
-    joinTraffic(
-      'log',
-      recounted.map(each => each.traffic),
-    ),
-    limits,
-  )
-  const isWide = ({ server }: Witness): boolean =>
-    server.traffic?.some(each => each.rejected?.isWide) === true
-  return verdict?.outliers.every(isWide) ? verdict : undefined
-}
-
-function compareTimes(members: readonly Member[], whole: Traffic): Verdict | undefined {
-  const { source } = whole
-  const enough: number = source === 'own requests' ? fewest.ofOwn : fewest.ofServer
-  const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
-  const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
-    findHarm(traffic, { limit: usualLimit, share, since, slow: { minMs, minRequests: enough } })
-  const { suspects, siblings } = splitMembers(members, find)
-  const { ms, requests, late = 0 } = sumStretches(siblings.map(({ seen }) => seen))
-  if (ms === undefined || requests < enough) return undefined
-  const minMs: number = source === 'log' ? least + ms : Math.max(least, factors.slow * ms)
-  // Some pages are slow on each server, and one server may get several of them in a row.
-  const share: number = (factors.failed * (late + (source === 'log' ? 0.5 : 0))) / (requests + 1)
-  const outliers = suspects.flatMap(each => {
-    const seen: Harm | undefined = find(each, minMs, share)
-    const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(each.server)
-    return seen === undefined || isRefuted ? [] : { server: each.server, seen }
-  })
-  const verdict: Verdict | undefined = describeOutliers('slow', whole, outliers, siblings)
-  return verdict && { ...verdict, minMs }
-}
-
-/** Then its connections only last because it allows a longer keep-alive than its siblings. */
-function hasQuickLog({ traffic }: Server): boolean {
-  const log: Traffic | undefined = traffic?.find(({ source }) => source === 'log')
-  const { ms = slowMs, requests = 0 } = log ? sumPresent(log, 10) : {}
-  return ms < slowMs && requests >= fewest.ofPool
-}
-
-interface Split {
-  readonly suspects: readonly Member[]
-  readonly others: readonly Member[]
-  /** The sum of the suspects. */
-  readonly harm: Stretch
-  /** The others, within the same time. */
-  readonly siblings: readonly Witness[]
-}
-
-function splitMembers(members: readonly Member[], find: (member: Member) => Harm | undefined): Split {
-  const harms = new Map(members.map(each => [each, find(each)]))
-  const { suspects = [], others = [] } = Object.groupBy(members, each =>
-    harms.get(each) ? 'suspects' : 'others',
-  )
-  const harm: Stretch = sumStretches(suspects.flatMap(each => harms.get(each) ?? []))
-  const siblings = others.map(({ server, traffic }) => ({
-    server,
-    seen: sumRecent(traffic, harm.age + harm.seconds),
-  }))
-  return { suspects, others, harm, siblings }
-}
-
-function describeOutliers(
-  kind: Verdict['kind'],
-  whole: Traffic,
-  outliers: readonly Witness<Harm>[],
-  siblings: readonly Witness[],
-): Verdict | undefined {
-  if (outliers.length === 0) return undefined
-  const own: Stretch = sumStretches(outliers.map(({ seen }) => seen))
-  const sumWhole = (parts: readonly Stretch[]): Window => {
-    const sum: Stretch = sumStretches(parts)
-    const all: Window = sumRecent(whole, sum.age + sum.seconds - 0.5)
-    return shareOf(all) > 0 || kind === 'slow' ? all : sum
-  }
-  const harm: Harm = {
-    ...sumWhole([own]),
-    failure: own.failure,
-    ms: own.ms,
-    lasted: Math.max(...outliers.map(({ seen }) => seen.lasted)),
-    lastSeen: Math.min(...outliers.map(({ seen }) => seen.lastSeen)),
-    proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
-  }
-  return { kind, source: whole.source, harm, outliers, siblings }
 }

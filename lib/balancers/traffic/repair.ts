@@ -124,8 +124,10 @@ function weighRepair(window: Window, fault: Window, share: number, untouched: nu
   )
   // A main address may have changed, and after a failover nobody knows it. Then its requests must be back.
   if (fault.visitors.main !== undefined && shareOf(fault.visitors.main) >= share / 2) {
+    const ofMain: number = main ? weighLess(main, share) : 0
+    if (shareOf(window) >= shareOf(fault) / 2) return ofMain
     const back: number = Math.min(brokenPages.requests, requests - untouched)
-    return Math.max(ofVisitors, main ? weighLess(main, share) : 0, weighRequests(back))
+    return Math.max(ofVisitors, ofMain, weighRequests(back))
   }
   // A small website has no more visitors than these, and a new director cannot tell whether they are the same.
   const areAll: boolean = returned === undefined && isCalm && after.requests >= before.requests

@@ -15,22 +15,9 @@ import {
   scopeOf,
   selectKnown,
 } from './pages/page.ts'
-import { isUncounted, summarizeRejected } from './pages/rejected.ts'
 import { rateWaits } from './pages/slow.ts'
-import { sumPast } from './past.ts'
-import {
-  borders,
-  courseSeconds,
-  fewestFailures,
-  findFrequent,
-  type PastStretch,
-  presentSeconds,
-  roundSeconds,
-  type Stretch,
-  slowMs,
-  type Traffic,
-  usualLimit,
-} from './traffic.ts'
+import { summarizeSubjects } from './subjects.ts'
+import { courseSeconds, slowMs, type Traffic, usualLimit } from './traffic.ts'
 import { followVisitors } from './visitors/follow.ts'
 import { type EarlierVisits, minSlotMs } from './visitors/visits.ts'
 
@@ -78,32 +65,15 @@ export async function followRequests(
     { earlier, requests: sampleFloods(requests), pages, known, slow, since, hasOwn },
     time,
   )
-  const byKey = groupBySubject(
-    requests.filter(each => time - each.time < courseSeconds * 1000),
-    since,
-  )
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
-  const stretches = new Map<string, Stretch[]>()
-  const details = new Map<string, Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>>()
-  for (const [key, own] of byKey) {
-    const isLone: boolean = hasLoneFailures(pasts.get(key))
-    const slowShare: number | undefined = measureSlowShare(own, slowed)
-    const isTimed = (each: LoggedRequest): boolean => slow.has(each) || Number(each.ms) < slowMs
-    const reach: number = (time - (since.get(key) ?? time)) / 1000
-    stretches.set(
-      key,
-      listStretches(isLone ? own.filter(each => !each.failure) : own, reach, time, isTimed, regulars),
-    )
-    const present = own.filter(each => time - each.time < presentSeconds * 1000)
-    const lone: number = isLone ? present.filter(each => each.failure).length : 0
-    details.set(key, { lone: lone || undefined, rejected: summarizeRejected(present), slowShare })
-  }
+  const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
+  const stretches = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
   const slowPages: Page[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
   const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: KnownPage[] = rememberPages(pages, harmed, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches, pasts, own })
-  return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...details.get(key) }]))
+  return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
 
 /** A run only sees a moment of a flood. A shorter moment shows the same shares, and costs less. */
@@ -113,9 +83,7 @@ function sampleFloods(
 ): readonly LoggedRequest[] {
   if (all.length <= 2 * flood.requests) return all
   return [...Map.groupBy(all, scopeOf).values()].flatMap(own => {
-    const newest: LoggedRequest[] = own
-      .toSorted((one, other) => other.time - one.time)
-      .slice(0, flood.requests)
+    const newest: LoggedRequest[] = own.sort((one, other) => other.time - one.time).slice(0, flood.requests)
     return Number(newest[0]?.time) - Number(newest.at(-1)?.time) < flood.ms && isAllowed(newest)
       ? newest
       : own
@@ -136,69 +104,4 @@ function withoutOldDenials(requests: readonly LoggedRequest[]): LoggedRequest[] 
   return requests.filter(
     ({ status = 0, time }) => status < 400 || newest - time <= courseSeconds * 1000 + minSlotMs,
   )
-}
-
-function groupBySubject(
-  requests: readonly LoggedRequest[],
-  since: ReadLog['since'],
-): Map<string, LoggedRequest[]> {
-  const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
-  for (const each of requests) for (const key of each.keys) byKey.get(key)?.push(each)
-  // A lost page may have no pool left.
-  const start: number | undefined = since.get(keyOfAll)
-  if (start !== undefined)
-    byKey.set(
-      keyOfAll,
-      requests.filter(each => each.time >= start),
-    )
-  return byKey
-}
-
-/** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
-function hasLoneFailures(past: readonly PastStretch[] = []): boolean {
-  const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
-  return failed >= fewestFailures && !visitors?.main?.failed && !visitors?.equal
-}
-
-/** Returns the share of the requests for pages that used to be quick, since the first of them. */
-function measureSlowShare(
-  requests: readonly LoggedRequest[],
-  slowed: ReadonlySet<LoggedRequest>,
-): number | undefined {
-  const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(each => slowed.has(each))
-  if (late.length < fewestFailures) return undefined
-  const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
-  const share: number = late.length / requests.filter(({ time }) => time >= since).length
-  return share >= usualLimit ? share : undefined
-}
-
-/** @param reach seconds that the log reaches back */
-function listStretches(
-  requests: readonly LoggedRequest[],
-  reach: number,
-  now: number,
-  isTimed: (request: LoggedRequest) => boolean,
-  regulars: ReadonlySet<string | undefined>,
-): Stretch[] {
-  const groups = Map.groupBy(requests, ({ time }) => {
-    const age: number = Math.min((now - time) / 1000, reach - 0.01)
-    return borders.findIndex(each => each > Math.max(0, age))
-  })
-  return borders.slice(1).flatMap((begin, at): Stretch | [] => {
-    const age: number = borders[at] ?? 0
-    if (age >= reach) return []
-    const own: LoggedRequest[] = groups.get(at + 1) ?? []
-    const failures = own.filter(each => each.failure).map(({ failure }) => ({ failure, failed: 1 }))
-    const times: number[] = own.filter(isTimed).map(({ ms = 0 }) => ms)
-    return {
-      age,
-      seconds: roundSeconds(Math.min(begin, reach) - age),
-      requests: own.length,
-      failed: failures.length,
-      failure: findFrequent(failures),
-      denied: own.filter(each => isUncounted(each) && regulars.has(each.client)).length || undefined,
-      late: times.filter(ms => ms >= slowMs).length || undefined,
-      ms: new Float64Array(times).sort()[Math.floor((times.length - 1) / 2)],
-    }
-  })
 }

@@ -1,8 +1,9 @@
 /** A director with random clients, under a fake clock. It writes its list of connections as the kernel does. */
 import { vi } from 'vitest'
 import { followConnections } from '../../../lib/balancers/ipvs/traffic.ts'
-import { defaultLimits, type Verdict } from '../../../lib/balancers/traffic/judge.ts'
+import { defaultLimits } from '../../../lib/balancers/traffic/judge.ts'
 import type { ServerTraffic } from '../../../lib/balancers/traffic/memory.ts'
+import type { Verdict } from '../../../lib/balancers/traffic/verdict.ts'
 import { type Connection, parseConnections, usualTimes } from '../../../lib/parsers/ipvs/connections.ts'
 import type { TableServer, TableService } from '../../../lib/parsers/ipvs/table.ts'
 import { success } from '../../../lib/probe/outcome.ts'

@@ -2,11 +2,12 @@
 
 import { vi } from 'vitest'
 import { type Counts, followCounters, type Reading } from '../../../lib/balancers/traffic/counters.ts'
-import { defaultLimits, judgePool, type Verdict } from '../../../lib/balancers/traffic/judge.ts'
+import { defaultLimits, judgePool } from '../../../lib/balancers/traffic/judge.ts'
 import type { LoggedRequest } from '../../../lib/balancers/traffic/logged-request.ts'
 import { keyOfServer } from '../../../lib/balancers/traffic/memory.ts'
 import { followRequests } from '../../../lib/balancers/traffic/requests.ts'
 import type { Traffic } from '../../../lib/balancers/traffic/traffic.ts'
+import type { Verdict } from '../../../lib/balancers/traffic/verdict.ts'
 import { loadVisits } from '../../../lib/balancers/traffic/visitors/visits.ts'
 import type { Pool } from '../../../lib/balancers/tree.ts'
 import { success } from '../../../lib/probe/outcome.ts'

@@ -200,7 +200,8 @@ async function readEnd(
     return [{ log, lines, since: isComplete ? start : oldest, cutAt: undefined }]
   // A part of the oldest second is missing.
   const next: number = oldest % 1000 === 0 ? oldest + 1000 : oldest
-  const isUsable: boolean = next < now - 200 && lines.some(({ time }) => time >= next)
+  // After a flood, the later seconds may only have our own requests.
+  const isUsable: boolean = next < now - 200 && Number(lines[Math.floor(lines.length / 20)]?.time) >= next
   return [{ log, lines, since: isUsable ? next : oldest, cutAt: bytes }]
 }
 

@@ -6,6 +6,7 @@ import { keyOfAll, poolOf } from '../memory.ts'
 import { countHarms, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
 import type { Page } from '../pages/page.ts'
 import { type KnownPage, namePage } from '../pages/page.ts'
+import { shareResults } from '../share-results.ts'
 import { courseSeconds, maxHarmAge, type PastStretch, slowMs } from '../traffic.ts'
 import { countVisits } from './count.ts'
 import {
@@ -55,28 +56,17 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   if (byKey.has(keyOfAll)) byKey.set(keyOfAll, all)
   const strangers: Strangers = findStrangers(fresh)
   const hasBrokenPages: boolean = now - findLastBreak(pages) < maxHarmAge * 1000
-  const mains = new Map<string, MainShares>()
-  const count = (key: string, own: readonly Visit[]): PastStretch[] => {
-    if (!own.some(isHarmed)) return countVisits(own, { main: new Map(), hasBrokenPages }, now)
-    // With persistence, a crawler may bring most requests of one server.
-    const pool: string = byKey.has(poolOf(key)) ? poolOf(key) : key
-    const main = mains.getOrInsertComputed(pool, () => findMain(byKey.get(pool) ?? [], strangers, hasOwn))
-    return countVisits(own, { main, hasBrokenPages }, now)
-  }
-  // A program, its website and its pool often have the same visits.
-  const counted: { readonly visits: readonly Visit[]; readonly past: PastStretch[] }[] = []
+  const findShares = shareResults((own: readonly Visit[]) => findMain(own, strangers, hasOwn))
+  const count = shareResults((own: readonly Visit[], main: MainShares | undefined) =>
+    countVisits(own, { main: main ?? new Map(), hasBrokenPages }, now),
+  )
   return new Map(
-    byKey.entries().map(([key, visits]) => {
-      const same = counted.find(each => isSame(each.visits, visits))
-      const past: PastStretch[] = same?.past ?? count(key, visits)
-      if (same === undefined && visits.length > all.length / 100) counted.push({ visits, past })
-      return [key, past]
+    byKey.entries().map(([key, own]) => {
+      // With persistence, a crawler may bring most requests of one server.
+      const ofPool: readonly Visit[] = byKey.get(poolOf(key)) ?? own
+      return [key, count(own, own.some(isHarmed) ? findShares(ofPool) : undefined)]
     }),
   )
-}
-
-function isSame(one: readonly Visit[], other: readonly Visit[]): boolean {
-  return one.length === other.length && one.every((visit, at) => visit === other[at])
 }
 
 /** A 4xx for a page that has worked shows neither harm nor a repair, until the page is proven to be lost. */

@@ -7,7 +7,7 @@ import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visit
 export type MainShares = ReadonlyMap<number, number>
 
 /** The hurt visitors that ask like a crawler, or that only repeat a request that has never worked. */
-export type Strangers = ReadonlyMap<number, 'crawls' | 'repeats'>
+export type Strangers = ReadonlySet<number>
 
 /** A FreshVisit is one line of this run. */
 export interface FreshVisit extends Visit {
@@ -29,6 +29,8 @@ const unusualPart: number = 0.2
 const maxMinutes: number = 240
 /** Each visitor weighs like so many minutes, so no address among many becomes a main one quickly. */
 const minutesOfVisitor: number = 1
+/** Addresses that have brought this share for so many minutes are main ones, however many visitors bypass them. */
+const established = { minShare: 0.9, minMinutes: 30 }
 /** So many visitors before a move, and so few afterwards. */
 const move = { minBefore: 18, maxAfter: 3, minMs: 10_000 }
 /** Monitors are few, and they ask rarely. */
@@ -64,7 +66,7 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
 
 export function findStrangers(visits: readonly FreshVisit[]): Strangers {
   const hurt = new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
-  const strangers = new Map<number, 'crawls' | 'repeats'>()
+  const strangers = new Set<number>()
   if (hurt.size > maxJudged) return strangers
   for (const [visitor, own] of Map.groupBy(
     visits.filter(each => hurt.has(each.visitor)),
@@ -72,8 +74,8 @@ export function findStrangers(visits: readonly FreshVisit[]): Strangers {
   )) {
     if (own.filter(({ isUsual }) => isUsual).length >= own.length / 2) continue
     const paths = new Set(own.map(({ path }) => path))
-    if (paths.size === 1 && !paths.has(undefined)) strangers.set(visitor, 'repeats')
-    else if (paths.size > own.length / 2) strangers.set(visitor, 'crawls')
+    const repeats: boolean = paths.size === 1 && !paths.has(undefined)
+    if (repeats || paths.size > own.length / 2) strangers.add(visitor)
   }
   return strangers
 }
@@ -87,16 +89,19 @@ export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: bo
   for (const visit of visits) {
     const { visitor, minutes } = visit
     if (isHarmed(visit)) hurt.add(visitor)
-    if (minutes > 0) weights.set(visitor, (weights.get(visitor) ?? minutesOfVisitor) + minutes)
+    if (minutes > 0) weights.set(visitor, (weights.get(visitor) ?? 0) + minutes)
     left -= minutes
     if (left < 0) break
   }
   // During a fault, nobody earns time. A crawler is still one among many then.
   const { size: others } = hurt.difference(weights)
-  const total: number = weights.values().reduce((sum, each) => sum + each, others * minutesOfVisitor)
+  const earned: number = maxMinutes - left
+  const bonus: number = isEstablished(weights, earned) ? 0 : minutesOfVisitor
+  const total: number = earned + (weights.size + others) * bonus
   const isFew: boolean = weights.size + others <= maxRegulars + Number(hasOwn)
   const shares = new Map<number, number>([[anybody, 1]])
-  for (const [visitor, weight] of weights) {
+  for (const [visitor, minutes] of weights) {
+    const weight: number = minutes + bonus
     const least: number = isFew && !strangers.has(visitor) ? minMainShare : 0
     if (weight >= minShare * total && visitor !== anybody)
       shares.set(visitor, Math.max(least, weight / total))
@@ -104,6 +109,14 @@ export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: bo
   for (const [visitor, share] of findSole(visits, strangers, hasOwn))
     if (share >= minShare) shares.set(visitor, Math.max(share, shares.get(visitor) ?? 0))
   return shares
+}
+
+function isEstablished(minutes: ReadonlyMap<number, number>, total: number): boolean {
+  const ofLarge: number = minutes
+    .values()
+    .filter(each => each >= minShare * total)
+    .reduce((sum, each) => sum + each, 0)
+  return ofLarge >= Math.max(established.minMinutes, established.minShare * total)
 }
 
 /** If a website moves behind a proxy, a few new addresses suddenly take the place of many. Its earlier past then says nothing. */
@@ -136,16 +149,17 @@ function findSole(
   const requests: number = countRequests(ofHurt)
   const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(hurt)
   const isAlone: boolean = size <= Number(hasOwn)
+  const isBusy: boolean = requests >= 2 * fewestFailures
   const isSole: boolean =
-    (isAlone || requests >= 2 * fewestFailures) &&
+    (isAlone || isBusy) &&
     size <= monitors.maxCount &&
     hurt.size <= monitors.maxCount + maxRegulars &&
     countRequests(others.filter(({ time }) => newest - time < presentSeconds * 1000)) <=
       monitors.maxPerMinute &&
     countRequests(others) <= monitors.maxShare * requests + (hasOwn ? ownRequests : 0)
   if (!isSole) return []
-  // A CDN only asks for the pages that its cache lacks, so it may look like a crawler.
+  // A CDN only asks for the pages that its cache lacks, and an API may have one path. So both may look like strangers.
   return [...Map.groupBy(ofHurt, each => each.visitor)]
-    .filter(([visitor]) => !strangers.has(visitor) || (isAlone && strangers.get(visitor) === 'crawls'))
+    .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])
 }

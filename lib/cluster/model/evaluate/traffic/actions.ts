@@ -1,7 +1,7 @@
 /** What to do about harm to real clients. */
 import { spellLog } from '../../../../balancers/balancers.ts'
-import type { Witness } from '../../../../balancers/traffic/judge.ts'
 import { slowMs } from '../../../../balancers/traffic/traffic.ts'
+import type { Witness } from '../../../../balancers/traffic/verdict.ts'
 import { type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, fix, look, orElse } from '../../../../core/action.ts'
 import { shortenKey } from '../../../../core/service.ts'

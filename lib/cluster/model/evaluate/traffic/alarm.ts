@@ -7,7 +7,6 @@ import {
   listJudged,
   showsStatus,
   type TrafficLimits,
-  type Verdict,
 } from '../../../../balancers/traffic/judge.ts'
 import { isRepaired } from '../../../../balancers/traffic/repair.ts'
 import {
@@ -19,6 +18,7 @@ import {
   type Traffic,
   usualLimit,
 } from '../../../../balancers/traffic/traffic.ts'
+import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
 import { rateHarm } from '../../../../balancers/traffic/windows.ts'
 import type { Pool, Server } from '../../../../balancers/tree.ts'
 import type { Alarm } from '../../../wire/sightings.ts'

@@ -1,9 +1,10 @@
 /** Asks the judge about each pool, and about the websites and programs whose harm no pool shows. */
 
 import { joinTraffic } from '../../../../balancers/traffic/join.ts'
-import { showsStatus, type Verdict } from '../../../../balancers/traffic/judge.ts'
+import { showsStatus } from '../../../../balancers/traffic/judge.ts'
 import { hasHarm, mayAlarm } from '../../../../balancers/traffic/past.ts'
 import { minSecondsForMail } from '../../../../balancers/traffic/traffic.ts'
+import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
 import {
   hasServer,
   listPoolNames,

@@ -6,10 +6,10 @@ import {
   judgeWhole,
   type TrafficLimits,
   type TrafficQuestion,
-  type Verdict,
 } from '../../../../balancers/traffic/judge.ts'
 import type { Traffic } from '../../../../balancers/traffic/traffic.ts'
 import { minSecondsForMail, presentSeconds } from '../../../../balancers/traffic/traffic.ts'
+import type { Verdict } from '../../../../balancers/traffic/verdict.ts'
 import type { Pool } from '../../../../balancers/tree.ts'
 import { shorten } from '../../../../core/text.ts'
 import type { Snapshot } from '../../../wire/look.ts'

@@ -1,0 +1,151 @@
+/** Sums the last minutes of a log for each subject: a program, a website, a pool or a server. */
+import type { LoggedRequest } from './logged-request.ts'
+import { keyOfAll } from './memory.ts'
+import { isUncounted, summarizeRejected } from './pages/rejected.ts'
+import { sumPast } from './past.ts'
+import { shareResults } from './share-results.ts'
+import {
+  borders,
+  courseSeconds,
+  fewestFailures,
+  findFrequent,
+  type PastStretch,
+  presentSeconds,
+  roundSeconds,
+  type Stretch,
+  slowMs,
+  type Traffic,
+  usualLimit,
+} from './traffic.ts'
+
+export interface LogContext {
+  /** For each subject, the time since which none of its requests is missing. */
+  readonly since: ReadonlyMap<string, number>
+  readonly pasts: ReadonlyMap<string, readonly PastStretch[]>
+  /** The late answers that are not slow by design, and those of them whose pages used to be quick. */
+  readonly slow: ReadonlySet<LoggedRequest>
+  readonly slowed: ReadonlySet<LoggedRequest>
+  /** The clients that get pages. */
+  readonly regulars: ReadonlySet<string | undefined>
+  readonly now: number
+}
+
+export interface SubjectSummary {
+  readonly stretches: readonly Stretch[]
+  readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>
+}
+
+export function summarizeSubjects(
+  requests: readonly LoggedRequest[],
+  context: LogContext,
+): Map<string, SubjectSummary> {
+  const { since, pasts, now } = context
+  const summaries = new Map<string, SubjectSummary>()
+  const summarize = shareResults((own: readonly LoggedRequest[], reach: number, isLone: boolean) =>
+    summarizeSubject(own, reach, isLone, context),
+  )
+  for (const [key, own] of groupBySubject(requests, context))
+    summaries.set(
+      key,
+      summarize(own, (now - (since.get(key) ?? now)) / 1000, hasLoneFailures(pasts.get(key))),
+    )
+  return summaries
+}
+
+function groupBySubject(
+  requests: readonly LoggedRequest[],
+  { since, now }: LogContext,
+): Map<string, LoggedRequest[]> {
+  const recent: LoggedRequest[] = requests.filter(({ time }) => now - time < courseSeconds * 1000)
+  const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
+  for (const each of recent) for (const key of each.keys) byKey.get(key)?.push(each)
+  // A lost page may have no pool left.
+  const start: number | undefined = since.get(keyOfAll)
+  if (start !== undefined)
+    byKey.set(
+      keyOfAll,
+      recent.filter(({ time }) => time >= start),
+    )
+  return byKey
+}
+
+/** @param reach seconds that the log reaches back */
+function summarizeSubject(
+  own: readonly LoggedRequest[],
+  reach: number,
+  isLone: boolean,
+  context: LogContext,
+): SubjectSummary {
+  const present = own.filter(({ time }) => context.now - time < presentSeconds * 1000)
+  const lone: number = isLone ? present.filter(each => each.failure).length : 0
+  return {
+    stretches: listStretches(isLone ? own.filter(each => !each.failure) : own, reach, context),
+    details: {
+      lone: lone || undefined,
+      rejected: summarizeRejected(present),
+      slowShare: measureSlowShare(own, context.slowed),
+    },
+  }
+}
+
+/** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
+function hasLoneFailures(past: readonly PastStretch[] = []): boolean {
+  const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
+  return failed >= fewestFailures && !visitors?.main?.failed && !visitors?.equal
+}
+
+/** Returns the share of the requests for pages that used to be quick, since the first of them. */
+function measureSlowShare(
+  requests: readonly LoggedRequest[],
+  slowed: ReadonlySet<LoggedRequest>,
+): number | undefined {
+  const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(each => slowed.has(each))
+  if (late.length < fewestFailures) return undefined
+  const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
+  const share: number = late.length / requests.filter(({ time }) => time >= since).length
+  return share >= usualLimit ? share : undefined
+}
+
+function listStretches(requests: readonly LoggedRequest[], reach: number, context: LogContext): Stretch[] {
+  const groups: LoggedRequest[][] = borders.map(() => [])
+  for (const [time, own] of Map.groupBy(requests, each => each.time)) {
+    const age: number = Math.max(0, Math.min((context.now - time) / 1000, reach - 0.01))
+    const group: LoggedRequest[] | undefined = groups[borders.findIndex(each => each > age)]
+    for (const each of own) group?.push(each)
+  }
+  return borders.slice(1).flatMap((begin, at): Stretch | [] => {
+    const age: number = borders[at] ?? 0
+    if (age >= reach) return []
+    return {
+      age,
+      seconds: roundSeconds(Math.min(begin, reach) - age),
+      ...sumRequests(groups[at + 1] ?? [], context),
+    }
+  })
+}
+
+function sumRequests(
+  own: readonly LoggedRequest[],
+  { slow, regulars }: LogContext,
+): Omit<Stretch, 'age' | 'seconds'> {
+  const failures: Pick<Stretch, 'failure' | 'failed'>[] = []
+  const times: number[] = []
+  let late: number = 0
+  let denied: number = 0
+  for (const each of own) {
+    const { failure, ms } = each
+    if (failure) failures.push({ failure, failed: 1 })
+    if (regulars.size > 0 && isUncounted(each) && regulars.has(each.client)) denied++
+    if (ms === undefined || (ms >= slowMs && !slow.has(each))) continue
+    times.push(ms)
+    if (ms >= slowMs) late++
+  }
+  return {
+    requests: own.length,
+    failed: failures.length,
+    failure: findFrequent(failures),
+    denied: denied || undefined,
+    late: late || undefined,
+    ms: new Float64Array(times).sort()[Math.floor((times.length - 1) / 2)],
+  }
+}
