@@ -84,6 +84,17 @@ describe('one fault is one alarm', () => {
     expect(await play(start(during(faults['all fail'], 16, all)), 20)).toBe('CRITICAL OK')
   })
 
+  test('although only the regular clients of an API return after the repair', async () => {
+    const regulars = repeat(20, at => ({ visitor: 60 + (at % 3), path: '/api/a' }))
+    const passing = withSilence(
+      repeat(10, at => ({ visitor: 9_000 + at, path: '/api/a' })),
+      16,
+    )
+    const replay = start(during(faults['all fail'], 16, [...regulars, ...passing]))
+    expect(await play(replay, 16)).toBe('CRITICAL')
+    expect(await play(replay, 30)).toBe('CRITICAL OK')
+  })
+
   test.each([120, 600])('and a buffer of %d s delays it by no more', async flush => {
     const measure = async (options: Partial<ReplayOptions>, minutes: number) =>
       (await start(during(faults['half fail'], 60), options).playUntil(minutes * minute)).map(

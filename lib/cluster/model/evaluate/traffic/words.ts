@@ -25,7 +25,7 @@ export function describeHarm(finding: TrafficFinding): string {
   const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, mostNamed)}` : '')
   const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
   const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`
-  const isPresent: boolean = finding.held === undefined && harm.lastSeen < courseSeconds
+  const isPresent: boolean = isSeenNow(finding)
   const end: string = `${describeAge(harm.lastSeen)} ago, and no repair is proven`
   if (kind === 'slow') return isPresent ? `${clients} wait ${wait}` : `${clients} waited ${wait} ${end}`
   const time: string = isPresent ? describeWindow(harm.age + harm.seconds) : end
@@ -36,6 +36,10 @@ export function describeHarm(finding: TrafficFinding): string {
     return `${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors of ${subject} ${have}got errors ${time}`
   const percent: number = Math.max(1, Math.round(100 * shareOf(harm)))
   return `${percent} % of the ${describeUnit(source)}s for ${subject} ${have}failed ${time}`
+}
+
+function isSeenNow({ held, harm }: TrafficFinding): boolean {
+  return held === undefined && harm.lastSeen < courseSeconds
 }
 
 function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
@@ -67,6 +71,10 @@ export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
 
 /** `app2 answers 500, although it passes its health check` */
 export function describeCause(finding: TrafficFinding): string {
+  return `${isSeenNow(finding) ? '' : 'Last seen: '}${describeAnswers(finding)}`
+}
+
+function describeAnswers(finding: TrafficFinding): string {
   const { kind, harm, tree, usualMs, outliers, siblings } = finding
   const servers: Server[] = listSuspects(finding)
   const names: string[] = servers.map(({ name }) => name)
