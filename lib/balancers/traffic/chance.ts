@@ -2,7 +2,7 @@
 import { type Sample, shareOf } from './traffic.ts'
 
 /** Chance explains the evidence n once in e^n trials. An open alarm has a trial in each run, for hours. */
-export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 4, ofOpenAlarm: 14 }
+export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, ofOpenAlarm: 14 }
 /** Even a total outage lets some requests succeed, and a tiny share must not need more requests than a host keeps. */
 const faultShares = { min: 0.03, max: 0.76 }
 

@@ -111,6 +111,10 @@ export function weighLimit(window: Window, limit: number): number {
   )
 }
 
+export function hasReached(window: Window, limit: number): boolean {
+  return window.failed >= fewestFailures && weighLimit(window, limit) >= evidence.ofCritical
+}
+
 /** Returns the window of the last minute that has clearly reached a limit. Otherwise more failures before it could lower the state. */
 export function findPeak(
   traffic: Traffic,
@@ -120,9 +124,7 @@ export function findPeak(
   const present = selectPast(traffic).filter(
     ({ age, seconds }) => age < presentSeconds && age + seconds <= since,
   )
-  return listWindows(present).findLast(
-    each => each.seconds >= minHarmSeconds && weighLimit(each, limit) >= evidence.ofCritical,
-  )
+  return listWindows(present).findLast(each => each.seconds >= minHarmSeconds && hasReached(each, limit))
 }
 
 /** The end of a busy log only shows a moment of each look. */

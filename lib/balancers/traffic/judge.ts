@@ -1,7 +1,7 @@
 /** The one judge of traffic. It compares a server with its siblings, and a pool with its past and with a limit. */
 
 import { listChosen, type Pool, type Server } from '../tree.ts'
-import { findHarm, findPeak, type Harm } from './harm.ts'
+import { findHarm, findPeak, type Harm, hasReached } from './harm.ts'
 import { joinTraffic } from './join.ts'
 import { compareDenials, compareFailures, compareTimes, type Member } from './outliers.ts'
 import { hasHarm } from './past.ts'
@@ -16,7 +16,6 @@ import {
   usualLimit,
 } from './traffic.ts'
 import { factors, fewest, type Verdict } from './verdict.ts'
-import { rateHarm } from './windows.ts'
 
 /** What the site file can set. */
 export interface TrafficLimits {
@@ -89,7 +88,7 @@ export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): 
 }
 
 function showPeak(verdict: Verdict, whole: Traffic, { limits, since }: TrafficQuestion): Verdict {
-  if (verdict.kind === 'slow' || rateHarm(verdict.harm) >= limits.critical) return verdict
+  if (verdict.kind === 'slow' || hasReached(verdict.harm, limits.critical)) return verdict
   return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
 }
 

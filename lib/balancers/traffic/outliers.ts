@@ -4,6 +4,7 @@ import type { Server } from '../tree.ts'
 import { findHarm, type Harm } from './harm.ts'
 import { joinTraffic } from './join.ts'
 import {
+  courseSeconds,
   type Stretch,
   shareOf,
   slowMs,
@@ -114,9 +115,19 @@ function splitMembers(members: readonly Member[], find: (member: Member) => Harm
   const harm: Stretch = sumStretches(suspects.flatMap(each => harms.get(each) ?? []))
   const siblings = others.map(({ server, traffic }) => ({
     server,
-    seen: sumRecent(traffic, harm.age + harm.seconds),
+    seen: sumSibling(traffic, harm.age + harm.seconds),
   }))
   return { suspects, others, harm, siblings }
+}
+
+/** One stretch of a calm server may cover hours. Its earlier successes do not show that the fault spares it. */
+function sumSibling(traffic: Traffic, seconds: number): Window {
+  const past = traffic.past?.map(each => {
+    const harmed: number = Math.max(each.failed, each.late ?? 0)
+    const part: number = Math.min(1, Math.max(courseSeconds, seconds - each.age) / each.seconds)
+    return { ...each, requests: harmed + Math.ceil(part * (each.requests - harmed)) }
+  })
+  return sumRecent({ ...traffic, past }, seconds)
 }
 
 function describeOutliers(

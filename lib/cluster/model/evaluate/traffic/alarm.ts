@@ -1,7 +1,7 @@
 /** The life of an alarm about real clients: harm opens it, and only the evidence of a repair ends it. Silence changes nothing. */
 
 import { evidence, weighLess } from '../../../../balancers/traffic/chance.ts'
-import { weighLimit } from '../../../../balancers/traffic/harm.ts'
+import { hasReached, weighLimit } from '../../../../balancers/traffic/harm.ts'
 import {
   findPoolTraffic,
   listJudged,
@@ -10,6 +10,7 @@ import {
 } from '../../../../balancers/traffic/judge.ts'
 import { isRepaired } from '../../../../balancers/traffic/repair.ts'
 import {
+  courseSeconds,
   medianShare,
   presentSeconds,
   shareOf,
@@ -57,19 +58,21 @@ export function continueAlarm(
 
 /** Each change of the state sends a mail. So a share near the limit keeps the state that it has. */
 function isCritical(
-  { kind, harm, part }: Verdict,
+  { kind, harm, part, outliers }: Verdict,
   open: Alarm | undefined,
   { critical }: TrafficLimits,
 ): boolean {
   if (kind === 'slow') return false
   const limit: number = critical / (part?.share ?? 1)
   const windows = [harm, harm.proof]
+  // The requests before a fault dilute its share.
   if (open?.isCritical)
     return (
+      harm.seconds > open.lasted + courseSeconds ||
       windows.some(each => rateHarm(each) >= critical / 3) ||
       weighLess(harm.proof, critical) < evidence.ofOpenAlarm
     )
-  if (open === undefined) return rateHarm(harm) >= limit
+  if (open === undefined) return outliers.length > 0 ? rateHarm(harm) >= limit : hasReached(harm, limit)
   return windows.some(each => weighLimit(each, limit) >= evidence.ofHarm)
 }
 
