@@ -159,6 +159,16 @@ test('in the log of keepalived, and in the output of its test', async () => {
   await search(keepalivedLines, 3, play)
 })
 
+test.each(['priorité', 'délai_garp', '优先级'])('the unknown keyword %s is not a secret', async keyword => {
+  const probes = probesOfDirector(
+    { config: instance(150, `${keyword} 5`), error: '', keepalived: '' },
+    new Map(),
+  )
+  const text: string = await run(probes, 'check_keepalived_config', '-v')
+  expect(text).toContain(`unknown keyword '${keyword}'`)
+  expect(text).toContain(`${keyword} 5\n`)
+})
+
 test('in keepalived.conf', () =>
   search(
     [
@@ -167,6 +177,8 @@ test('in keepalived.conf', () =>
       'scrpt "check @@"',
       'mysql -u app -p@@',
       'X@@1',
+      'Xé@@1',
+      'priorité @@',
       'auth_pass "@@',
     ],
     5,

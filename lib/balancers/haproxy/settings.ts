@@ -1,7 +1,9 @@
 /** The lines of haproxy.cfg and of its maps as settings. */
 import { basename } from 'node:path'
 import { omission, type Setting, withChecksum } from '../../core/setting.ts'
+import { isDottedName, isPlainFilePath } from '../proxy/declared.ts'
 import { describeLine, describeUnknown, listWords, type Vocabulary } from '../proxy/settings.ts'
+import { fetchesName } from './conditions.ts'
 import { type Line, sectionKinds, splitLine } from './sections.ts'
 
 const vocabulary: Vocabulary = {
@@ -29,30 +31,70 @@ export function listHaproxySettings(
   lists: ReadonlyMap<string, string>,
 ): Setting[] {
   const sections: Setting[] = []
+  const acls = new Set<string>()
   let block: Setting[] = sections
   for (const [file, text] of files)
     for (const [at, row] of text.split('\n').entries()) {
       const words: Line = splitLine(row)
       const [keyword, name = ''] = words
       if (keyword === undefined) continue
+      if (keyword === 'acl') acls.add(name)
       const place = { file, line: at + 1 }
       if (sectionKinds.test(keyword)) {
         block = words.length > 2 ? [{ ...describeUnknown(words.slice(2)), ...place }] : []
         sections.push({ name: keyword, value: name, block, ...place })
-      } else block.push({ ...describeSetting(words), ...place })
+      } else block.push({ ...describeSetting(words, acls), ...place })
     }
   return [...sections, ...[...lists].map(([file, text]) => describeList(file, text))]
 }
 
-function describeSetting(words: Line): Setting {
+function describeSetting(words: Line, acls: ReadonlySet<string>): Setting {
   const [keyword = '', name] = words
   const length: number = countNaming(words)
+  const declared: boolean[] = markDeclared(words, acls).slice(length)
   return {
-    ...describeLine([words.slice(0, length).join(' '), ...words.slice(length)], vocabulary),
+    ...describeLine([words.slice(0, length).join(' '), ...words.slice(length)], vocabulary, declared),
     label: keyword === 'server' ? name : undefined,
     isOrdered: ordered.test(keyword),
     isOwn: ['node', 'localpeer', 'description'].includes(keyword),
   }
+}
+
+const beforePath: RegExp = /^(?:-f|crt|crt-list|ca-file|c(?:a|rt)-base|chroot)$/
+const beforeName: RegExp = /^(?:host|check-sni|verifyhost)$/i
+const namedOptions: RegExp = /^(?:crt-list|ca-file|check-sni|verifyhost)$/
+const matchMethod: RegExp = /^(?:str|beg|end|dom|sub)$/
+const plainConverter: RegExp = /^(?:lower|host_only|(?:field|word)\(1,:\))$/
+
+/** For each word, whether it names a website, a folder or an ACL, or introduces such a name. */
+function markDeclared(words: Line, acls: ReadonlySet<string>): boolean[] {
+  let isInCondition: boolean = false
+  let isInBraces: boolean = false
+  let testsName: boolean = false
+  return words.map((word, at) => {
+    const before: string = words[at - 1] ?? ''
+    if (before === 'if' || before === 'unless') isInCondition = true
+    if (before === '{' || before === '}') isInBraces = before === '{'
+    if (before === '{' || word === '}' || (words[0] === 'acl' && at === 2)) {
+      testsName = isSampleOfName(word)
+      return testsName
+    }
+    if (beforePath.test(before) && isPlainFilePath(word)) return true
+    if (testsName) return isDottedName(word) || matchMethod.test(word)
+    if (isInCondition) return !isInBraces && acls.has(word.replace(/^!/, ''))
+    if (before === 'use_backend') return isSampleOfName(word.replace(/^%\[(.*)\]$/, '$1'))
+    return namedOptions.test(word) || (beforeName.test(before) && isDottedName(word))
+  })
+}
+
+/** `req.hdr(host),lower,map(/etc/haproxy/hosts.map)`. Other converters may take a key. */
+function isSampleOfName(word: string): boolean {
+  if (word.length > 300 || !fetchesName(word)) return false
+  const [, ...converters] = word.split(/,(?![^(]*\))/)
+  return converters.every(each => {
+    const [, map] = /^map(?:_[a-z]{3})?\(([^,]+)(?:,[a-z_-]{1,20})?\)$/.exec(each) ?? []
+    return map === undefined ? plainConverter.test(each) : isPlainFilePath(map)
+  })
 }
 
 /** So many words name the setting: `timeout server`. */

@@ -60,13 +60,15 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
     entrances.push(...joinByPort(own, module))
     if (module.words[0] === 'http') sites = listSites(own, preparePlaces(block, prefix))
   }
-  const needs: string[] = flatten(top).flatMap(({ words: [key = '', path = ''] }) =>
+  const all: Directive[] = flatten(top)
+  const needs: string[] = all.flatMap(({ words: [key = '', path = ''] }) =>
     /^ssl_(?:certificate|certificate_key|dhparam)$/.test(key) && /^\/[^$]*$/.test(path) ? path : [],
   )
   return {
     entrances,
     pools: [...pools.values()],
     needs: [...new Set(needs)],
+    roots: all.flatMap(({ words: [key, path = ''] }) => (key === 'root' || key === 'alias' ? path : [])),
     statistics: [],
     resources: listNeeds(top),
     errorLogs: listErrorLogs(top, modules),

@@ -6,6 +6,7 @@ import { noteGap } from '../../probe/gaps.ts'
 import { findFrequentError } from '../../probe/host/unit-log.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
+import { listDeclared } from '../proxy/declared.ts'
 import {
   type ConfiguredPool,
   type ListedServer,
@@ -61,7 +62,11 @@ export async function observeNginx(
   )
   // It only follows from the errors before.
   const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
-  const error = findFrequentError((first.length > 0 ? first : own).toReversed(), now)
+  const error = findFrequentError(
+    (first.length > 0 ? first : own).toReversed(),
+    now,
+    listDeclared(request.config),
+  )
   return { ...(await addTraffic({ ...request, pools }, inLog, all, probes, deadline)), error }
 }
 

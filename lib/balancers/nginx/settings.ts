@@ -1,5 +1,6 @@
 /** The directives of nginx as settings. */
 import type { Setting } from '../../core/setting.ts'
+import { isDottedName, isPlainFilePath } from '../proxy/declared.ts'
 import { describeLine, describeUnknown, listWords, type Vocabulary } from '../proxy/settings.ts'
 import { type Directive, select } from './directives.ts'
 
@@ -30,7 +31,9 @@ export function listNginxSettings(directives: readonly Directive[], isKnown: boo
     if (keyword === 'geo' || (hasBans && keyword === 'deny' && words[1] !== 'all')) return []
     // Nearly everything is in this block, so its name would tell nothing.
     if (keyword === 'http' && block !== undefined) return listNginxSettings(block, isKnown)
-    const { name, value } = isKnown ? describeLine(words, vocabulary) : describeUnknown(words)
+    const { name, value } = isKnown
+      ? describeLine(words, vocabulary, markDeclared(words))
+      : describeUnknown(words)
     return [
       {
         name,
@@ -43,6 +46,18 @@ export function listNginxSettings(directives: readonly Directive[], isKnown: boo
       },
     ]
   })
+}
+
+const beforePath: RegExp =
+  /^(?:root|alias|(?:access|error)_log|[a-z_]{3,30}_(?:(?:temp|cache)_path|certificate(?:_key)?))$/
+const beforeName: RegExp = /^(?:proxy_ssl_name|proxy_set_header Host|if \( ?\$(?:http_)?host !?=)$/
+
+/** For each word after the keyword, whether it names a website or a folder. */
+function markDeclared([keyword = '', ...words]: readonly string[]): boolean[] {
+  if (keyword === 'server_name') return words.map(isDottedName)
+  if (beforePath.test(keyword)) return words.slice(0, 1).map(isPlainFilePath)
+  const [, start = '', name = ''] = /^(.{1,30}) ([^ )]+)(?: ?\))?$/.exec([keyword, ...words].join(' ')) ?? []
+  return beforeName.test(start) && isDottedName(name) ? words.map(() => true) : []
 }
 
 function nameServerBlock(block: readonly Directive[]): string {

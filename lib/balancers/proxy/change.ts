@@ -10,6 +10,7 @@ import { failure } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FailedChange } from '../program.ts'
+import { listDeclared } from './declared.ts'
 import type { LocatedConfig, ProxyConfig, RunningProxy } from './proxy.ts'
 import { formatTest } from './reload.ts'
 import { findProxies } from './running.ts'
@@ -58,15 +59,17 @@ export async function hasEditedList(
 
 export async function testChange(
   proxy: RunningProxy,
-  { usesEnvironment }: ProxyConfig,
+  config: ProxyConfig,
   edited: number,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FailedChange | undefined> {
+  const { usesEnvironment } = config
   const test: string = formatTest(proxy)
+  const declared: Set<string> = listDeclared(config)
   const [found, reload] = await Promise.all([
-    runTest(proxy, test, probes, deadline),
-    findFailedReload(proxy, edited, probes, deadline),
+    runTest(proxy, test, declared, probes, deadline),
+    findFailedReload(proxy, edited, declared, probes, deadline),
   ])
   if (found !== undefined && usesEnvironment) {
     const text: string = 'their test fails, but it lacks the environment variables that they use'
@@ -81,6 +84,7 @@ export async function testChange(
 async function runTest(
   { name, process: program, words: [path = ''], isGenuine, runsCode, reader, paths }: RunningProxy,
   test: string,
+  declared: ReadonlySet<string>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string | undefined> {
@@ -105,8 +109,8 @@ async function runTest(
     return undefined
   // Behind the door, the test reads all that root reads, but it cannot write.
   const error: string | undefined = probes.door
-    ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true)
-    : findConfigError(output, process.getuid?.() === 0)
+    ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true, declared)
+    : findConfigError(output, process.getuid?.() === 0, declared)
   const reason: string = output.includes('invalid option')
     ? 'this version cannot test them without writing to its log'
     : 'its test fails for this user'
@@ -119,6 +123,7 @@ async function runTest(
 async function findFailedReload(
   { unit, loaded, worker }: RunningProxy,
   edited: number,
+  declared: ReadonlySet<string>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FailedChange['reload']> {
@@ -137,5 +142,5 @@ async function findFailedReload(
   if (deadline.signal.aborted || !running.some(each => each.worker === worker)) return undefined
   const [lines, now] = [await readUnitLog(unit, true, probes, deadline), deadline.today()]
   const seconds: number = Math.max(0, Math.round((now - last.value) / 1000))
-  return { seconds, error: findLastError(lines, last.value, now)?.text }
+  return { seconds, error: findLastError(lines, last.value, now, declared)?.text }
 }

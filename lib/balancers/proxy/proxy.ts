@@ -89,6 +89,8 @@ export interface ProxyConfig {
   readonly pools: readonly ConfiguredPool[]
   /** Other files that the proxy needs for a start, such as certificates. */
   readonly needs: readonly string[]
+  /** The folders from which it serves files. */
+  readonly roots?: readonly string[]
   /** The maps and lists with names of websites. */
   readonly lists?: readonly string[] | undefined
   /** `isAdmin`: the socket also takes orders about servers. */

@@ -21,10 +21,14 @@ const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\
 /** A secret URL has a long or an odd word. */
 const plainPath: RegExp = /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/
 
-/** @param words the keyword first */
+/**
+ * @param words the keyword first
+ * @param declared for each word after the keyword, whether the line declares it as a website or a folder
+ */
 export function describeLine(
   [keyword = '', ...words]: readonly string[],
   { withNames, withNumbers, withSecrets, fixedWords }: Vocabulary,
+  declared: readonly boolean[] = [],
 ): Pick<Setting, 'name' | 'value'> {
   const whole: string = words.join(' ')
   const takesSecrets: boolean = withSecrets.test(keyword)
@@ -33,7 +37,7 @@ export function describeLine(
   if (!takesSecrets && !takesNames && !takesNumbers) return describeUnknown([keyword, ...words])
   const kept: string[] = []
   const isPublic = (word: string, at: number): boolean => {
-    if (fixedWords.has(word)) return true
+    if (fixedWords.has(word) || declared[at]) return true
     if (takesSecrets && !takesNames) return /^[1-5]\d\d$/.test(word)
     // A number after an unknown option may be a password.
     if (amount.test(word) || endpoint.test(word)) return word.includes('=') || kept.at(-1) !== omission

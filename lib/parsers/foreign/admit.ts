@@ -32,11 +32,15 @@ function compileKnown(): RegExp {
  * The known kinds of errors in a text, with its addresses and its places in configuration files:
  * `cannot connect … 192.0.2.33:5432: Connection refused`. A second call changes nothing.
  * @param isOwnWord for a program that begins each message with its own words. They count up to the first unknown one.
+ * @param declared the websites and folders that the configuration of the program names
  */
-export function admit(text: string, isOwnWord?: (word: string) => boolean): string {
+export function admit(
+  text: string,
+  isOwnWord?: (word: string) => boolean,
+  declared?: ReadonlySet<string>,
+): string {
   const line: string = text.slice(0, longest.read).trim().replace(/\s+/g, ' ')
   if (line === '') return ''
-  known ??= compileKnown()
   let [shown, at, isBeginning] = ['', 0, true]
   const addBetween = (end: number): void => {
     const between: string = line.slice(at, end)
@@ -45,7 +49,8 @@ export function admit(text: string, isOwnWord?: (word: string) => boolean): stri
     shown += isWhole ? between : `${own.trimEnd()} ${withheld} `
     isBeginning &&= isWhole
   }
-  for (const { 0: piece, index } of line.matchAll(known)) {
+  for (const { piece, index } of listPieces(line, declared)) {
+    if (index < at) continue
     const around: number =
       index > at && pairs.includes(`${line[index - 1]}${line[index + piece.length]}`) ? 1 : 0
     if (shown.length + piece.length > longest.shown) break
@@ -55,6 +60,30 @@ export function admit(text: string, isOwnWord?: (word: string) => boolean): stri
   }
   addBetween(line.length)
   return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * longest.shown) || withheld
+}
+
+interface Piece {
+  readonly piece: string
+  readonly index: number
+}
+
+/** The parts of a line that may be shown. They may overlap. A name alone explains no error. */
+function listPieces(line: string, declared: ReadonlySet<string> | undefined): Piece[] {
+  known ??= compileKnown()
+  const pieces: Piece[] = [...line.matchAll(known)].map(({ 0: piece, index }) => ({ piece, index }))
+  if (declared === undefined || pieces.length === 0) return pieces
+  for (const { 0: word, index } of line.matchAll(/(?<![^ "'([<])[\w./-]+/g)) {
+    const piece: string | undefined = findDeclared(word, declared)
+    if (piece !== undefined) pieces.push({ piece, index })
+  }
+  return pieces.sort((one, other) => one.index - other.index || other.piece.length - one.piece.length)
+}
+
+/** The word itself, or the deepest declared folder that contains it. */
+export function findDeclared(word: string, declared: ReadonlySet<string> | undefined): string | undefined {
+  for (let end = word.length; end > 0; end = word.lastIndexOf('/', end - 1))
+    if (declared?.has(word.slice(0, end))) return word.slice(0, end)
+  return undefined
 }
 
 function takeWords(text: string, isOwnWord: (word: string) => boolean): string {

@@ -1,16 +1,22 @@
 /** The errors of programs, in the few words that may leave their host. */
-import { admit, withheld } from './admit.ts'
+import { admit, findDeclared, withheld } from './admit.ts'
 
 export const unknownError: string = 'an unknown error'
 
-/** What the check recognises in an error. In the log of nginx, a client chooses the words after its address, and the names of files. */
-export function nameError(line: string): string {
+/**
+ * What the check recognises in an error. In the log of nginx, a client chooses the words after its address, and the names of files.
+ * @param declared the websites and folders that the configuration of the program names
+ */
+export function nameError(line: string, declared?: ReadonlySet<string>): string {
+  const isOfRequest: boolean = /\] \d+#\d+: \*\d/.test(line.slice(0, 80))
+  const keepDeclared = (quoted: string): string =>
+    `${findDeclared(quoted.split('"')[1] ?? '', declared) ?? ''} ${withheld}`
   const message: string = line
     .slice(0, 1_000)
     .replace(/, client: .*/s, '')
-    .replace(/"(?:.*"|.*)/s, name => (/\] \d+#\d+: \*\d/.test(line.slice(0, 80)) ? withheld : name))
+    .replace(/"(?:.*"|.*)/s, quoted => (isOfRequest ? keepDeclared(quoted) : quoted))
     .replace(/\[(\/[^[\]]+:\d+)\] ?:/, '$1:')
-  const shown: string = admit(message)
+  const shown: string = admit(message, undefined, declared)
   return shown === withheld ? unknownError : shown.replace(/ \u2026$/, '')
 }
 
@@ -22,12 +28,16 @@ export function looksLikeError(line: string): boolean {
 }
 
 /** The result of `haproxy -c` or `nginx -t` after a failure. undefined if it may only be due to the user who has run it. */
-export function findConfigError(output: string, isRoot: boolean): string | undefined {
+export function findConfigError(
+  output: string,
+  isRoot: boolean,
+  declared?: ReadonlySet<string>,
+): string | undefined {
   const errors: string[] = output
     .split('\n', 500)
     .filter(line => /^\[ALERT\]|\[emerg\]/.test(line) && !/Error\(s\) found|Fatal errors found/.test(line))
   const needsRights =
     /permi(?:ssion|tted)|\bSSL\b|certificate|private key|\bcrt\b|(?:open|load|read|stat)\w* (?:the )?(?:\w+ )?file/i
   const own = errors.find(line => isRoot || !needsRights.test(line) || /No such file/.test(line))
-  return own && nameError(own)
+  return own && nameError(own, declared)
 }

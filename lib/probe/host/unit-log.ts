@@ -63,8 +63,9 @@ export function findLastError(
   lines: readonly UnitLine[],
   since: number,
   now: number,
+  declared?: ReadonlySet<string>,
 ): LoggedError | undefined {
-  return findFrequentError(selectErrors(lines, since).slice(0, 1), now)
+  return findFrequentError(selectErrors(lines, since).slice(0, 1), now, declared)
 }
 
 /** Only so many errors count, so that a new kind soon replaces an older one. */
@@ -77,8 +78,9 @@ const mostErrors: number = 50
 export function findFrequentError(
   errors: readonly Pick<UnitLine, 'time' | 'text'>[],
   now: number,
+  declared?: ReadonlySet<string>,
 ): LoggedError | undefined {
-  const kinds = [...Map.groupBy(errors.slice(0, mostErrors), ({ text }) => nameError(text))]
+  const kinds = [...Map.groupBy(errors.slice(0, mostErrors), ({ text }) => nameError(text, declared))]
   const weigh = ([kind, { length }]: (typeof kinds)[number]): number => (kind === unknownError ? 0 : length)
   const [text, [last] = []] = kinds.toSorted((one, other) => weigh(other) - weigh(one))[0] ?? []
   if (text === undefined || last === undefined) return undefined

@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
+import { listDeclared } from '../../../lib/balancers/proxy/declared.ts'
 import {
   admit,
   admitCommand,
@@ -38,7 +40,32 @@ test.each([
   expect(nameError(line)).toBe(shown)
 })
 
+const nginx: string = `http { client_body_temp_path /srv/uploads; server { listen 80; server_name shop.example.com;
+  root /var/www/shop/; access_log /srv/logs/shop.log; location /a { alias /srv/X9fA/; } } }`
+
 test.each([
+  [
+    '*7 open() "/srv/uploads/01" failed (13: Permission denied)',
+    'open() /srv/uploads … (13: Permission denied)',
+  ],
+  ['*7 open() "/var/www/shop/sesame.conf" failed', 'open() /var/www/shop'],
+  ['*7 open() "/var/www/shop-sesame/a" failed', 'open()'],
+  ['*7 open() "/srv/X9fA/a" failed', 'open()'],
+  ['open() "/srv/logs/shop.log" failed (2: No such file)', 'open() … /srv/logs … No such file'],
+  [
+    '*7 upstream SSL certificate does not match "shop.example.com"',
+    'upstream SSL certificate … shop.example.com',
+  ],
+  ['*7 upstream SSL certificate does not match "sesame.example.com"', 'upstream SSL certificate'],
+  ['shop.example.com sesame', 'an unknown error'],
+])('the error %j only shows the names that nginx.conf declares', (message, shown) => {
+  const declared: Set<string> = listDeclared(readNginxConfig(parseNginxFile(nginx) ?? []))
+  expect(nameError(`2027/01/01 03:00:00 [crit] 5#5: ${message}`, declared)).toBe(shown)
+})
+
+test.each([
+  ["Unknown keyword 'priorité'", "Unknown keyword 'priorité'"],
+  ["Unknown keyword 'sésame'", 'Unknown keyword …'],
   ["Unknown keyword 'real_sever'", "Unknown keyword 'real_sever'"],
   ["Unknown keyword 'sesame'", 'Unknown keyword …'],
   ["(VI_1) unknown authentication type 'master'", '(VI_1) unknown authentication type …'],

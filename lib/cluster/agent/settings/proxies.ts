@@ -15,7 +15,8 @@ import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } f
 /** @param name tells it from the other proxies of this host */
 export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
   const { config, loaded: time } = proxy
-  const title: string = `configuration of ${name}`
+  // Agents of 0.12.0 hide more words, so their section "configuration of" cannot be compared with this one.
+  const title: string = `config of ${name}`
   if (!config.ok) return [makeSection(title, 'proxy', config)]
   const edit = await findEdit(proxy, config.value, context.probes)
   const load: Load = { time, isEdited: 'unknown', reload: formatReload(proxy) }

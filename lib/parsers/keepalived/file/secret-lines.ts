@@ -1,5 +1,6 @@
+import { decodeBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
-import { looksLikeKeyword } from './known-words.ts'
+import { looksLikeKeyword, withoutAccents } from './known-words.ts'
 import { findSecret, type Stretch } from './secrets.ts'
 
 /** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
@@ -20,7 +21,7 @@ export function findSecretLines(lines: readonly string[]): (at: number) => Stret
     if (contexts.get(at) === undefined || plain.test(line.trim())) return findSecret(line)
     const [start = '', word = ''] = /^[ \t{]*([^ \t\r={}]*)[ \t=]*/.exec(line) ?? []
     if (/^auth_(?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
-    return findSecret(line, looksLikeKeyword(word) ? start.length : 0)
+    return findSecret(line, looksLikeKeyword(decodeBytes(word)) ? start.length : 0)
   }
 }
 
@@ -33,12 +34,15 @@ const keywordForm =
 
 /** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
 export function findForeignPart(line: string, { column, length }: Mark): Stretch | undefined {
-  const end: number = column - 1 + length
+  // A mark ends with the first byte of its last character.
+  const marked: number = column - 1 + length
+  const end: number = marked + line.slice(marked, marked + 3).search(/[^\x80-\xbf]|$/)
   const keyword: string = line.slice(column - 1, end)
   // The mark does not show where the text of a definition ends.
   if (keyword.startsWith('$')) return undefined
   const withoutOddSpaces: string = keyword.replace(/[\x80-\xff]+\d{0,3}/g, '').toLowerCase()
-  if (!plainValue.test(keyword) && !keywordForm.test(keyword) && !looksLikeKeyword(withoutOddSpaces))
+  const hasForm: boolean = keywordForm.test(keyword) || keywordForm.test(withoutAccents(decodeBytes(keyword)))
+  if (!plainValue.test(keyword) && !hasForm && !looksLikeKeyword(withoutOddSpaces))
     return findSecret(line, column - 1)
   const words = line.slice(end, 2_048).matchAll(/[^ \t\r]+/g)
   const first = words.find(([word]) => !plainValue.test(word))
