@@ -27,6 +27,7 @@ export async function playChanges(words: readonly string[], say: (text: string) 
       harmful: { type: 'string', default: '24' },
       harmless: { type: 'string', default: '4' },
       shape: { type: 'string', multiple: true },
+      quick: { type: 'boolean', default: false },
       missing: { type: 'boolean' },
       management: { type: 'boolean', default: false },
       recorded: { type: 'boolean' },
@@ -50,7 +51,13 @@ export async function playChanges(words: readonly string[], say: (text: string) 
 
   const share = (text: string): number => Math.ceil(parseCount(text) / shapes.length)
   const find = (shape: ShapeName): Promise<boolean> =>
-    findScenes(shape, { seed, harmful: share(values.harmful), harmless: share(values.harmless), say })
+    findScenes(shape, {
+      seed,
+      harmful: share(values.harmful),
+      harmless: share(values.harmless),
+      isQuick: values.quick,
+      say,
+    })
   const play = async (shape: ShapeName): Promise<boolean> => {
     const recorded = readScenes('looks', seed, shape)
     const isDone = (name: string, played?: Played): boolean =>

@@ -1,7 +1,7 @@
 /** Finds the scenes of a seed with clients alone. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { makeRandom, type Random } from '../../oracle/predictions/random.ts'
-import type { ShapeName } from '../incidents/incident.ts'
+import { changeApplication, type ShapeName } from '../incidents/incident.ts'
 import { isInGuest, measureClients } from '../incidents/stage.ts'
 import { listCandidates } from './candidates/survey.ts'
 import {
@@ -21,6 +21,8 @@ export interface Goal {
   readonly seed: number
   readonly harmful: number
   readonly harmless: number
+  /** Each change gets one trial, and only `play` proves its harm. Most draws use the settings that have hurt in earlier seeds. */
+  readonly isQuick: boolean
   say(text: string): void
 }
 
@@ -38,7 +40,29 @@ export function findScenes(shape: ShapeName, goal: Goal): Promise<boolean> {
     await bed.reset()
     const ways: number = Math.max((await bed.sendBurst()).ways, (await bed.sendBurst()).ways)
     await fillPlan({ ...goal, bed, random, ways, innocent: harmless, candidates: await listCandidates(bed) })
+    addFaults(goal.seed, shape)
   })
+}
+
+/** Adds three faults that no change has caused: alone, with harmless changes, and after them. */
+export function addFaults(seed: number, shape: ShapeName): void {
+  const random: Random = makeRandom(10_000 * seed + shapes.indexOf(shape))
+  const known: Scene[] = Object.values(readScenes('plan', seed, shape)).filter(findHarmful)
+  const makeScene = (hasChanges: boolean, areOlder: boolean): Scene => ({
+    changes: hasChanges ? random.pick(known).changes.filter(each => !each.isHarmful) : [],
+    fault: changeApplication(random.pick([['web2'], ['web1', 'web2']]), {
+      when: '',
+      ...random.pick([{ status: 500 }, { crashes: true }] as const),
+    }),
+    areOlder,
+    needsFailover: false,
+  })
+  if (known.length > 0)
+    addScenes('plan', seed, shape, {
+      [`${shape}-fault-alone`]: makeScene(false, false),
+      [`${shape}-fault-with-changes`]: makeScene(true, false),
+      [`${shape}-fault-after-changes`]: makeScene(true, true),
+    })
 }
 
 interface Search extends Goal {
@@ -52,10 +76,10 @@ interface Search extends Goal {
 }
 
 async function fillPlan(search: Search): Promise<void> {
-  const { seed, bed, random, innocent, say } = search
+  const { seed, bed, random, innocent, say, isQuick } = search
   const { shape } = bed
-  const listHarmful = (of: ShapeName): Change[] =>
-    Object.values(readScenes('plan', seed, of)).flatMap(each => findHarmful(each) ?? [])
+  const listHarmful = (of: ShapeName, ofSeed: number = seed): Change[] =>
+    Object.values(readScenes('plan', ofSeed, of)).flatMap(each => findHarmful(each) ?? [])
   const keep = (name: string, scene: Scene): void => {
     addScenes('plan', seed, shape, { [name]: scene })
     say(`found ${name}`)
@@ -70,21 +94,32 @@ async function fillPlan(search: Search): Promise<void> {
     new Set(
       shapes
         .filter(each => isInGuest(each) === isInGuest(shape))
-        .flatMap(listHarmful)
+        .flatMap(each => listHarmful(each))
         .map(identify),
     )
+  const promising = new Set(
+    Array.from({ length: seed }, (_, earlier) => listHarmful(shape, earlier))
+      .flat()
+      .map(identify),
+  )
   for (let found = listHarmful(shape); found.length < search.harmful; found = listHarmful(shape)) {
-    if (innocent.length < 4 + 0.75 * found.length) await findHarmless(search)
+    if (innocent.length < (isQuick ? 3 : 4 + 0.75 * found.length)) await findHarmless(search)
     const used: Set<string> = listUsed()
     const hasRoom = (kind: Kind): boolean =>
       found.filter(each => each.kind === kind).length < search.harmful / 4
-    const batch: Change[] = draw(search, each => hasRoom(each.kind) && !used.has(identify(each)))
-    const suspect: Change | undefined = await bisect(search, batch)
+    const isGuided: boolean = isQuick && random.chance(0.75)
+    const batch: Change[] = draw(
+      search,
+      each => hasRoom(each.kind) && !used.has(identify(each)) && (!isGuided || promising.has(identify(each))),
+    )
+    const suspect: Change | undefined = await bisect(search, isQuick ? batch.slice(0, 1) : batch)
     if (suspect === undefined) continue
     const changes: Change[] = [{ ...suspect, isHarmful: true }]
     for (const each of random.shuffle(innocent))
       if (changes.length < 4 && fits(each, changes)) changes.push(each)
-    const scene: Scene | undefined = await proveHarm(bed, random.shuffle(changes))
+    const scene: Scene | undefined = isQuick
+      ? { changes: random.shuffle(changes), needsFailover: isOnStandby(bed, suspect) }
+      : await proveHarm(bed, random.shuffle(changes))
     // The other shape may have found the same setting meanwhile.
     if (scene !== undefined && !listUsed().has(identify(suspect))) keep(`${shape}-${found.length + 1}`, scene)
     trace(search, scene === undefined ? 'no lasting harm' : 'harmful', [suspect])
@@ -114,6 +149,7 @@ function draw({ bed, random, candidates }: Search, isAllowed: (change: Change) =
     candidates.filter(each => on.every(host => each.on.includes(host)) && isAllowed(each)),
     ({ kind }) => kind,
   )
+  if (byKind.size === 0) return []
   const kind: Kind = random.pick([...byKind.keys()].flatMap(each => Array<Kind>(turns[each] ?? 1).fill(each)))
   const settings: Change[][] = [...Map.groupBy(byKind.get(kind) ?? [], ({ setting }) => setting).values()]
   return random
@@ -136,7 +172,7 @@ function merge(first: Change, batch: readonly Change[]): Change {
 
 /** A quick guess. To save a failover, the active director stands in for the standby. */
 async function screen(search: Search, batch: readonly Change[]): Promise<'hurts' | 'unfit' | 'quiet'> {
-  const { bed, candidates } = search
+  const { bed, candidates, innocent, isQuick } = search
   const [first] = batch
   if (first === undefined) return 'unfit'
   const hasTwin: boolean =
@@ -149,8 +185,13 @@ async function screen(search: Search, batch: readonly Change[]): Promise<'hurts'
   if (first.kind === 'keepalived' || first.kind === 'proxy')
     await sleep(first.kind === 'keepalived' || bed.shape === 'haproxy' ? 4500 : 500)
   const { failed, ways } = await bed.sendBurst()
+  const lasts: boolean =
+    failed > 0 && (!isQuick || (await bed.settle().then(() => bed.sendBurst())).failed > 1)
   await bed.undo()
-  const verdict = failed > 0 ? 'hurts' : ways < search.ways ? 'unfit' : 'quiet'
+  const verdict = lasts ? 'hurts' : failed > 0 || ways < search.ways ? 'unfit' : 'quiet'
+  // One burst may miss the harm to VRRP.
+  if (isQuick && verdict === 'quiet' && ['sysctl', 'proxy', 'filter', 'route', 'ipvs'].includes(first.kind))
+    innocent.push(first)
   trace(search, verdict, batch)
   if (verdict !== 'quiet' || ['keepalived', 'program', 'link', 'address'].includes(first.kind)) {
     await bed.flushNeighbours()

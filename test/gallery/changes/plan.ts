@@ -1,5 +1,5 @@
 /** The scenes of a seed, as data. docs/dev/gallery.md explains how they are found and played. */
-import type { ShapeName } from '../incidents/incident.ts'
+import type { Change as Script, ShapeName } from '../incidents/incident.ts'
 import type { Run } from '../incidents/stage.ts'
 import type { Sample } from '../incidents/traffic.ts'
 import { readRecording, writeRecording } from '../recording.ts'
@@ -41,6 +41,10 @@ export interface Scene {
   /** In the order in which they happen. At most one is harmful. */
   readonly changes: readonly Change[]
   readonly needsFailover: boolean
+  /** The application fails by itself, so all changes are harmless. */
+  readonly fault?: Script
+  /** One more good snapshot lies between the changes and that fault. */
+  readonly areOlder?: boolean
 }
 
 export interface Played extends Scene {

@@ -71,10 +71,12 @@ async function takeGoodLook(bed: Testbed, say: (text: string) => void): Promise<
 
 async function watch(
   bed: Testbed,
-  { needsFailover }: Scene,
+  { needsFailover, fault, areOlder }: Scene,
   good: Run,
 ): Promise<Pick<Played, 'beforeFailover' | 'changed' | 'clients'>> {
   await bed.setClients('steady')
+  if (areOlder) await takeLook(bed)
+  if (fault !== undefined) await bed.apply([fault])
   await bed.settle()
   const beforeFailover: Run | undefined = needsFailover ? await takeLook(bed) : undefined
   if (needsFailover) await bed.failOver().then(() => sleep(6000))

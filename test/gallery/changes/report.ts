@@ -20,7 +20,7 @@ import {
   readScenes,
   shapes,
 } from './plan.ts'
-import { findNamingLine, listLines, listSuspicions } from './score.ts'
+import { countShown, findNamingLine, listLines, listSuspicions } from './score.ts'
 
 export interface Scored extends Played {
   readonly name: string
@@ -32,6 +32,7 @@ export interface Scored extends Played {
   /** The agent on a host with the harmful change still answers. */
   readonly hasAgent: boolean
   readonly line: number | undefined
+  readonly shown: ReturnType<typeof countShown>
   readonly suspicions: readonly string[]
   readonly mails: readonly string[]
 }
@@ -67,7 +68,9 @@ export function scoreScene(shape: ShapeName, name: string, played: Played): Scor
     shape,
     harmful,
     output,
-    isValid: harmful === undefined ? played.clients.failed === 0 : failsOften(played.clients),
+    shown: countShown(output, harmful),
+    isValid:
+      (harmful ?? played.fault) === undefined ? played.clients.failed === 0 : failsOften(played.clients),
     hasAgent: look.views.some(({ host }) => harmful?.on.includes(host)),
     line: harmful && findNamingLine(output, harmful),
     suspicions: listSuspicions(
@@ -76,7 +79,7 @@ export function scoreScene(shape: ShapeName, name: string, played: Played): Scor
       played,
       shape,
     ),
-    mails: harmful === undefined ? listMails(look) : [],
+    mails: (harmful ?? played.fault) === undefined ? listMails(look) : [],
   }
 }
 
@@ -86,12 +89,15 @@ export function scoreSeed(seed: number): Scored[] {
   )
 }
 
-function summarize({ isValid, harmful, line, suspicions, mails, output }: Scored): string {
+function summarize({ isValid, harmful, line, suspicions, mails, output, fault, shown }: Scored): string {
   if (!isValid) return 'invalid: the clients contradict the plan'
+  const others: string = `other changes shown: ${shown.others}`
+  if (fault !== undefined) return isOk(output) ? `the state is OK; ${others}` : others
   if (harmful === undefined) return mails.length === 0 ? 'no mail' : `mail: ${mails.join(', ')}`
   return [
     line === undefined ? 'not named' : `named in line ${line}`,
     ...(isOk(output) ? ['the state is OK'] : []),
+    ...(shown.others > 0 ? [others] : []),
     ...suspicions,
   ].join('; ')
 }
@@ -118,8 +124,13 @@ export function renderTotals(all: readonly Scored[]): string {
   const {
     harmful = [],
     harmless = [],
+    unchanged = [],
     invalid = [],
-  } = Object.groupBy(all, each => (each.isValid ? (each.harmful ? 'harmful' : 'harmless') : 'invalid'))
+  } = Object.groupBy(all, each =>
+    each.isValid ? (each.harmful ? 'harmful' : each.fault ? 'unchanged' : 'harmless') : 'invalid',
+  )
+  const repeatFor = (key: keyof Scored['shown']): Scored[] =>
+    [...harmful, ...unchanged].flatMap(each => Array<Scored>(each.shown[key]).fill(each))
   const seen: Scored[] = harmful.filter(each => each.hasAgent)
   const cutOff: Scored[] = harmful.filter(each => each.line === undefined && each.onConsole !== undefined)
   return [
@@ -161,6 +172,13 @@ export function renderTotals(all: readonly Scored[]): string {
       '… named in the first five lines, as played',
       seen.filter(each => each.harmful && findNamingLine(each.changed.output, each.harmful)),
     ),
+    row('faults that no change has caused', unchanged),
+    row(
+      '… with a change shown',
+      unchanged.filter(each => each.shown.others > 0),
+    ),
+    row('lines with the harmful change', repeatFor('harmful')),
+    row('lines with another change', repeatFor('others')),
     row('harmless', harmless),
     row(
       '… with a mail',

@@ -33,6 +33,15 @@ export function findNamingLine(output: string, change: Change): number | undefin
   )
 }
 
+/** Each line that shows a change or a difference, also below a further fault. A side effect of the harmful change is among the `others`. */
+export function countShown(output: string, harmful: Change | undefined): { harmful: number; others: number } {
+  const lines: string[] = [...new Set(listLines(output))].filter(line =>
+    /\bchanged(?: at| between|, but)|a difference:/.test(line),
+  )
+  const right: number = lines.some(line => harmful && names(line, harmful)) ? 1 : 0
+  return { harmful: right, others: lines.length - right }
+}
+
 /** The reasons to suspect a false cause. Somebody must read them. */
 export function listSuspicions(
   output: string,

@@ -4,10 +4,9 @@ import { reloadKeepalived, startKeepalived } from '../../lab/cluster.ts'
 import { configFile } from '../../lab/network.ts'
 import { monitor } from '../booted/shape.ts'
 import { proxies, siteFile, threeServers, twoServers } from '../incidents/hosts.ts'
-import { changeTraffic, router, type ShapeName } from '../incidents/incident.ts'
+import { changeTraffic, router, type Change as Script, type ShapeName } from '../incidents/incident.ts'
 import type { Burst } from '../incidents/programs/clients.ts'
 import { isInGuest, openStage, type Stage } from '../incidents/stage.ts'
-import type { Change } from './plan.ts'
 
 /** A program with its scripts. The reload of a proxy fails if its files are invalid. */
 export type Daemon = Readonly<Record<'name' | 'files' | 'reload' | 'stop' | 'start', string>>
@@ -65,7 +64,7 @@ export class Testbed implements AsyncDisposable {
   readonly directors: readonly string[]
   readonly servers: readonly string[]
   readonly hosts: readonly string[]
-  private readonly applied: Change[] = []
+  private readonly applied: Script[] = []
 
   private constructor(shape: ShapeName, stage: Stage) {
     this.shape = shape
@@ -143,7 +142,7 @@ export class Testbed implements AsyncDisposable {
   }
 
   /** Returns false if a host refuses one of them. */
-  async apply(changes: readonly Change[]): Promise<boolean> {
+  async apply(changes: readonly Script[]): Promise<boolean> {
     let isAccepted: boolean = true
     for (const change of changes) {
       this.applied.unshift(change)
@@ -157,7 +156,8 @@ export class Testbed implements AsyncDisposable {
 
   /** The repair of a refused change may fail. Only the clients tell whether the cluster works again. */
   async undo(): Promise<void> {
-    for (const { on, repair } of this.applied.splice(0)) await this.run(on, repair).catch(() => undefined)
+    for (const { on, repair = '' } of this.applied.splice(0))
+      await this.run(on, repair).catch(() => undefined)
   }
 
   settle(): Promise<void> {
