@@ -73,7 +73,10 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   const present: Section[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
   const old: readonly Section[] = known?.sections ?? []
   const find = (all: readonly Section[], section: string) => all.find(({ name }) => name === section)
-  const { differences, compared } = settings.compare({ host, sections: old }, { host, sections: present })
+  const { differences, compared } = settings.compareForJournal(
+    { host, sections: old },
+    { host, sections: present },
+  )
   const readEarlier = (): readonly Change[] | undefined =>
     known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
   const stops = listStops(old, present, differences, () => readEarlier() ?? [])

@@ -185,7 +185,7 @@ _lvs_checks_about() {
         operands=
         ;;
     'diff')
-        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        options='--config --config-id --site --cluster --no-keepalived --ssh --ssh-option --check-nrpe --since --from --all --at --max-hosts -t --timeout --output -4 --use-ipv4 -6 --use-ipv6 -h --help'
         valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --since --from --at --max-hosts -t --timeout --output '
         files=' --site --check-nrpe --from '
         rules=''

@@ -13,6 +13,10 @@ const looks = new Map([
   ['equal', await monitor.look('reload')],
   ['tuned', await monitor.look('reload', { d2: tuned, r2: tuned })],
   ['silent', await monitor.look('reload', { d2: 'silent' })],
+  [
+    'derived',
+    await monitor.look('reload', { d2: [section('sysctl', { 'net.a': '1', 'net.ipv4.tcp_mem': '9' })] }),
+  ],
 ])
 
 function diff(words: string) {
@@ -31,6 +35,10 @@ test.each([
     1,
     /^changed between 03:10 and 03:11, on d2 and r2: net.a from 1 to 2/,
   ],
+  ['--from derived', 0, /^$/],
+  ['--from derived --all', 1, /^net.ipv4.tcp_mem 9 exists on d2/],
+  ['--from derived --since 03:10:30 r2', 0, /^$/],
+  ['--from derived --since 03:10:30 r2 --all', 1, /from 1 to 2.*\n.* to 1\n$/],
   ['--from tuned --since 30s d1', 0, /^$/],
   ['--from tuned --since 1h d1', 3, /^not compared on d1: changes before 03:10:02/],
   ['--from equal --from tuned d2', 1, /^changed on d2: net.a from 1 to 2\S+\n$/],

@@ -97,7 +97,7 @@ need(...bootNeeds, 'debian13')(`the upgrade of a running ${release.version}`, ()
       expect(await pair.ask(`status --at ${old?.start}`)).toMatch(/is CRITICAL: .*web1/)
 
       const { mail, status } = await playOutage(pair, ignoreArp)
-      expect(mail).toMatch(/changed between .*arp_ignore/)
+      expect(mail).toMatch(/changed (?:at|between) .*arp_ignore/)
       expect(mail).not.toMatch(/›|for the next check/)
       expect(status).toContain("echo 'net.ipv4.conf.all.arp_ignore = 0' > /etc/sysctl.d/")
       expect((await readHistory(pair)).changes).not.toEqual([])

@@ -40,7 +40,7 @@ export async function runDiff(
 
 /** @throws Refusal */
 async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Asking): Promise<Diff[]> {
-  const { since, from, at } = values
+  const { since, from, at, all } = values
   if (from.length > 2) throw new Refusal('--from takes at most two files')
   if (from.length === 2 && since !== undefined) throw new Refusal('use either --since or a second --from')
   const { options, names } = await separateNames(values, program)
@@ -67,16 +67,16 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Aski
       const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
       if (old === undefined)
         throw new Refusal(`the first look does not have the cluster ${quote(cluster.name)}`)
-      return [...hosts.map(host => compareWithLook(host, old, cluster)), ...ofDisk]
+      return [...hosts.map(host => compareWithLook(host, old, cluster, all)), ...ofDisk]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
       if (time > cluster.ended)
         throw new Refusal(`--since: this time is after the look of ${formatTime(cluster.ended)}`)
-      return [...hosts.map(host => compareWithTime(host, time, cluster)), ...ofDisk]
+      return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...ofDisk]
     }
     if (hosts.length < 2 && clusters.length === 1) throw new Refusal('name two hosts, or use --since TIME')
-    return [...compareHosts(hosts, cluster), ...ofDisk]
+    return [...compareHosts(hosts, cluster, all), ...ofDisk]
   })
 }
 

@@ -16,21 +16,28 @@ export interface Diff extends Comparison {
 }
 
 /** The first host with each other one. */
-export function compareHosts([other = '', ...hosts]: readonly string[], cluster: Cluster): Diff[] {
+export function compareHosts(
+  [other = '', ...hosts]: readonly string[],
+  cluster: Cluster,
+  showsAll: boolean,
+): Diff[] {
   const { settings } = cluster
   return hosts.map(host => {
     const silent = [other, host].flatMap(each => findSilence(each, cluster))
     const isKnown: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
-    const found: Comparison = isKnown ? settings.compare(settings.of(other), settings.of(host)) : nothing
+    const found: Comparison = isKnown
+      ? settings[showsAll ? 'compareAll' : 'compare'](settings.of(other), settings.of(host))
+      : nothing
     return { ...found, cluster, with: 'host', host, other, gaps: [...silent, ...found.gaps] }
   })
 }
 
 const nothing: Comparison = { differences: [], compared: [], gaps: [] }
 
-export function compareWithTime(host: string, time: number, cluster: Cluster): Diff {
+export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
   const { settings, ended } = cluster
-  const { since = ended, changes = [] } = settings.readJournal(host) ?? {}
+  const { since = ended, changes = [], all = [] } = settings.readJournal(host) ?? {}
+  const isNew = ({ until }: Change): boolean => until > time
   const uncovered = settings.listUncovered(host, time)
   const compared: string[] = settings
     .of(host)
@@ -48,17 +55,20 @@ export function compareWithTime(host: string, time: number, cluster: Cluster): D
   }
   return {
     ...{ cluster, with: 'past', host, compared },
-    differences: sumChanges(changes.filter(({ until }) => until > time)),
+    differences: showsAll ? all.filter(isNew) : sumChanges(changes.filter(isNew)),
     gaps: [...silent, ...(since > time && silent.length === 0 ? [early] : []), ...gaps],
   }
 }
 
-export function compareWithLook(host: string, earlier: Cluster, cluster: Cluster): Diff {
+export function compareWithLook(host: string, earlier: Cluster, cluster: Cluster, showsAll: boolean): Diff {
   const silent = [earlier, cluster].flatMap(each => findSilence(host, each)).slice(0, 1)
   const found =
     silent.length > 0
       ? { ...nothing, gaps: silent }
-      : cluster.settings.compare(earlier.settings.of(host), cluster.settings.of(host))
+      : cluster.settings[showsAll ? 'compareAll' : 'compare'](
+          earlier.settings.of(host),
+          cluster.settings.of(host),
+        )
   return { ...found, cluster, with: 'past', host }
 }
 

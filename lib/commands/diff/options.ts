@@ -2,7 +2,7 @@ import { directorsOptions } from '../../cluster/site/options/directors-options.t
 import { moment } from '../../cluster/site/options/moment.ts'
 import { statusOptions } from '../../cluster/site/options/options.ts'
 import { renderSections } from '../../runtime/cli/help.ts'
-import { type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
+import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { choice, duration, file } from '../../runtime/cli/option-types.ts'
 import { version } from '../../runtime/version.ts'
 
@@ -33,6 +33,11 @@ export const diffOptions = {
   from: many(file, {
     help: 'Ask no host, but use this saved look. With two files, compare each host of the first with itself in the second.',
     section: 'Cluster',
+  }),
+  all: flag({
+    help: 'Also show derived values, and what each host has for itself, such as its addresses. With --since, also changes that were undone.',
+    section: 'Output',
+    since: '0.13.0',
   }),
   at: { ...statusOptions.at, since: undefined },
   'max-hosts': statusOptions['max-hosts'],

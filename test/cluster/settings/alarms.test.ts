@@ -20,7 +20,7 @@ test('a change keeps its time while the fault lasts', async () => {
   await monitor.look('reload')
   for (const _ of [1, 2, 3])
     expect(linesOf(await monitor.look(fault, { r4: tuned }))).toEqual([
-      'changed between 03:10 and 03:11, on r4: net.a from 1 to 2',
+      'changed at 03:11, on r4: net.a from 1 to 2',
     ])
 })
 
@@ -30,9 +30,7 @@ test('status hides a reverted change, and does not call an unread source unchang
   await monitor.look(fault, { r4: tuned })
   expect(
     linesOf(await monitor.look(fault, { r4: [{ name: 'filter', kind: 'filter', gap: 'denied' }] })),
-  ).toEqual([
-    'no setting has changed on d1 and r4 since the last good look at 03:10:02. Compared: sysctl, routes. Not compared: filter',
-  ])
+  ).toEqual(['no setting has changed on d1 and r4 since 03:10:02 (not compared: filter)'])
 })
 
 test('a source that the good look lacked is not called unchanged', async () => {
@@ -40,7 +38,7 @@ test('a source that the good look lacked is not called unchanged', async () => {
   await monitor.look('reload')
   expect(
     linesOf(await monitor.look(fault, { r4: [section('filter', { policy: 'DROP' })] }))?.join(),
-  ).toContain('Not compared: filter')
+  ).toContain('not compared: filter')
 })
 
 test('a change raises no alarm, but a later alarm lists it', async () => {
@@ -49,25 +47,26 @@ test('a change raises no alarm, but a later alarm lists it', async () => {
   const good = await monitor.look('reload', { r4: tuned })
   expect(makeStatus(good).state).toBe('OK')
   expect(show(good, 3_600)).toContain('03:11:02 r4: found a change: net.a from 1 to 2')
-  expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(
-    /^before the last good look, changed .* on r4: net.a/,
-  )
+  expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(/^changed .* on r4: net.a/)
 })
 
 test('a lasting warning does not hide the last good look of a new fault', async () => {
   const monitor = new Monitor()
   await monitor.look('sync-daemon-stopped')
-  expect(linesOf(await monitor.look('sync-daemon-stopped+slow-page', { d1: tuned }))).toEqual([
-    expect.stringMatching(/^changed between 03:10/),
-  ])
+  expect(
+    linesOf(await monitor.look('sync-daemon-stopped+slow-page', { d1: [section('route', {})] })),
+  ).toEqual([expect.stringMatching(/^changed at 03:11/)])
 })
 
-test('it shows three changes, the one on the way first', async () => {
+test('it only shows the change on the way, and the command for the others', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
-  const look = await monitor.look(fault, { d2: [section('sysctl', { b: '1', c: '1', d: '1' })], r4: tuned })
-  expect(linesOf(look)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4', 'd2', 'd2'])
-  expect(show(look)).toMatch(/Show 2 more changes: lvs-checks diff .*--since 2026-12-31T03:10:03/)
+  const look = await monitor.look(fault, {
+    d2: tuned,
+    r4: [section('sysctl', { 'net.a': '3', 'net.igmp': '1' })],
+  })
+  expect(linesOf(look)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4'])
+  expect(show(look)).toMatch(/see all changes: lvs-checks diff .*--since 03:11$/m)
 })
 
 test('a real server is compared with its siblings, unless it has worked with that difference', async () => {
@@ -89,7 +88,8 @@ test('a VIP comes and goes with its route, but a rule that names it is a setting
     'routing rule': '100: from 192.0.2.10 blackhole',
   }
   const d1 = [section('address', { address: '192.0.2.10/24 on eth1' }), section('route', routes)]
-  expect(linesOf(await monitor.look(fault, { d1 }))).toEqual([expect.stringContaining('routing rule 100')])
+  const { settings } = makeStatus(await monitor.look('reload', { d1 })).cluster
+  expect(settings.readJournal('d1')?.all).toMatchObject([{ name: 'routing rule' }])
 })
 
 test('a damaged store starts again', async () => {
@@ -122,10 +122,10 @@ describe('the gateway of a real server', () => {
       expect.stringMatching(
         /is CRITICAL: clients get no answer from 192.0.2.10:8081. A setting has changed on d1 and d2$/,
       ),
-      '  changed between 03:10 and 03:11, on d1 and d2: lb_kind of 192.0.2.10:8081 from DR to NAT (keepalived.conf:2)',
+      '  changed at 03:11, on d1 and d2: lb_kind of 192.0.2.10:8081 from DR to NAT (keepalived.conf:2)',
       expect.stringContaining('a weak suspect'),
     ])
-    expect(output).not.toContain('fix it')
+    expect(output.match(/^fix it.*/gm)).toEqual(['fix it on d1 and d2: Undo this change'])
   })
 
   test('stays the cause if it has changed too, or beside an unrelated change', async () => {
@@ -137,7 +137,7 @@ describe('the gateway of a real server', () => {
 test.each([
   ['-s 198.51.100.0/24', 'the same', '0', 'net.ipv4.ip_forward is 0 on d2, but 1 on d1'],
   ['-o eth0', 'the same', '0', 'net.ipv4.ip_forward is 0 on d2, but 1 on d1'],
-  ['-s 198.51.100.0/24', 'no', '1', 'MASQUERADE is missing on d2'],
+  ['-s 198.51.100.0/24', 'no', '1', 'MASQUERADE" is missing on d2'],
   ['-s 198.51.100.0/24', 'the same', '1', undefined],
   ['-s 172.17.0.0/16 ! -o docker0', 'no', '0', undefined],
   ['-o eth0', 'no', '0', undefined],
@@ -164,8 +164,8 @@ test.each([
 )
 
 test.each([
-  ['FORWARD -i br-3fa91c07be52 -j ACCEPT', false],
-  ['FORWARD -i br-lan -j ACCEPT', true],
+  ['FORWARD -i br-3fa91c07be52 -j DROP', false],
+  ['FORWARD -i br-lan -j DROP', true],
   ['INPUT -i br-3fa91c07be52 -j DROP', true],
 ])('the new rule %s is a suspect: %s', async (rule, expected) => {
   const describeHost = (line: string) => [

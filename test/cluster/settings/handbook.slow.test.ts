@@ -40,7 +40,7 @@ need('lab', 'binaries')('changes in a cluster with direct routing', () => {
     expect((await askClients(cluster)).servers).toEqual([])
     const output: string = await ask('status --ssh')
     expect(beginOf(output)).toMatch(
-      /on lvs1 and lvs2: lb_kind of 192.0.2.10:80 from DR to NAT \(keepalived.conf:\d+, reloaded at/,
+      /on lvs1 and lvs2: lb_kind of 192.0.2.10:80 from DR to NAT \(keepalived.conf:\d+\)/,
     )
     expect(output).not.toMatch(/^fix it on web/m)
   })

@@ -53,7 +53,7 @@ need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () 
     await d2.shell('iptables -I INPUT -p tcp --dport 22 -j REJECT')
     expect((await ask('status -v')).stdout).toContain('On the console of d2, see what has changed there')
     expect((await d2.run(['lvs-checks', 'status', '-t', '50'])).stdout).toContain(
-      'on d2: iptables INPUT rule -p tcp --dport 22 -j REJECT',
+      'on d2: the rule "-p tcp --dport 22 -j REJECT"',
     )
   })
 })

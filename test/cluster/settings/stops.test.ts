@@ -10,13 +10,13 @@ test('the end of a program is a change, until it is back', async () => {
   await monitor.look('reload', running)
   for (let count = 0; count < 2; count++) {
     const text = show(await monitor.look('service-stopped', { r1: [section('listener', {})] }))
-    expect(text.match(/on r1: state of nginx from running to stopped/g)).toHaveLength(1)
+    expect(text.match(/on r1: nginx has stopped/g)).toHaveLength(1)
   }
-  expect(show(await monitor.look('reload', running))).not.toContain('state of nginx')
+  expect(show(await monitor.look('reload', running))).not.toContain('nginx has stopped')
 })
 
 test('a hidden process has not stopped', async () => {
   const monitor = new Monitor()
   await monitor.look('reload', running)
-  expect(show(await monitor.look('service-stopped', { r1: [port] }))).not.toContain('state of nginx')
+  expect(show(await monitor.look('service-stopped', { r1: [port] }))).not.toContain('nginx has stopped')
 })

@@ -16,7 +16,8 @@ const nginxFiles: string = `/etc/nginx/nginx.conf /etc/nginx/proxy_params ${site
 const asUnit = (name: string, files: string, test: string = ''): Daemon => ({
   name,
   files,
-  reload: `${test}\nsystemctl reload ${name}`,
+  // After some mistakes in its file, keepalived never reports the end of its reload.
+  reload: `${test}\ntimeout 20 systemctl reload ${name}`,
   // nginx would wait for its clients.
   stop: `${name === 'nginx' ? 'pkill -x nginx || :\n' : ''}systemctl stop ${name}`,
   start: `systemctl reset-failed\nsystemctl start ${name}`,

@@ -1,71 +1,127 @@
-/** How likely a setting is to explain a fault. This only orders facts, and proves nothing. */
+/** Whether a setting can explain a fault, and how well. This only selects facts, and proves nothing. */
 
-import type { SettingKind } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
-import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
-import { isBeside, namesFailing, type Way } from './way.ts'
+import { findArea, findSeverity, type Severity } from './effect.ts'
+import { matchPackets } from './packets.ts'
+import { isBeside, listWords, namesFailing, type Way } from './way.ts'
 
-/** A listener usually follows from another change, and most sysctls and limits only tune. */
-const weights: Readonly<Record<SettingKind, number>> = {
-  name: 5,
-  keepalived: 4,
-  proxy: 4,
-  filter: 4,
-  link: 4,
-  ipvs: 4,
-  route: 4,
-  address: 3,
-  sysctl: 3,
-  program: 2,
-  listener: 0,
-  certificate: 0,
+/** A Case is a fault with all that decides about its suspects. */
+export interface Case {
+  readonly fault: Fault
+  readonly way: Way
+  readonly cluster: Cluster
+  /** No rule has proven a cause. */
+  readonly isOpen: boolean
+  /** The setting that the rule blames has worked. */
+  readonly isWeak: boolean
 }
 
-type Reason = readonly [applies: boolean, points: number]
+export const points: Readonly<Record<Severity, number>> = { drastic: 6, unknown: 3, mild: -1 }
 
-function addUp(...reasons: readonly Reason[]): number {
-  return reasons.reduce((sum, [applies, points]) => sum + (applies ? points : 0), 0)
-}
-
-/** A higher number comes first. */
-export function rate(difference: OnHosts<SectionDifference>, way: Way): number {
+/** A higher number is a better suspect. 0 or less: the setting cannot explain the fault. */
+export function rate(difference: OnHosts<SectionDifference>, own: Case): number {
+  const { fault, way, cluster, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
-  return addUp(
-    [true, rateAlone(difference)],
-    [isOn(way.hosts), 4],
-    [isOn(way.failing), 2],
-    [isOn(way.failing) && way.blamed.includes(kind), 4],
-    [namesFailing(difference, way), 2],
-    [way.isAnswered && !way.isCut && kind === 'proxy', 2],
-    [way.isCut && (kind === 'proxy' || kind === 'keepalived') && !namesFailing(difference, way), -2],
-    [isOn(way.siblings), -3],
-    [isBeside(difference, way), -5],
-  )
+  const blamed: boolean = isBlamed(difference, own)
+  if (!blamed && (!isOn(way.hosts) || isBeside(difference, way) || !canCause(difference, own))) return 0
+  const isOnDirector: boolean = hosts.some(each => cluster.findDirector(each))
+  const packets = matchPackets(difference, way, cluster)
+  if (packets === 'others' && !blamed) return 0
+  const isNamed: boolean = namesFailing(difference, way)
+  const severity: Severity = findSeverity(difference)
+  const isAimed: boolean = packets === 'failing' || (packets === undefined && isNamed)
+  const isOfBackEnd: boolean = way.defect !== undefined && isOnDirector
+  const reasons: readonly (readonly [applies: boolean, points: number])[] = [
+    [blamed, isOpen ? 3 : 6],
+    [isOn(way.failing), 1],
+    [isAimed, severity === 'mild' ? 0 : 2],
+    [packets === 'others' || packets === 'unlikely', -5],
+    [kind === 'proxy' && !isNamed && listWords(difference).some(each => way.working.has(each)), -4],
+    [kind === 'proxy' && way.isAnswered && way.defect === undefined, 1],
+    // Most sysctls only tune, and a listener usually follows from another change.
+    [kind === 'sysctl' || kind === 'listener', -1],
+    [severity === 'mild' && fault.clients === 'slow' && findArea(difference) === 'balancing', 2],
+    // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
+    [
+      isOfBackEnd && way.reachesOthers && !isAimed && findArea(difference) === 'packets' && kind !== 'link',
+      severity === 'drastic' ? -2 : -4,
+    ],
+    [isOfBackEnd && fault.alike.some(({ host }) => cluster.findDirector(host) && !hosts.includes(host)), -4],
+    // Other real servers work with this setting, or behind this director.
+    [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
+  ]
+  return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), points[severity])
 }
 
-/** Without a fault, only the change itself shows how drastic it is. */
-export function rateAlone({ kind, name, within, before, after }: SectionDifference): number {
-  const whole: string = [...within, name, before, after].join(' ')
-  const ratio: number = readLast(after) / readLast(before)
-  return addUp(
-    [true, weights[kind]],
-    [kind === 'program' && after === 'stopped', 5],
-    // Less of something hurts more often than more of it.
-    [ratio < 0.6, 1],
-    [ratio > 1 && Number.isFinite(ratio) && !/port|listen|_id$/.test(name), -1],
-    [/^lo |\.lo\.| (?:127\.0\.0\.1|::1)\//.test(whole), -3],
-    [kind === 'filter' && before === undefined && /\b(?:accept|mark|log)\b/i.test(whole), -3],
-    [name === 'start' || name === 'weight' || name === 'txqueuelen', -3],
-  )
+/** The rule of the cause finds fault with such a setting of this host. */
+export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, isWeak }: Case): boolean {
+  const { kind, name, hosts } = difference
+  const { check, rule } = fault.cause
+  if (isWeak || !hosts.some(each => (kind === 'certificate' ? way.hosts : way.failing).has(each)))
+    return false
+  if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
+  if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
+  if (kind === 'program') return difference.after === 'stopped' && way.blamed.includes('listener')
+  if ((kind === 'proxy' || kind === 'filter') && findSeverity(difference) === 'mild') return false
+  return way.blamed.includes(kind) && !isBeside(difference, way)
 }
 
-/** NaN unless the value only has numbers. */
-function readLast(value: string = ''): number {
-  return /^[\d ]+$/.test(value) ? Number(value.split(' ').at(-1)) : Number.NaN
+function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
+  const { fault, way, isOpen } = own
+  const { kind, name, hosts } = difference
+  const { check, rule, values, place } = fault.cause
+  // No setting has stopped keepalived. But the failover may have brought harm into effect that no check sees.
+  if (values.ending === 'stopped')
+    return findSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
+  if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
+  if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => way.failing.has(each)))
+    return false
+  if (way.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
+  if (isOpen || (way.blamed.length === 0 && !isMistakeInFile(check, rule)))
+    return fitsSymptom(difference, own)
+  // The rule knows the wrong setting, but another one may have taken it away, or have made it necessary.
+  return findSeverity(difference) === 'drastic' && (fault.hurtsUsers || namesFailing(difference, way))
+}
+
+/** Compares what a setting controls with the way in which the clients fail. */
+function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: Case): boolean {
+  const { kind, name, within, hosts } = difference
+  const { defect, isAnswered, isGatewayError, isOfElection, services } = way
+  const isDrastic: boolean = findSeverity(difference) === 'drastic'
+  const isOnDirector: boolean = hosts.every(each => cluster.findDirector(each))
+  const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
+  switch (findArea(difference)) {
+    case 'election':
+      return isOfElection || services.length === 0 || (isDrastic && !isAnswered && defect === undefined)
+    case 'balancing':
+      return defect === undefined && (!isAnswered || /server|persist/.test(name))
+    case 'requests':
+      if (defect === undefined) return true
+      if (within[0]?.startsWith('frontend ')) return namesFailing(difference, way)
+      return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
+    case 'packets':
+      // An application may fail because it does not reach its database.
+      if (!isOnDirector) return !isAnswered || isGatewayError || isDrastic
+      if (defect !== undefined)
+        return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
+      // An answer of the application has passed the director in both directions.
+      return !isAnswered || (usesProxy && isGatewayError)
+    case 'process':
+      if (within[0] === 'keepalived') return usesProxy ? isOfElection : !isAnswered
+      return defect === undefined || isDrastic
+    case 'certificate':
+      return defect === undefined && !isAnswered && usesProxy
+  }
+}
+
+/** A program only meets these sysctls when it opens its ports. */
+export function isReadAtStart({ kind, name }: SectionDifference): boolean {
+  return kind === 'sysctl' && /nonlocal_bind|bindv6only|disable_ipv6|unprivileged_port|somaxconn/.test(name)
 }
 
 /** Two rules guess: which stopped unit belongs to a closed port, and that any mistake in keepalived.conf may hurt clients. */

@@ -7,13 +7,14 @@ import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../mode
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
+import { findSeverity } from './effect.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
-import { outranksCause, rate } from './rate.ts'
-import { findWay, isBeside, namesFailing, type Way } from './way.ts'
+import { type Case, isBlamed, isReadAtStart, outranksCause, points, rate } from './rate.ts'
+import { findWay, listWords, namesFailing, type Way } from './way.ts'
 import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
-  /** `earlier`: shortly before the last good look, or while this director was a standby. */
+  /** `earlier`: before the last good snapshot. */
   | (OnHosts<Change> & { readonly found: 'changed' | 'earlier' })
   | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
@@ -22,26 +23,18 @@ export interface Inquiry {
   readonly good: GoodLook | undefined
   /** The likeliest first. */
   readonly suspects: readonly Suspect[]
-  /** The first suspect lies on the way, and no rule knows better. */
+  /** The first suspect is a good one, and no rule knows better. */
   readonly isLead: boolean
-  /** The number of further changes since the last good look. */
-  readonly more: number
+  /** The lead blocks or diverts the failing traffic, and has no rival. */
+  readonly isClear: boolean
+  /** If no cause is proven, and not all changes are suspects: when the first one was found. */
+  readonly moreSince: number | undefined
   /** If nothing has changed on the way since then: the hosts that show it. */
   readonly unchanged: readonly string[]
-  /** The hosts and back ends on the way whose settings are unknown. */
-  readonly unseen: readonly string[]
   /** The cause is only a weak suspect. Its setting works on `workingHost`, or has worked before, or a change of the proxy is likelier. */
   readonly isWeak: boolean
   readonly workingHost: string | undefined
   readonly isProxyLikelier: boolean
-}
-
-const mostSuspects: number = 3
-const handicaps: Readonly<Record<Suspect['found'], number>> = {
-  changed: 0,
-  'not loaded': 1,
-  earlier: 4,
-  differs: 7,
 }
 
 /** undefined for planned work, for a door, and if no host has sent its settings. */
@@ -56,7 +49,14 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
   const isOnWay = (suspect: Suspect): boolean => suspect.hosts.some(each => way.hosts.has(each))
   const changes = listChanges(known, good?.time ?? cluster.ended - incubation, cluster)
   const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
-  const recent: Suspect[] = [...changes, ...earlier]
+  const recent: Suspect[] = [
+    ...changes,
+    ...earlier.filter(
+      each =>
+        good !== undefined &&
+        (each.until > good.time - incubation || each.hosts.some(host => hasTakenOver(host, good, cluster))),
+    ),
+  ]
   const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, cluster))
   const workingHost: string | undefined = findWorkingSibling(fault, way)
   const isWeak: boolean =
@@ -64,47 +64,80 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     workingHost !== undefined ||
     hasWorkedWithSameSettings(fault, way, good, recent, cluster)
   const isOpen: boolean = isWeak || (way.blamed.length === 0 && showsOnlySymptom(fault))
-  const isNear = (each: Suspect): boolean =>
-    way.blamed.includes(each.kind) || ((isOpen || hurtsUsers) && !isBeside(each, way))
-  // Whatever has caused a failover, the clients depend on the new director.
-  const isUntried = (each: Suspect): boolean =>
-    each.hosts.every(host => good !== undefined && hasTakenOver(host, good, cluster))
-  const older: Suspect[] = [...earlier, ...listDifferences(hosts, way, good, cluster)]
-  const all: Suspect[] = [
-    ...changes,
-    ...listPending(known, cluster).filter(
-      each => each.kind === 'keepalived' || (isOnWay(each) && isNear(each)),
-    ),
-    ...older.filter(each => isNear(each) || (each.found === 'earlier' && isUntried(each))),
-  ]
-  const suspects: Suspect[] = choose(
-    all,
-    isWeak
-      ? {
-          ...way,
-          blamed: [isProxyLikelier ? 'proxy' : 'keepalived'],
-          failing: way.hosts,
-        }
-      : way,
+  const own: Case = { fault, way, cluster, isOpen: isOpen || fault.isUnproven, isWeak }
+  const rated: Rated[] = choose(
+    [
+      ...changes,
+      // Without a reload, an edit has no effect. But the rules read keepalived.conf, and an old address or certificate may fail.
+      ...listPending(known, cluster).filter(
+        each => each.kind !== 'proxy' || namesFailing(each, way) || isBlamed(each, own),
+      ),
+      ...earlier.filter(each => good !== undefined && hasLateEffect(each, good, own)),
+      ...listDifferences(hosts, way, good, cluster).filter(each => own.isOpen || isBlamed(each, own)),
+    ],
+    own,
   )
-  const [first] = suspects
-  const unseen: string[] = [...way.hosts].filter(each => !cluster.settings.hasSent(each))
-  // Beside a host that shows nothing, a change elsewhere needs a link to the fault.
-  const isLikely = (each: Suspect): boolean =>
-    isOnWay(each) && !isBeside(each, way) && (unseen.length === 0 || namesFailing(each, way))
-  const isCalm: boolean =
-    (isOpen || hurtsUsers) && !all.some(each => each.found === 'changed' && isOnWay(each))
+  const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
+  const isLead: boolean = hasLead(rated, isOpen, own)
+  const isCalm: boolean = isOpen && seesWholeWay(own) && suspects.length === 0 && !changes.some(isOnWay)
+  const hasMore: boolean =
+    isOpen && (isLead || way.defect !== 'port') && changes.some(each => isOnWay(each) && each !== suspects[0])
+  const firstTime: number = changes.reduce(
+    (time, { until, loaded = until }) => Math.min(time, loaded),
+    cluster.ended,
+  )
   return {
     good,
     suspects,
-    isLead: first !== undefined && isLikely(first) && (isOpen || first.kind === 'certificate'),
-    more: changes.length - suspects.filter(({ found }) => found === 'changed').length,
+    isLead,
+    isClear: isLead && good !== undefined && rated.length === 1 && rated.every(isStrong),
+    moreSince: hasMore ? firstTime : undefined,
     unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
-    unseen,
     isWeak,
     workingHost,
     isProxyLikelier,
   }
+}
+
+function seesWholeWay({ way, cluster }: Case): boolean {
+  return way.defect === undefined && [...way.hosts].every(each => cluster.settings.hasSent(each))
+}
+
+/** @param lacksFix no rule names a setting to fix */
+function hasLead([best]: readonly Rated[], lacksFix: boolean, own: Case): boolean {
+  if (best === undefined) return false
+  if (!lacksFix) return best.suspect.kind === 'certificate' && best.suspect.found === 'not loaded'
+  // A host without an agent may have changed too, so a suspect elsewhere must be a better one.
+  return own.isWeak || best.rating >= (seesWholeWay(own) ? points.unknown : points.drastic - 1)
+}
+
+function isStrong({ suspect, rating }: Rated): boolean {
+  return suspect.found === 'changed' && findSeverity(suspect) === 'drastic' && rating > points.drastic
+}
+
+/** The cluster has worked with this change. So it only counts if it has just come into effect, or if its harm may be delayed. */
+function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): boolean {
+  const { fault, way, cluster, isOpen } = own
+  const { hosts, kind, until } = change
+  if (hosts.every(host => hasTakenOver(host, good, cluster))) return true
+  if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, cluster))) return true
+  if (until <= good.time - incubation) return false
+  // A rule may see the wrong setting before the clients feel it.
+  if (isBlamed(change, own)) return until > (cluster.settings.findGoodLook(fault.alike)?.time ?? 0)
+  if (!isOpen || kind === 'certificate' || kind === 'listener') return false
+  // A closed port is nearly a proof. Only a new target may have waited for its health check.
+  if (way.defect === 'port')
+    return change.before !== undefined && namesFailing(change, way) && findSeverity(change) === 'drastic'
+  return namesFailing(change, way) || !listWords(change).some(each => way.working.has(each))
+}
+
+function hasRestarted(host: string, { time }: GoodLook, { settings }: Cluster): boolean {
+  const { changes = [] } = settings.readJournal(host) ?? {}
+  return changes.some(
+    ({ kind, name, until, loaded }) =>
+      until > time &&
+      (loaded !== undefined || (kind === 'program' && (name === 'start' || name === 'state'))),
+  )
 }
 
 /** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */
@@ -121,13 +154,16 @@ function showsOnlySymptom(fault: Fault): boolean {
   return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic') || fault.isUnproven
 }
 
-function listEarlier(hosts: readonly string[], good: GoodLook, cluster: Cluster): Suspect[] {
+function listEarlier(
+  hosts: readonly string[],
+  good: GoodLook,
+  cluster: Cluster,
+): (OnHosts<Change> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
-    const since: number = hasTakenOver(host, good, cluster) ? 0 : good.time - incubation
     // Over the whole journal, the repair of an older change is not a change.
     const changes = sumChanges(cluster.settings.readJournal(host)?.changes ?? [])
     return withoutEchoes(
-      changes.filter(({ until }) => until > since && until <= good.time),
+      changes.filter(({ until }) => until <= good.time),
       host,
       cluster,
     )
@@ -174,36 +210,35 @@ function listDifferences(
   return joinHosts(all).map(each => ({ ...each, found: 'differs' }))
 }
 
-/** One action often changes many settings of one kind. They must not displace all others. */
-function choose(all: readonly Suspect[], way: Way): Suspect[] {
-  const hasWorked = ({ found, hosts }: Suspect): boolean =>
-    found === 'earlier' && hosts.some(each => way.former.has(each))
-  let left = all.map(suspect => ({
-    suspect,
-    points: rate(suspect, way) - handicaps[hasWorked(suspect) ? 'differs' : suspect.found],
-  }))
-  const chosen: Suspect[] = []
-  while (chosen.length < mostSuspects && left.length > 0) {
-    const { suspect: best } = left.reduce((one, other) => (other.points > one.points ? other : one))
-    chosen.push(best)
-    left = left.flatMap(({ suspect, points }) => {
-      const isOnSameHost: boolean = suspect.hosts.some(each => best.hosts.includes(each))
-      const isRepeat =
-        isOnSameHost && identifySetting(suspect) === identifySetting(best) && suspect.found !== best.found
-      if (suspect === best || isRepeat) return []
-      return { suspect, points: points - (isOnSameHost && mayFollow(suspect, best) ? 3 : 0) }
-    })
-  }
-  return chosen
+interface Rated {
+  readonly suspect: Suspect
+  readonly rating: number
 }
 
-/** A link takes its addresses with it, and an address its routes. */
-function mayFollow({ name, kind, after }: Suspect, first: Suspect): boolean {
-  if (name === first.name) return kind !== 'filter'
-  const isGone: boolean = after === undefined && (kind === 'address' || kind === 'route')
-  return (
-    isGone &&
-    ((first.kind === 'link' && first.name === 'state') ||
-      (first.kind === 'address' && first.before !== undefined))
+const handicaps: Readonly<Record<Suspect['found'], number>> = {
+  changed: 0,
+  'not loaded': 1,
+  earlier: 1.5,
+  differs: 2,
+}
+
+/** An unknown sysctl on a failing host just reaches this as a mere difference. */
+const minRating: number = 1
+
+/** Returns the best suspect, and a second one if that is nearly as good. */
+function choose(all: readonly Suspect[], own: Case): Rated[] {
+  const [best, ...others] = all
+    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - handicaps[suspect.found] }))
+    .filter(({ rating }) => rating >= minRating)
+    .sort((one, other) => other.rating - one.rating)
+  if (best === undefined) return []
+  const rival: Rated | undefined = others.find(
+    ({ suspect, rating }) => rating >= best.rating - 1 && isRival(suspect, best.suspect),
   )
+  return rival === undefined ? [best] : [best, rival]
+}
+
+/** One edit often changes the same keyword in several blocks. */
+function isRival({ found, kind, name }: Suspect, best: Suspect): boolean {
+  return found === best.found && (name !== best.name || kind === 'filter')
 }

@@ -1,7 +1,9 @@
 /** The way of the clients that a fault hurts, or would hurt. */
 import { locateDefect } from '../../../balancers/defect.ts'
+import { type Pool, splitAddress } from '../../../balancers/tree.ts'
+import type { Part } from '../../../core/part.ts'
 import { shortenKey } from '../../../core/service.ts'
-import { type SettingKind, wordOfSetting } from '../../../core/setting.ts'
+import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Service } from '../../model/parts.ts'
@@ -18,14 +20,23 @@ export interface Way {
   readonly hosts: ReadonlySet<string>
   /** The real servers of the same services that no check names. */
   readonly siblings: ReadonlySet<string>
-  /** The directors that have served the clients before a failover. */
-  readonly former: ReadonlySet<string>
+  /** The directors that have taken over since the last good snapshot. */
+  readonly successors: readonly string[]
   /** Clients get wrong answers, so their packets pass. */
   readonly isAnswered: boolean
-  /** A proxy gets no packet through to its servers. */
-  readonly isCut: boolean
+  /** The answer may be that of a proxy that does not reach its servers. */
+  readonly isGatewayError: boolean
+  /** Where the defect of a back end lies, if that is the cause. */
+  readonly defect: ReturnType<typeof locateDefect> | undefined
+  /** A failing director still reaches other servers. */
+  readonly reachesOthers: boolean
+  /** The fault concerns VRRP, or the place of a VIP. */
+  readonly isOfElection: boolean
+  readonly services: readonly Service[]
   /** The addresses, ports and names of all that fails. */
   readonly words: ReadonlySet<string>
+  /** Those of the failing servers, or else of all servers of these services. */
+  readonly endpoints: readonly { readonly host?: string | undefined; readonly port?: number | undefined }[]
   /** The services, pools and websites that work. */
   readonly working: ReadonlySet<string>
   /** The rule of the cause is about such settings. */
@@ -33,7 +44,18 @@ export interface Way {
   readonly usesIpv6: boolean
 }
 
-const answers = ['error answer', 'answered', 'wrong content'] as const
+const answers = ['error answer', 'wrong content'] as const
+const ofElection: readonly Part[] = [
+  'file',
+  'keepalived',
+  'tracker',
+  'instance',
+  'adverts',
+  'holder',
+  'sole holder',
+  'roles',
+  'VIP',
+]
 
 export function findWay(
   { cause, alike, consequences, hurting }: Fault,
@@ -58,16 +80,17 @@ export function findWay(
   const successors = cluster.directors.flatMap(({ name }) =>
     good && hasTakenOver(name, good, cluster) ? name : [],
   )
-  const former =
-    successors.length === 0 ? [] : (good?.active.filter(each => !cluster.findDirector(each)?.isActive) ?? [])
-  const pools = cluster.trees.flatMap(each => each.pools)
+  const { pools, names, otherNames } = splitTrees(all, services, cluster)
+  const backEnds = servers.union(new Set(all.flatMap(({ about }) => about.backEnds ?? [])))
+  const members = pools.flatMap(pool => pool.servers)
+  const down = members.filter(({ name, host = name }) => backEnds.has(name) || backEnds.has(host))
   const named: string[] = [
     ...all.flatMap(({ about }) => Object.values(about).flat()),
     ...vips,
+    ...names,
+    `${cause.values.address ?? ''}`,
     ...cluster.realServers.flatMap(({ name, addresses }) => (servers.has(name) ? addresses : [])),
-    ...pools.flatMap(pool =>
-      pool.servers.flatMap(({ name, address }) => (servers.has(name) ? [address, pool.name] : [])),
-    ),
+    ...down.map(({ address }) => address),
   ]
   const words = new Set(
     named
@@ -77,7 +100,8 @@ export function findWay(
   )
   const others: Service[] =
     services.length === 0 ? [] : [...new Set(cluster.services).difference(new Set(services))]
-  const otherPools = all.some(({ about }) => about.pools) ? pools.filter(({ name }) => !words.has(name)) : []
+  const statuses: number[] = all.flatMap(each => findStatus(each) ?? [])
+  const parts: Part[] = all.flatMap(({ shows = [], breaks = [] }) => [shows, breaks].flat())
   return {
     failing,
     hosts: new Set([
@@ -91,33 +115,85 @@ export function findWay(
       ...(servers.size > 0 ? [] : behind),
     ]),
     siblings: servers.size > 0 ? behind.difference(servers) : new Set(),
-    former: new Set(former),
-    isAnswered: all.some(({ rule, values }) => answers.some(trait => hasTrait(values.reason ?? rule, trait))),
-    isCut: cause.values.defect !== undefined && locateDefect(cause.values.defect) === 'way',
+    successors,
+    isAnswered: statuses.length > 0,
+    isGatewayError: statuses.some(status => [0, 502, 503, 504].includes(status)),
+    isOfElection: parts.some(each => ofElection.includes(each)),
+    reachesOthers: cluster.trees.some(
+      ({ director, pools }) =>
+        failing.has(director) && pools.some(pool => pool.servers.some(({ alive }) => alive === 'yes')),
+    ),
+    defect: cause.values.defect && locateDefect(cause.values.defect),
+    services,
     words,
-    working: new Set([...others.map(({ key }) => shortenKey(key)), ...otherPools.map(({ name }) => name)]),
+    endpoints: (down.length > 0 ? down : members).map(({ address }) => splitAddress(address)),
+    working: new Set([...others.map(({ key }) => shortenKey(key)), ...otherNames]),
     blamed: hasTrait(cause.values.reason ?? cause.rule, 'certificate')
       ? ['certificate']
-      : (findRule(cause.check, cause.rule)?.blames ?? []),
+      : (findRule(cause.check, cause.rule === 'standby-unready' ? `${cause.values.reason}` : cause.rule)
+          ?.blames ?? []),
     usesIpv6: (vips.length > 0 ? vips : cluster.vips.map(({ address }) => address)).some(each =>
       each.includes(':'),
     ),
   }
 }
 
-export function namesFailing(
-  { kind, within, name, before = '', after = '' }: SectionDifference,
-  { words }: Way,
-): boolean {
-  const own: string[] = [...within, name, before, after].join(' ').match(wordOfSetting) ?? []
-  // Elsewhere, a number is seldom a port.
-  return own.some(word => words.has(word) && (kind === 'filter' || !/^\d+$/.test(word)))
+/** The status of a wrong answer: 0 if it is unknown. undefined if the clients get no answer. */
+function findStatus({ rule, values, traffic }: Problem): number | undefined {
+  const { kind, code = 0 } = (traffic?.outliers[0]?.seen ?? traffic?.harm)?.failure ?? {}
+  if (kind === 'status' || kind === 'proxy') return code
+  const isAnswer: boolean = answers.some(trait => hasTrait(values.reason ?? rule, trait))
+  return isAnswer ? Number(values.status) || 0 : undefined
 }
 
-/** It belongs to another service, pool or address family. */
-export function isBeside({ within: [outer], name }: SectionDifference, { working, usesIpv6 }: Way): boolean {
-  return (
-    (outer !== undefined && working.has(outer.split(' ').at(-1) ?? '')) ||
-    (!usesIpv6 && /ipv6|ip6|::/i.test(name))
+/** Finds the failing pools, the names of these and of their websites, and the names of all others. */
+function splitTrees(
+  all: readonly Problem[],
+  services: readonly Service[],
+  { trees }: Cluster,
+): { pools: Pool[]; names: string[]; otherNames: string[] } {
+  const list = (key: 'pools' | 'websites' | 'backEnds'): Set<string | undefined> =>
+    new Set(all.flatMap(({ about }) => about[key] ?? []))
+  const websites = trees.flatMap(each => each.websites)
+  const allPools: Pool[] = trees.flatMap(each => each.pools)
+  const backEnds = list('backEnds')
+  const asked = new Set([...list('websites')].map(each => each?.split('/')[0] ?? ''))
+  const named = websites.filter(({ names }) => names.some(each => asked.has(each)))
+  const failing = new Set([
+    ...list('pools'),
+    ...allPools.flatMap(({ name, servers }) => (servers.some(each => backEnds.has(each.name)) ? name : [])),
+  ])
+  if (failing.size === 0) for (const { pool } of named.flatMap(({ routes }) => routes)) failing.add(pool)
+  const pools: Pool[] = allPools.filter(({ name }) => failing.has(name))
+  if (pools.length + named.length === 0)
+    return { pools: services.flatMap(each => each.pools), names: [], otherNames: [] }
+  // One block often redirects for all names, so only a pool makes another name fail too.
+  const served = websites.filter(({ routes }) => routes.some(({ pool }) => pool && failing.has(pool)))
+  const names = new Set([...pools.map(({ name }) => name), ...asked, ...served.flatMap(each => each.names)])
+  const allNames: string[] = [...allPools.map(({ name }) => name), ...websites.flatMap(each => each.names)]
+  return { pools, names: [...names], otherNames: allNames.filter(each => each !== '' && !names.has(each)) }
+}
+
+export function listWords({ within, name, before = '', after = '' }: SectionDifference): string[] {
+  return withoutChecksum([...within, name, before, after].join(' ')).match(wordOfSetting) ?? []
+}
+
+/** A mere number does not count, because it is seldom a port. */
+export function namesFailing(difference: SectionDifference, { words }: Way): boolean {
+  return listWords(difference).some(word => words.has(word) && !/^\d+$/.test(word))
+}
+
+/** The setting belongs to another service, website, pool or address family. */
+export function isBeside(difference: SectionDifference, way: Way): boolean {
+  const { kind, name, within, before, after } = difference
+  if (!way.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true
+  const block: string = withoutChecksum(kind === 'certificate' ? name : (within[0] ?? before ?? after ?? ''))
+  // A website may take over the name of the failing one, and a frontend may have the name of a pool.
+  if (
+    kind === 'proxy' &&
+    (block.startsWith('frontend ') || (name !== 'server' && namesFailing(difference, way)))
   )
+    return false
+  // The block has the name of its new protocol.
+  return name !== 'protocol' && way.working.has(block.split(' ').at(-1) ?? '')
 }

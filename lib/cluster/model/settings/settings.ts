@@ -2,7 +2,7 @@
 
 import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
 import { formatCount, limits } from '../../../core/limits.ts'
-import { markTime, type Setting, wordOfSetting } from '../../../core/setting.ts'
+import { markTime, type Setting, type SettingKind, wordOfSetting } from '../../../core/setting.ts'
 import type { Certificate } from '../../wire/certificate.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
@@ -11,6 +11,8 @@ import type { Sighting } from '../../wire/sightings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { identifyProblem } from '../sightings/troubles.ts'
+import { isRuleOfDocker, withoutDerived } from './derived.ts'
+import { type Interfaces, pairInterfaces, renameInterfaces } from './interfaces.ts'
 
 export interface Comparison {
   readonly differences: readonly SectionDifference[]
@@ -30,7 +32,11 @@ export interface Journal {
   readonly since: number
   /** Oldest first. */
   readonly changes: readonly Change[]
+  /** The same with the derived values. */
+  readonly all: readonly Change[]
 }
+
+const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
 
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly Section[]>
@@ -88,18 +94,35 @@ export class ClusterSettings {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
   }
 
-  /** Two hosts, or one host at two times. It omits what must differ, and what follows the VIPs. */
+  /** Two hosts, or one host at two times. It omits what must differ, what follows the VIPs, and derived values. */
   compare(before: HostSections, after: HostSections): Comparison {
-    const hosts: Identities | undefined =
+    const found: Comparison = this.compareForJournal(before, after)
+    return { ...found, differences: withoutDerived(found.differences, before.host !== after.host) }
+  }
+
+  /** The same with derived values. Failovers and containers would displace the real changes from a journal. */
+  compareForJournal(before: HostSections, after: HostSections): Comparison {
+    const found: Comparison =
       before.host === after.host
-        ? undefined
-        : { before: this.#identify(before), after: this.#identify(after) }
+        ? this.compareAll(before, after)
+        : this.compareAll(before, after, { before: this.#identify(before), after: this.#identify(after) })
+    return { ...found, differences: this.#withoutEffects(found.differences, after.host) }
+  }
+
+  /** @param hosts without them, it omits nothing */
+  compareAll(before: HostSections, after: HostSections, hosts?: Identities): Comparison {
+    const names =
+      hosts && this.#workLeft > 0
+        ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
+        : new Map<string, string>()
+    const keptNames = new Map(names.values().map(name => [name, name]))
     const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
     const all = [...kinds].map(([section, kind]): Comparison => {
       const [one, other] = [before, after].map(({ sections }) =>
         sections.find(({ name }) => name === section),
       )
-      if (one?.used !== undefined && one.used === other?.used)
+      const renames: boolean = names.size > 0 && withInterfaces.includes(kind)
+      if (!renames && one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }
       // A look does not ask each host for its certificates, and a standby may have no address of IPv6.
       if ((kind === 'certificate' || kind === 'route') && !(one && other))
@@ -113,14 +136,14 @@ export class ClusterSettings {
         return { differences: [], compared: [], gaps }
       }
       this.#workLeft -= measureWork(old) + measureWork(present)
-      const differences = compareSettings(old, present, hosts).map(each => ({ ...each, section, kind }))
+      const found = renames
+        ? compareSettings(renameInterfaces(old, names), renameInterfaces(present, keptNames), hosts)
+        : compareSettings(old, present, hosts)
+      const differences = found.map(each => ({ ...each, section, kind }))
       return { differences, compared: [section], gaps: [] }
     })
     return {
-      differences: this.#withoutEffects(
-        all.flatMap(each => each.differences),
-        after.host,
-      ),
+      differences: all.flatMap(each => each.differences),
       compared: all.flatMap(each => each.compared),
       gaps: all.flatMap(each => each.gaps),
     }
@@ -139,8 +162,12 @@ export class ClusterSettings {
   readJournal(host: string): Journal | undefined {
     return this.#journals.getOrInsertComputed(host, () => {
       const past = this.#pasts.get(host)
-      const changes = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
-      return past && changes && { since: past.since, changes }
+      const all = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
+      if (past === undefined || all === undefined) return undefined
+      const changes = [...Map.groupBy(all, ({ until }) => until).values()].flatMap(own =>
+        withoutDerived(own, false),
+      )
+      return { since: past.since, changes, all }
     })
   }
 
@@ -159,6 +186,11 @@ export class ClusterSettings {
     return looks.includes(undefined)
       ? undefined
       : looks.sort((one, other) => Number(one?.time) - Number(other?.time))[0]
+  }
+
+  #readInterfaces({ sections }: HostSections): Interfaces {
+    const read = (kind: SettingKind) => this.read(sections.find(each => each.kind === kind)) ?? []
+    return { links: read('link'), addresses: read('address') }
   }
 
   #identify({ host, sections }: HostSections): Set<string> {
@@ -186,7 +218,7 @@ export class ClusterSettings {
     const names = new Set(all.map(({ name }) => name))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
-    return all.filter(each => !followsVip(each) && !followsSwitch(each) && !followsDocker(each))
+    return all.filter(each => !followsVip(each) && !followsSwitch(each) && !isRuleOfDocker(each))
   }
 
   /** Those that the requests of the monitoring host have seen. */
@@ -210,17 +242,6 @@ export class ClusterSettings {
       ? []
       : [{ name: 'certificates', kind: 'certificate', used: packSettings(settings) }]
   }
-}
-
-/** Docker names the bridge of each network by chance, and writes rules for it into the common chains. */
-function followsDocker({ kind, name, before, after }: SectionDifference): boolean {
-  const isOfBridge = (rule: string | undefined): boolean =>
-    rule === undefined || /\bbr-[\da-f]{12}\b/.test(`${name} ${rule}`)
-  return (
-    kind === 'filter' &&
-    / (?:FORWARD|POSTROUTING|PREROUTING) rule/.test(name) &&
-    [before, after].every(isOfBridge)
-  )
 }
 
 /** The own addresses without which a setting would not exist. */

@@ -5,9 +5,17 @@ import { joinWords, shorten } from '../../../core/text.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { OnHosts } from './changes.ts'
 
-/** `changed between 03:11 and 03:12, on lvs1: MTU of eth0 from 1500 to 1400` */
-export function describeChange(change: OnHosts<Change>, now: number): string {
-  return `changed ${describeSpan(change, now)}, on ${joinWords(change.hosts, 3)}: ${describeEdit(change, now)}`
+/** Up to this distance of two snapshots, the time of the second one is exact enough. */
+const maxBlurMs: number = 150_000
+
+/** `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400` */
+export function describeChange({ loaded, ...change }: OnHosts<Change>, now: number): string {
+  const { from, until, hosts } = change
+  const isExact: boolean = loaded !== undefined || until - from <= maxBlurMs
+  const time: string = isExact
+    ? `at ${formatTime(loaded ?? until, now).slice(0, -3)}`
+    : describeSpan(change, now)
+  return `changed ${time}, on ${joinWords(hosts, 3)}: ${describeEdit(change, now)}`
 }
 
 export function describePending(difference: OnHosts<SectionDifference>, now: number): string {
@@ -31,6 +39,8 @@ export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>,
   if (before === undefined) return `${nameSetting(change, after)} was added${source}`
   if (after === undefined) return `${nameSetting(change, before)} was removed${source}`
   if (name === 'start') return `${within.join()} was started again at ${after}`
+  if (change.kind === 'program' && name === 'state')
+    return `${within.join()} ${after === 'stopped' ? 'has stopped' : 'runs again'}`
   if (before === after) return `${nameSetting(change, after)} has another value${source}`
   return `${nameSetting(change)} from ${before || 'nothing'} to ${after || 'nothing'}${source}`
 }
@@ -76,7 +86,16 @@ function spellValue(value: string | undefined, now?: number): string | undefined
   return time === undefined ? shorten(withoutChecksum(value), 150) : formatTime(time, now)
 }
 
-function nameSetting({ name, within }: SectionDifference, value: string = ''): string {
+/** `iptables INPUT`, if one side lacks a rule of the packet filter. */
+export function findChain({ kind, name, before, after }: SectionDifference): string | undefined {
+  return kind === 'filter' && !(before && after) ? /^(.*) rule$/.exec(name)?.[1] : undefined
+}
+
+function nameSetting(difference: SectionDifference, value: string = ''): string {
+  const { name, within } = difference
+  // iptables adds its default to each such rule.
+  if (findChain(difference))
+    return `the rule "${value.replace(/ --reject-with icmp6?-port-unreachable/, '')}"`
   const own: string = value === '' || value === omission ? name : `${name} ${value}`
   // The outermost blocks tell most: a virtual server and its real server, or a website and its location.
   const blocks: string[] = within.slice(0, 2).toReversed()
@@ -85,9 +104,13 @@ function nameSetting({ name, within }: SectionDifference, value: string = ''): s
 
 const sources: Partial<Record<SettingKind, string>> = { ipvs: 'IPVS table', name: 'DNS' }
 
-function describeSource({ kind, place }: SectionDifference, more: readonly string[] = []): string {
+function describeSource(difference: SectionDifference, more: readonly string[] = []): string {
+  const { kind, place } = difference
   const parts: string[] = [
-    place?.replace(/^\/etc\/(?:keepalived|haproxy|nginx)\//, '') ?? sources[kind] ?? [],
+    place?.replace(/^\/etc\/(?:keepalived|haproxy|nginx)\//, '') ??
+      sources[kind] ??
+      findChain(difference) ??
+      [],
     more,
   ].flat()
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`

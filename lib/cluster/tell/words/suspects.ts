@@ -5,22 +5,19 @@ import { daemon, fix, look } from '../../../core/action.ts'
 import { formatTime } from '../../../core/days.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import { incubation, listChanges } from '../../diagnose/settings/past.ts'
-import { rateAlone } from '../../diagnose/settings/rate.ts'
 import type { Inquiry, Suspect } from '../../diagnose/settings/suspects.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { describeChange, describeDifference, describePending } from '../../model/settings/words.ts'
+import { describeChange, describeDifference, describePending, findChain } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import { writeMoment } from '../../site/options/moment.ts'
-import type { Section } from '../../wire/settings/schema.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
   const hosts: string = joinWords(suspect.hosts, 3)
   switch (suspect.found) {
     case 'changed':
-      return describeChange(suspect, ended)
     case 'earlier':
-      return `before the last good look, ${describeChange(suspect, ended)}`
+      return describeChange(suspect, ended)
     case 'not loaded':
       return describePending(suspect, ended)
     case 'differs':
@@ -28,34 +25,14 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
   }
 }
 
-/** If nothing has changed on the way of a fault: what was compared, and what was not. */
-export function describeUnchanged(
-  { good, unchanged, suspects, unseen }: Inquiry,
-  { settings, ended, trees }: Cluster,
-): string[] {
-  const hasNews: boolean = suspects.some(({ found }) => found === 'not loaded' || found === 'earlier')
-  if (good === undefined || unchanged.length === 0 || hasNews)
-    return suspects.length > 0 && unseen.length > 0
-      ? [`the settings of ${joinWords(unseen, 3)} are unknown`]
-      : []
-  const sections: Section[] = unchanged.flatMap(host => settings.of(host).sections)
-  const nameBriefly = ({ kind, name }: Section): string =>
-    kind === 'program'
-      ? 'programs'
-      : kind === 'route'
-        ? 'routes'
-        : kind === 'certificate'
-          ? 'certificates'
-          : name
-  const missing = new Set(unchanged.flatMap(host => settings.listUncovered(host, good.time).map(nameBriefly)))
-  const compared = new Set(sections.map(nameBriefly)).difference(missing)
-  if (unseen.length > 0) missing.add(joinWords(unseen, 3))
-  else if (trees.some(({ balancer }) => balancer.proxy)) missing.add('the back ends')
-  const since: string = `since the last good look at ${formatTime(good.time, ended)}`
-  const gaps: string = missing.size === 0 ? '' : `. Not compared: ${[...missing].join(', ')}`
-  return [
-    `no setting has changed on ${joinWords(unchanged, 3)} ${since}. Compared: ${[...compared].join(', ')}${gaps}`,
-  ]
+/** Tells the reader to look elsewhere, if nothing has changed on the way of a fault without a known cause. */
+export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ended }: Cluster): string[] {
+  if (good === undefined || unchanged.length === 0) return []
+  const missing = new Set(
+    unchanged.flatMap(host => settings.listUncovered(host, good.time).map(({ name }) => name)),
+  )
+  const gaps: string = missing.size === 0 ? '' : ` (not compared: ${joinWords([...missing], 3)})`
+  return [`no setting has changed on ${joinWords(unchanged, 3)} since ${formatTime(good.time, ended)}${gaps}`]
 }
 
 /** What the first line says in place of a weak suspect. */
@@ -77,20 +54,44 @@ export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: s
 }
 
 /** The steps for the suspects, if no rule knows the cause. */
-export function adviseOnLead({ suspects, isLead }: Inquiry, cluster: Cluster): NextStep[] {
-  const [first] = suspects
-  if (!isLead || first === undefined) return []
-  const isEdit: boolean =
-    ['changed', 'earlier'].includes(first.found) && first.kind !== 'listener' && first.name !== 'start'
-  const undo: NextStep = makeStep(
-    'look first',
-    look('Check whether the changed settings are right, and undo a wrong one'),
-    false,
-  )
+export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
+  const { suspects, isLead } = inquiry
+  const edit: Suspect | undefined = findEdit(inquiry)
   const pending: Suspect | undefined = suspects.find(
-    each => each.found === 'not loaded' && (each === first || each.kind === 'name'),
+    (each, at) => isLead && each.found === 'not loaded' && (at === 0 || each.kind === 'name'),
   )
-  return [...(isEdit ? [undo] : []), ...(pending ? adviseReload(pending, cluster) : [])]
+  return [
+    ...(edit ? [adviseUndo(edit, inquiry, cluster)] : []),
+    ...(pending ? adviseReload(pending, cluster) : []),
+  ]
+}
+
+/** The lead, if somebody can undo it. */
+function findEdit({ suspects: [first], isLead }: Inquiry): Suspect | undefined {
+  if (!isLead || (first?.found !== 'changed' && first?.found !== 'earlier')) return undefined
+  const isEvent: boolean = first.kind === 'listener' || (first.kind === 'program' && first.name === 'state')
+  return isEvent ? undefined : first
+}
+
+function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Cluster): NextStep {
+  const hosts: string = joinWords(edit.hosts, 3)
+  const command: string | undefined = moreSince === undefined ? undefined : writeDiff(moreSince, cluster)
+  const more: string = command === undefined ? '' : '. To see all changes'
+  if (!isClear)
+    return makeStep(`look first on ${hosts}`, look(`Undo the change if it is wrong${more}`, command), true)
+  const ofRule: string = edit.after === undefined ? 'Restore this rule' : 'Remove this rule'
+  return makeStep(
+    `fix it on ${hosts}`,
+    look(`${findChain(edit) ? ofRule : 'Undo this change'}${more}`, command),
+    true,
+  )
+}
+
+/** A time without a date means the last 24 hours, and the mail may wait for its reader. */
+function writeDiff(since: number, { naming, ended }: Cluster): string {
+  const moment: string = writeMoment(since - 1)
+  const isRecent: boolean = ended - since < 3_600_000 && !moment.endsWith('Z')
+  return writeCommandLine('diff', [...naming, '--since', isRecent ? moment.slice(11, 16) : moment])
 }
 
 function adviseReload({ hosts, section }: Suspect, { settings, findDirector }: Cluster): NextStep[] {
@@ -121,14 +122,10 @@ export function adviseOnConsole(
 
 const recently: string = `${incubation / 60_000}m`
 
-export function adviseOnMore({ more, good }: Inquiry, { naming }: Cluster): NextStep[] {
-  if (more === 0) return []
-  const time: string = good === undefined ? recently : writeMoment(good.time + 1_000)
-  const action = look(
-    `Show ${count(more, 'more change')}`,
-    writeCommandLine('diff', [...naming, '--since', time]),
-  )
-  return [makeStep('also', action, false)]
+/** The choice of the suspects may be wrong. */
+export function adviseOnMore(inquiry: Inquiry, cluster: Cluster): NextStep[] {
+  if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
+  return [makeStep('also', look('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
 }
 
 const mostRecent: number = 3
@@ -138,7 +135,7 @@ export function describeRecent(cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   const changes = listChanges(settings.listHosts(), ended - incubation, cluster)
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
-    .sort((one, other) => other.until - one.until || rateAlone(other) - rateAlone(one))
+    .sort((one, other) => other.until - one.until)
   const lines: string[] = changes.slice(0, mostRecent).map(each => describeChange(each, ended))
   const command: string = writeCommandLine('diff', [...naming, '--since', recently])
   return changes.length > mostRecent

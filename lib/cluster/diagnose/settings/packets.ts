@@ -1,0 +1,78 @@
+/** Which packets a rule, a route or an address is about. */
+import { contains, spanOf } from '../../../parsers/firewall/span.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { OnHosts } from '../../model/settings/changes.ts'
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { findArea } from './effect.ts'
+import type { Way } from './way.ts'
+
+/** undefined if the setting names no packets, or if the failing ones are unknown. */
+type Match = 'failing' | 'unlikely' | 'others' | undefined
+
+export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, cluster: Cluster): Match {
+  const { kind, name, within, before = '', after = before, hosts } = difference
+  const text: string = `${name} ${after}`
+  const { services, endpoints } = way
+  const isOnDirector: boolean = hosts.every(each => cluster.findDirector(each))
+  // Any service may need DNS.
+  if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(text))
+    return undefined
+  if (/(?<!,)\budp[ _]/.test(text) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
+  const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
+  // A real server may forward to its containers, and so may a director.
+  if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
+  const isLoopback: boolean = (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(text)
+  if (isLoopback && isOnDirector)
+    return endpoints.some(({ host = '' }) => /^(?:127\.|::1$|localhost$)/.test(host)) ? 'failing' : 'unlikely'
+  const matches: Match[] = [
+    matchPorts(text, isOnDirector, way),
+    matchAddress(name.startsWith('route ') ? name : text, isOnDirector, way, cluster),
+  ]
+  return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
+}
+
+function matchPorts(
+  rule: string,
+  isOnDirector: boolean,
+  { services, endpoints, defect, isOfElection }: Way,
+): Match {
+  const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
+  if (list === undefined) return undefined
+  const isOutgoing: boolean = (side === 'd' ? / (?:output|postrouting) /i : / (?:input|prerouting) /i).test(
+    rule,
+  )
+  // Nobody knows which ports the application of a real server needs.
+  if (isOutgoing && !isOnDirector) return undefined
+  const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
+  const isHit: boolean = list.split(',').some(range => {
+    const [from = 0, to = from] = range.split(/[:-]/).map(Number)
+    return targets.some(({ port }) => !port || (from <= port && port <= to))
+  })
+  if (isHit) return 'failing'
+  // A health check and a tracked script may ask another port.
+  return !isOnDirector ? undefined : isOutgoing || isOfElection ? 'unlikely' : 'others'
+}
+
+function matchAddress(
+  text: string,
+  isOnDirector: boolean,
+  way: Way,
+  { directors, realServers }: Cluster,
+): Match {
+  const named: string[] = text.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
+  if (named.length === 0) return undefined
+  const spans = named.map(spanOf)
+  const isNamed = (address: string = ''): boolean =>
+    /^[\d.]+$/.test(address) && spans.some(each => contains(each, spanOf(address)))
+  const { endpoints, defect, services, isOfElection } = way
+  if (endpoints.some(({ host }) => isNamed(host)))
+    return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(text) ? 'failing' : 'unlikely'
+  if (services.some(({ vip }) => isNamed(vip)) && defect === undefined) return 'failing'
+  if (endpoints.length === 0 || isOfElection) return undefined
+  const hosts = [...directors, ...realServers].filter(({ addresses }) => addresses.some(isNamed))
+  if (hosts.length > 0) return hosts.some(({ name }) => way.hosts.has(name)) ? undefined : 'unlikely'
+  // Any other address may be that of a client, or of a back end with a name.
+  const knowsTargets: boolean =
+    defect !== undefined && endpoints.every(({ host = '' }) => /^[\d.]+$/.test(host))
+  return knowsTargets || services.some(({ vip }) => isNamed(vip)) ? 'unlikely' : undefined
+}

@@ -1,0 +1,95 @@
+/** Values that the kernel or a program derives itself. Nobody has set them, so they are neither changes nor differences. */
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+
+/**
+ * @param all the differences of two hosts, or those of one host between two snapshots
+ * @param areTwoHosts otherwise, the memory can only differ after a boot
+ */
+export function withoutDerived<Own extends SectionDifference>(
+  all: readonly Own[],
+  areTwoHosts: boolean,
+): Own[] {
+  const names = new Set(all.map(({ name }) => name))
+  const isOtherMachine: boolean = areTwoHosts || all.some(({ section }) => section === 'kernel')
+  const hasProxyEdit: boolean = all.some(({ kind }) => kind === 'proxy')
+  const hasOtherPorts: boolean = all.some(({ kind, name }) =>
+    kind === 'program' ? name === 'state' : kind === 'proxy' && /^(?:bind|listen|frontend)$/.test(name),
+  )
+  const toggled = new Set(
+    all.flatMap(({ kind, name, within }) => (kind === 'link' && name === 'state' ? within : [])),
+  )
+  const addresses = new Set(
+    all.flatMap(({ kind, before, after }) =>
+      kind === 'address' ? [before, after].flatMap(each => each?.split('/', 1) ?? []) : [],
+    ),
+  )
+  const vips = new Set(
+    all.flatMap(({ name, before }) => (name === 'virtual_ipaddress' ? before?.split(/[/ ]/)[0] : [])),
+  )
+  const isDerived = (difference: Own): boolean => {
+    const { kind, name, within, before, after } = difference
+    const readAfter = (word: string): string =>
+      ` ${before ?? after}`.split(` ${word} `)[1]?.split(' ')[0] ?? ''
+    if (kind === 'listener') return hasOtherPorts
+    if (kind === 'address') return !after && (toggled.has(readAfter('on')) || vips.has(before?.split('/')[0]))
+    // A link takes its routes with it, and each address has a route to its network.
+    if (kind === 'route') return (!after && toggled.has(readAfter('dev'))) || addresses.has(readAfter('src'))
+    // HAProxy adds up maxconn, its ports, its threads and its health checks.
+    if (name === 'max open files' && within[0]?.startsWith('HAProxy')) {
+      const ratio: number = Number(after) / Number(before)
+      return (
+        Math.abs(ratio - 1) < 0.1 ||
+        (hasProxyEdit && ratio > 1) ||
+        names.has('maxconn') ||
+        names.has('ulimit-n')
+      )
+    }
+    if (name === 'max open files')
+      return within[0]?.startsWith('nginx') === true && names.has('worker_rlimit_nofile')
+    // In their automatic mode, the defences of IPVS switch between 1 and 2.
+    if (/\.vs\.(?:drop_entry|drop_packet|secure_tcp)$/.test(name)) return Number(before) * Number(after) === 2
+    return isOtherMachine && followsHardware(difference, names)
+  }
+  return all.filter(each => !isDerived(each) && !(areTwoHosts && isBridgeOfDocker(each)))
+}
+
+const ofHardware: RegExp =
+  /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|hash_entries$|conntrack_(?:buckets|expect_max)$|sctp_[rw]mem$|_cpulist$|cpu_bitmap$|rps_default_mask$|^max (?:processes|pending signals|locked memory)$/
+
+/** The kernel never chooses more. */
+const maxDefaultConntrack: number = 262_144
+
+/** Operators often tune the last two, and may forget one host. So these must look like defaults. */
+function followsHardware(
+  { name, before = '', after = '' }: SectionDifference,
+  names: ReadonlySet<string>,
+): boolean {
+  if (ofHardware.test(name)) return true
+  const limits: number[] = [before, after].map(each => Number(each.split(' ').at(-1)))
+  if (name.endsWith('.nf_conntrack_max'))
+    return names.has('net.netfilter.nf_conntrack_buckets') && Math.max(...limits) <= maxDefaultConntrack
+  const isRound: boolean = [1_000, 65_536].some(unit => Math.min(...limits) % unit === 0)
+  return /\.tcp_[rw]mem$/.test(name) && `${before.split(' ', 2)}` === `${after.split(' ', 2)}` && !isRound
+}
+
+const dockerBridge: RegExp = /\b(?:br-[\da-f]{12}|docker0|docker_gwbridge)\b/
+
+function listSides({ within, name, before, after }: SectionDifference): string[] {
+  return [before, after].flatMap(each => (each === undefined ? [] : `${within} ${name} ${each}`))
+}
+
+/** Docker writes rules for its bridges and its published ports into the common chains. */
+export function isRuleOfDocker(difference: SectionDifference): boolean {
+  return (
+    / (?:FORWARD|POSTROUTING|PREROUTING) rule/.test(difference.name) &&
+    listSides(difference).every(each => dockerBridge.test(each) || /-s (\S+) -d \1 .*MASQUERADE$/.test(each))
+  )
+}
+
+/** Only two hosts may differ in that. A new bridge is a change, because its network may cover that of the clients. */
+function isBridgeOfDocker(difference: SectionDifference): boolean {
+  return (
+    ['link', 'address', 'route', 'sysctl'].includes(difference.kind) &&
+    listSides(difference).every(each => dockerBridge.test(each))
+  )
+}

@@ -1,0 +1,89 @@
+/** Recorded faults, each with an invented journal. */
+import { expect, test } from 'vitest'
+import { type Change, packChanges } from '../../../lib/cluster/wire/settings/pack.ts'
+import { readScenes, shapes } from '../../gallery/changes/plan.ts'
+import { openLook } from '../../lab/status/look-files.ts'
+import { explainAll } from '../diagnose.ts'
+
+const scenes = new Map(shapes.flatMap(shape => Object.entries(readScenes('looks', 5, shape))))
+
+const faults = {
+  'silent back end of the API': ['nginx-17', 'lb1', 'lb2'],
+  'loss of all back ends': ['nginx-2', 'lb1', 'lb2'],
+  '404 of the blog': ['nginx-1', 'lb1', 'lb2'],
+  '413 behind IPVS': ['dr-2', 'lvs1'],
+  'proven lack of a route': ['nginx-10', 'lb1'],
+  'wrong certificate after a failover': ['nginx-11', 'lb2'],
+  'wrong certificate, on both directors': ['nginx-11', 'lb1', 'lb2'],
+} as const
+
+type Edit = Pick<Change, 'kind' | 'name'> & Partial<Change>
+
+function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) {
+  const [scene, ...hosts] = faults[fault]
+  const look = openLook(scenes.get(scene)?.changed.look ?? '')
+  const until: number = Math.floor(look.ended) - minutes * 60_000
+  const usual = {
+    section: 'any',
+    within: [],
+    before: undefined,
+    after: undefined,
+    from: until - 60_000,
+    until,
+  }
+  const journal = packChanges(edits.map(each => ({ ...usual, ...each })))
+  const pasts = look.views.map(({ host }) => ({
+    host,
+    since: 0,
+    journal: hosts.some(each => each === host) ? journal : undefined,
+  }))
+  const [first] = explainAll({ ...look, past: { hosts: pasts, onsets: look.past?.onsets ?? [] } })
+  return { changes: first?.lines.filter(each => each.startsWith('changed ')), step: first?.steps[0] }
+}
+
+const rule = (after: string): Edit => ({ kind: 'filter', name: 'iptables OUTPUT rule', after })
+const line = (block: string, name: string): Edit => ({
+  kind: 'proxy',
+  within: [block],
+  name,
+  before: 'a',
+  after: 'b',
+})
+
+test.each<[keyof typeof faults, number, boolean, Edit]>([
+  ['silent back end of the API', 0, true, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent back end of the API', 10, true, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent back end of the API', 20, false, rule('-p tcp --dport 8082 -j DROP')],
+  ['silent back end of the API', 0, false, rule('-p tcp --dport 25 -j DROP')],
+  ['silent back end of the API', 0, false, rule('-p udp --dport 8082 -j DROP')],
+  ['silent back end of the API', 0, false, rule('-p tcp --dport 8082 -j ACCEPT')],
+  ['silent back end of the API', 0, true, line('upstream api', 'server')],
+  ['silent back end of the API', 0, false, line('upstream blog', 'server')],
+  ['404 of the blog', 0, true, line('server blog.example.com', 'a line')],
+  ['wrong certificate after a failover', 0, false, line('server blog.example.com', 'ssl_certificate')],
+  ['404 of the blog', 0, false, line('server blog.example.com', 'gzip')],
+  ['404 of the blog', 0, false, rule('-j DROP')],
+  ['413 behind IPVS', 0, false, rule('-j DROP')],
+  ['proven lack of a route', 0, true, { kind: 'route', name: 'route default', before: 'via 192.0.2.1' }],
+  ['proven lack of a route', 10, false, { kind: 'route', name: 'route 10.0.0.0/8', before: 'via 192.0.2.1' }],
+  ['wrong certificate after a failover', 600, true, line('server shop.example.com', 'listen')],
+  ['wrong certificate, on both directors', 600, false, line('server shop.example.com', 'listen')],
+])('%s, %i minutes after a change, shows it: %s %j', (fault, minutes, isShown, edit) => {
+  expect(explain(fault, minutes, edit).changes).toHaveLength(isShown ? 1 : 0)
+})
+
+test('an edited rule is one line, and the first step restores it', () => {
+  const chain = { kind: 'filter', name: 'nft inet filter input rule' } as const
+  const { changes, step } = explain(
+    'loss of all back ends',
+    0,
+    { ...chain, after: 'ct state related accept' },
+    { ...chain, before: 'ct state established,related accept' },
+  )
+  expect(
+    [...(changes ?? []), `${step?.label}: ${step?.text}`].map(each => each.replace(/\d\d:\d\d/, 'TIME')),
+  ).toEqual([
+    'changed at TIME, on lb1 and lb2: the rule "ct state established,related accept" was removed (nft inet filter input)',
+    'fix it on lb1 and lb2: Restore this rule. To see all changes: lvs-checks diff --site /etc/lvs-checks/shop.yaml --since TIME',
+  ])
+})
