@@ -113,6 +113,8 @@ export function isNotResent({ errors, rejected, passed, mtu }: Rejections): bool
 
 export interface ServerAnswers {
   readonly address: string
+  /** Its port in the table. With NAT, it may differ from that of the VIP. */
+  readonly port?: number | undefined
   /** Connections of the last half minute without an answer for three seconds, all later than the last one with an answer. */
   readonly unanswered: number
   /** How many of them are from clients to whom other real servers of this virtual server answer at the same time. */

@@ -138,7 +138,12 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
       table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
     const candidates = own === undefined ? marked : [own]
     const used = new Set(listUsed(candidates))
-    const servers = each.servers.filter(({ address }) => used.has(address))
+    const ports = new Map(
+      candidates.flatMap(service => service.servers.map(({ address, port }) => [address, port])),
+    )
+    const servers = each.servers.flatMap(server =>
+      used.has(server.address) ? { ...server, port: ports.get(server.address) } : [],
+    )
     if (servers.length === 0) return []
     const addresses = new Set(servers.map(({ address }) => address))
     const usesNat: boolean = candidates

@@ -107,11 +107,13 @@ function isOfOneClient(answers: VirtualAnswers): boolean {
   return (hasStopped(answers) ? regulars : clients) === 1 && answeredElsewhere === 0
 }
 
-/** The check of a real server needs its service. With NAT or a firewall mark, these facts do not contain it. */
-function realServerCommand([first]: readonly VirtualAnswers[]): string {
+function realServerCommand([first]: readonly VirtualAnswers[], server = first?.servers[0]): string {
   const { host: vip = 'VIP', port = 'PORT' } = parseEndpoint(first?.virtual ?? '') ?? {}
   const method = first?.method === 'TUN' ? '--method TUN ' : ''
-  const service = first?.method === 'NAT' ? '--method NAT -p PORT' : `${method}--vip ${vip} -p ${port}`
+  const service =
+    first?.method === 'NAT' || first?.usesNat
+      ? `--method NAT -p ${server?.port || port}`
+      : `${method}--vip ${vip} -p ${port}`
   return `check_lvs_realserver --firewall ${service}`
 }
 
@@ -132,7 +134,9 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
   const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
-  const runCheck: Action = elsewhere(look(`Run on ${realServers[0]}`, realServerCommand(virtuals)))
+  const runCheck: Action = elsewhere(
+    look(`Run on ${realServers[0]}`, realServerCommand(virtuals, lost[0]?.server)),
+  )
   const ofServer: Action[] = virtuals.every(({ usesNat }) => usesNat)
     ? [checkGateway(realServers[0], virtuals[0]?.waiting), runCheck]
     : [runCheck, elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`))]
