@@ -131,6 +131,11 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
     expect(read(configure(facts, changes))).toContain(`suspect the health check: ${expected}`)
   })
 
+  test('the correction of the health check is the first step', () => {
+    const [cause] = explainAll(configure(moved, { config: askStartPage, site: nameClient }))
+    expect(cause?.steps[0]?.text).toContain('virtualhost www.example.com')
+  })
+
   test.each<[title: string, facts: Snapshot, changes?: Changes]>([
     ['the director has compared them', failing({ checkDiffers: 'path' })],
     ['no difference is known', moved, { config: askStartPage }],

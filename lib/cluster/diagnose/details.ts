@@ -59,6 +59,8 @@ export interface Disagreement {
   /** Their names. */
   readonly servers: readonly string[]
   readonly gaps: readonly CheckGap[]
+  /** The status of HTTP that the failing health check gets. */
+  readonly status?: string | undefined
   /** Clients get a page with the right status, but with the wrong content. */
   readonly isContent?: boolean
 }

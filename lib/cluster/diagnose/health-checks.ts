@@ -104,7 +104,13 @@ function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
     const [first] = served
     if (first === undefined) continue
     const same = served.filter(({ gaps }) => areEqual([gaps, first.gaps]))
-    return { kind: 'wrong', service, servers: same.map(({ name }) => name), gaps: first.gaps }
+    return {
+      kind: 'wrong',
+      service,
+      servers: same.map(({ name }) => name),
+      gaps: first.gaps,
+      status: values.httpStatus,
+    }
   }
   return undefined
 }

@@ -13,7 +13,7 @@ import { isMistakeInFile } from '../rules/rule-index.ts'
 import { describeHarms, isMeasured } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
-import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
+import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
 import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
 import { adviseStay, describeStay } from './words/stay.ts'
 import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
@@ -145,9 +145,10 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ...(inquiry && (inquiry.isWeak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
         ? adviseOnLead(inquiry, cluster)
         : []),
+      ...(disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
       ...(inquiry?.isWeak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster, cutOff)),
       ...adviseStay(stay),
-      ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
+      ...(disagreement && !isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
       ...adviseOnConsole(listCutOff(fault, cluster), cluster),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],

@@ -7,10 +7,10 @@ import { keyForClients } from '../../site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** The sentence that follows the cause. */
-export function describeDisagreement({ kind, service, servers, gaps }: Disagreement): string {
+export function describeDisagreement({ kind, service, servers, gaps, status }: Disagreement): string {
   const difference = joinWords(gaps.map(describeGap))
   if (kind === 'wrong')
-    return `But ${withVerb(servers, 'answers', 'answer', 2)} the monitoring host, so suspect the health check: it ${difference}`
+    return `But ${withVerb(servers, 'answers', 'answer', 2)} the monitoring host, so suspect the health check: it ${difference}${status ? `, and gets ${status}` : ''}`
   return gaps[0]?.of === 'no check'
     ? `keepalived is blind to this: ${withVerb(servers, 'has', 'have', 2)} no health check in ${nameService(service)}`
     : `The health check of ${nameService(service)} is blind to this: it ${difference}`
@@ -51,14 +51,22 @@ function describeGap(gap: CheckGap): string {
 
 /** The health check that would agree with the clients. */
 export function adviseHealthCheck(disagreement: Disagreement): NextStep {
-  const { kind, service, servers, gaps } = disagreement
+  const { kind, service, servers, gaps, status } = disagreement
   const names = joinWords(servers, 2)
   const check = `${nameService(service)} ${describeBetter(disagreement)}`
   if (kind === 'blind')
     return makeStep('also', fix(`To let keepalived remove such a real server, give ${check}`), false)
-  if (gaps[0]?.of === 'source address')
-    return makeStep('also', fix(`Check that ${names} allows the addresses of all directors`), false)
-  return makeStep('also', fix(`If ${names} should get clients, give ${check}`), false)
+  const agent: string = status === undefined ? '' : ', and the User-Agent KeepAliveClient'
+  const text: string =
+    gaps[0]?.of === 'source address'
+      ? `On ${names}, allow the addresses of all directors${agent}`
+      : `If ${names} should get clients, give ${check}`
+  return makeStep(isFirstStep(disagreement) ? 'fix it' : 'also', fix(text), false)
+}
+
+/** Silence has many causes on the director too, and its own check knows more about those. */
+export function isFirstStep({ kind, gaps, status }: Disagreement): boolean {
+  return kind === 'wrong' && (status !== undefined || gaps[0]?.of !== 'source address')
 }
 
 function describeBetter({ kind, service, gaps: [gap], isContent }: Disagreement): string {

@@ -95,7 +95,7 @@ function listRequestChanges(
       status < 400 && ['status', changePage({ status: [[status, status]], digest: undefined })],
     isOtherPage === true && ['digest', changePage({ digest: undefined })],
     host !== undefined && ['Host name', changePage({ host: undefined, tlsName: undefined })],
-    isOld && [426, 505].includes(status) && ['HTTP version', useHttp11],
+    isOld && [400, 403, 426, 505].includes(status) && ['HTTP version', useHttp11],
     path !== '/' && ['path', changePage(startPage)],
   ]
   return changes.filter(each => each !== false)

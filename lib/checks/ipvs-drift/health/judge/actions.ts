@@ -6,6 +6,7 @@ import type { ServerStatus } from '../../compare/differences.ts'
 import { hasOtherRole } from '../../facts.ts'
 import { placeOf } from '../../names.ts'
 import { adviseUndo, commandLimit, reloadIfChanged, restoreServer, undo } from '../../undo.ts'
+import { adviseCorrection } from './blame.ts'
 import { isOwnFault, isPassing } from './reasons.ts'
 
 /**
@@ -78,7 +79,10 @@ function adviseCause(pair: ServerPair): Hint | undefined {
     return [fix(`If this is the wrong host, correct connect_ip at ${place}`)]
   if (health.client !== undefined && kind !== 'answer') {
     const check = `${health.check}${health.port === undefined ? '' : ` on port ${health.port}`}`
-    return [fix(`If ${address} should get clients, correct its health check (${check}) at ${place}`)]
+    return [
+      adviseCorrection(health, place) ??
+        fix(`If ${address} should get clients, correct its health check (${check}) at ${place}`),
+    ]
   }
   if (cause === 'silent' && health.passesOthers)
     return [
@@ -103,8 +107,11 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   }
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseLook(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
+  const seeAnswer: Action = look('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
+  const correction: Action | undefined = adviseCorrection(health, place)
+  if (correction !== undefined) return [correction, seeAnswer]
   return [
-    look('See what it answers', `curl -gi${header} ${quoteWord(url)}`),
+    seeAnswer,
     health.asksRole
       ? elsewhere(
           look(

@@ -1,3 +1,4 @@
+import { type Action, fix } from '../../../../core/action.ts'
 import { listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
 import { joinWords, plural } from '../../../../core/text.ts'
 import type { Checker } from '../../../../parsers/keepalived/model.ts'
@@ -31,10 +32,7 @@ function describeClient(
 ): readonly [one: string, several: string, rest: string] {
   const checker = checkers.find(({ type }) => type === health.check)
   const difference = joinWords(differences.map(each => describeDifference(each, health, checker)))
-  // With an error on its health page, a server may report a fault that other pages do not show.
-  const isUnwell =
-    health.verdict.result === 'failed' && (health.verdict.status ?? 0) >= 500 && differences.includes('path')
-  const blame = isUnwell
+  const blame = isUnwell(health)
     ? `: the health check ${difference}`
     : `, so suspect the health check: it ${difference}`
   if (isConnectionOnly) return ['accepts', 'accept', `connections on port ${port}${blame}`]
@@ -63,4 +61,37 @@ function describeDifference(
     timeout: `waits only ${checker?.timeout ?? 5} s (connect_timeout)`,
   }
   return texts[difference]
+}
+
+/** With an error on its health page, a server may report a fault that other pages do not show. */
+function isUnwell({ verdict, client }: HealthFact): boolean {
+  return (
+    verdict.result === 'failed' &&
+    (verdict.status ?? 0) >= 500 &&
+    client?.differences.includes('path') === true
+  )
+}
+
+/** Returns the one change with which the health check has passed. A mail may show only this line, so it has the evidence. */
+export function adviseCorrection(health: HealthFact, place: string): Action | undefined {
+  const { check, verdict, client } = health
+  const [difference, ...others] = client?.differences ?? []
+  if (verdict.result !== 'failed' || difference === undefined || others.length > 0 || isUnwell(health))
+    return undefined
+  const { text, status = 0 } = verdict
+  const answer: string = status === 0 ? 'the health check fails' : text
+  const texts: Partial<Record<CheckDifference, string>> = {
+    path:
+      status === 0
+        ? undefined
+        : `Correct path or virtualhost at ${place}, or restore the page: ${answer}, but / works`,
+    'Host name': `Correct or remove virtualhost at ${place}: ${answer} with it, but works without it`,
+    'HTTP version': `Add http_protocol 1.1 at ${place}: ${answer} to HTTP/1.0, but works with HTTP/1.1`,
+    TLS: `Use ${check === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET'} at ${place}: ${answer} with ${check}`,
+    status:
+      status < 300
+        ? `Add status_code ${status} at ${place}`
+        : `Ask for the target of the redirect at ${place}, or add status_code ${status}`,
+  }
+  return texts[difference] === undefined ? undefined : fix(texts[difference])
 }
