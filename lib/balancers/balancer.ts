@@ -19,6 +19,16 @@ export interface SwitchRequest {
   readonly reload?: string | undefined
 }
 
+/** A change on the director that ends a kind of failed requests. */
+export interface ErrorFix {
+  /** The status that clients get. */
+  readonly status: number
+  /** Matches the words of nameError(). Absent if the status is enough. */
+  readonly error?: RegExp
+  /** Follows "On lb1,". */
+  readonly change: string
+}
+
 export interface Balancer {
   /** As agents send it, and as people read it. */
   readonly name: string
@@ -39,6 +49,7 @@ export interface Balancer {
   readonly logServers?: string
   /** The file to which it usually logs its errors, unless that is the journal. */
   readonly errorLog?: string
+  readonly errorFixes?: readonly ErrorFix[]
   /** A proxy runs as a process with this name. Only an agent loads its reader. */
   readonly proxy?: {
     readonly process: string

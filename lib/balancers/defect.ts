@@ -34,6 +34,18 @@ export interface Defect {
   readonly detail?: string | undefined
 }
 
+export const contrastKinds = ['request', 'path', 'port', 'status'] as const
+
+/** A server fails its health check, but has answered a request of the agent. The two differ in this. */
+export interface Contrast {
+  readonly of: (typeof contrastKinds)[number]
+  /** Both are ports, or requests such as `GET /health without Host`. */
+  readonly check: string
+  readonly client: string
+  /** The status that the agent has got. */
+  readonly status: number
+}
+
 export function locateDefect(kind: DefectKind): (typeof places)[DefectKind] {
   return places[kind]
 }

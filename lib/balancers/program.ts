@@ -35,7 +35,17 @@ export interface OwnProgram {
   readonly load?: { readonly id: number; readonly seconds: number } | undefined
   /** The most frequent kind of the last minutes. */
   readonly error?: LoggedError | undefined
+  /** Only if it has not loaded one of them. */
+  readonly certificateFiles?: readonly CertificateFile[] | undefined
 }
+
+export interface CertificateFile {
+  readonly path: string
+  /** The proxy has not been reloaded since. */
+  readonly isChanged: boolean
+}
+
+export const maxCertificateFiles: number = 50
 
 /** With the keys that were published before 0.12.0. */
 export interface PublishedPool extends Pool {

@@ -1,7 +1,8 @@
 /** The one shape of every balancer: a service has websites, a website leads to pools, and a pool has servers. Plain JSON. */
+
 import type { Replication } from '../core/replication.ts'
 import type { Forwarded } from '../parsers/ipvs/statistics.ts'
-import type { Defect } from './defect.ts'
+import type { Contrast, Defect } from './defect.ts'
 import type { Traffic } from './traffic/traffic.ts'
 
 export const observations = ['yes', 'no', 'unknown'] as const
@@ -37,6 +38,7 @@ export interface Server {
   /** It answers as it should. A healthy follower is alive, although a pool for writers does not use it. */
   readonly alive: Seen
   readonly defect?: Defect | undefined
+  readonly contrast?: Contrast | undefined
   readonly role: (typeof roles)[number]
   /** Of a follower, according to Patroni. */
   readonly replication?: Replication | undefined

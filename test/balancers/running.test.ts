@@ -1,9 +1,11 @@
 /** A director on which a proxy runs, or cannot run. Its files and answers are given. */
+
 import { expect, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
 import { reader } from '../../lib/balancers/haproxy/reader.ts'
 import { readErrors } from '../../lib/balancers/nginx/observe.ts'
 import { findAbsentVips } from '../../lib/balancers/proxy/absent-vips.ts'
+import { examineCertificates } from '../../lib/balancers/proxy/certificates.ts'
 import { testChange } from '../../lib/balancers/proxy/change.ts'
 import type { RunningProxy } from '../../lib/balancers/proxy/proxy.ts'
 import { joinRoles } from '../../lib/balancers/proxy/roles.ts'
@@ -35,6 +37,12 @@ test.each([
   [haproxyFile, `bind :80\n bind ${vip}:443 ssl`, 0, [`HAProxy ${vip}`]],
   [nginxFile, `listen ${vip}:80;`, 0, [`nginx ${vip}`]],
   [nginxFile, `listen [${vip6}]:80;`, 0, [`nginx ${vip6}`]],
+  [nginxFile, `server { listen 81; listen ${vip}:80; }`, 0, [`nginx ${vip}`]],
+  [`${nginxFile}.example.com`, `listen ${vip};`, 0, [`nginx ${vip}`]],
+  ['/etc/nginx/conf.d/ssl.conf', 'listen [2001:DB8:0::10]:80;', 0, [`nginx ${vip6}`]],
+  [haproxyFile, `bind ${vip6}:80`, 0, [`HAProxy ${vip6}`]],
+  [nginxFile, `# server { listen ${vip}:80; }`, 0, []],
+  [nginxFile, `listen 80; allow ${vip};`, 0, []],
   [haproxyFile, `bind ${vip}:80`, 1, []],
   [haproxyFile, `bind ${vip}:80 transparent`, 0, []],
   [haproxyFile, `bind ${vip}0:80`, 0, []],
@@ -156,4 +164,25 @@ test.each([
   const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
   await within(30, deadline => reader.observe(request, probes, deadline))
   expect(gaps).toEqual(expected)
+})
+
+test.each([
+  ['/certs/shop.pem', '/certs/shop.pem'],
+  ['/base/blog.pem', '/base/blog.pem'],
+  ['/certs/shop.pem.ocsp', undefined],
+  ['/client.pem', undefined],
+])('after a change of %s, HAProxy has not loaded the certificate %s', async (changed, expected) => {
+  const config = parseHaproxyConfig(
+    'global\n crt-base /base\nlisten web\n bind :443 ssl crt /certs/ crt-list /list\n server a 192.0.2.21 crt /client.pem',
+    new Map([['/list', 'blog.pem blog.example.com']]),
+  )
+  const describeFile = async (path: string) =>
+    success({
+      type: path.endsWith('/') ? 'directory' : 'file',
+      modified: 0,
+      entered: path === changed ? 9_000 : 0,
+    })
+  const listFolder = async () => success(['a.pem', 'shop.pem', 'shop.pem.ocsp'])
+  const files = await examineCertificates(proxy, config, { describeFile, listFolder } as unknown as Probes)
+  expect(files?.[0]?.path).toBe(expected)
 })

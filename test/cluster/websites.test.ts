@@ -1,15 +1,17 @@
 /** The requests to websites, against a real server on the loopback. Its tree comes from a haproxy.cfg. */
+
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
-import { publishPool } from '../../lib/balancers/program.ts'
+import { type OwnProgram, publishPool } from '../../lib/balancers/program.ts'
 import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readSavedLook, writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { nameError } from '../../lib/parsers/foreign/errors.ts'
 import type { Target } from '../../lib/probe/net/target.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
@@ -17,6 +19,7 @@ import { startDeadline } from '../../lib/runtime/clock.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { dead, makePool } from '../balancers/trees.ts'
 import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
+import { explainAll } from './diagnose.ts'
 import { ask } from './pager/support.ts'
 
 const recorded: Snapshot = JSON.parse(
@@ -53,6 +56,7 @@ async function start(names: readonly string[] = [shop, blog]) {
     socket: 'open',
     isEdited: undefined as true | undefined,
     hasProxy: true,
+    program: {} as Partial<OwnProgram>,
     minutes: 0,
     reloads: 0,
     refusesTls: false,
@@ -138,6 +142,7 @@ async function start(names: readonly string[] = [shop, blog]) {
               pools,
               isEdited: own.isEdited,
               load: { id: own.reloads, seconds: 1 },
+              ...own.program,
             },
           ]
         : [],
@@ -401,4 +406,62 @@ test('an agent cannot put anything else than a name into a request', async () =>
     { site } as never,
   )
   expect(asked?.visits).toEqual([])
+})
+
+const findFirstStep = (look: Snapshot): string | undefined => explainAll(look)[0]?.steps[0]?.text
+
+test.each([
+  ['/certs/shop.pem', '/certs/blog.pem', /^Reload HAProxy on d1 and d2.*shop.pem/],
+  ['/certs/all.pem', '/certs/blog.pem', /^Reload/],
+  ['/certs/blog.pem', '/certs/shop.pem', /^Renew/],
+  [`/live/${blog}/fullchain.pem`, `/live/${shop}/fullchain.pem`, /^Renew/],
+])('the certificate of the shop has expired, and %s is new, but not %s', async (changed, old, step) => {
+  const own = await start()
+  own.atVip[shop] = expired
+  own.onStandby[shop] = expired
+  own.program = { certificateFiles: [changed, old].map(path => ({ path, isChanged: path === changed })) }
+  expect(findFirstStep(await own.look())).toMatch(step)
+})
+
+test.each([
+  ['a valid one', usual, /^Copy the newer certificate from d2/],
+  ['got an expired one too', expired, /^Renew/],
+])('the VIP gets an expired certificate, and the standby has %s', async (_, life, step) => {
+  const own = await start()
+  await own.look(true)
+  own.atVip[shop] = expired
+  own.onStandby[shop] = life
+  own.minutes = 6
+  const look: Snapshot = await own.look(true)
+  expect(findFirstStep(look)).toMatch(step)
+  expect(JSON.stringify(explainAll(look).map(({ steps }) => steps))).not.toContain('from d1')
+})
+
+const tooBig: string = 'upstream sent too big header while reading response header from upstream'
+
+test.each([
+  [tooBig, 502, shop, 'proxy_buffer_size'],
+  [tooBig, 502, blog, 'Read the log'],
+  [tooBig, 500, shop, 'Read the log'],
+  ['upstream prematurely closed connection', 502, shop, 'Read the log'],
+  [
+    'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number)',
+    502,
+    shop,
+    'http://',
+  ],
+  ['SSL routines::tlsv1 unrecognized name:SSL alert number 112)', 502, shop, 'proxy_ssl_server_name'],
+  ['upstream SSL certificate does not match "shop"', 502, shop, 'proxy_ssl_name'],
+  ['upstream SSL certificate verify error: (18:self-signed certificate)', 502, shop, 'trusted_certificate'],
+  ['upstream SSL certificate verify error: (10:certificate has expired)', 502, shop, 'Read the log'],
+  ['no resolver defined to resolve app', 502, shop, 'add a resolver'],
+  ['connect() to unix:/run/app.sock failed (13: Permission denied)', 502, shop, 'mode of the socket'],
+  ['open() "/var/lib/nginx/body/01" failed (13: Permission denied)', 500, shop, 'user of nginx'],
+  ['rewrite or internal redirection cycle while internally redirecting to "/x"', 500, shop, 'try_files'],
+])('nginx logs %j, the shop gets %i, and the line is about %s', async (line, status, pool, step) => {
+  const own = await start()
+  own.statuses = { [`${shop}/`]: status }
+  const text: string = nameError(`2027/01/02 21:06:39 [error] 26#26: *1 ${line}`)
+  own.program = { name: 'nginx', error: { text, seconds: 1, pools: [pool] } }
+  expect(findFirstStep(await own.look())).toContain(step)
 })

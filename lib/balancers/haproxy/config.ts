@@ -1,9 +1,11 @@
 /** Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5). */
+
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { asksForActiveVault, findAskedRole } from '../../parsers/role.ts'
 import { patroniPort } from '../proxy/patroni.ts'
 import {
+  type CheckRequest,
   type ConfiguredPool,
   type Entrance,
   type ListedServer,
@@ -14,6 +16,7 @@ import type { Pool } from '../tree.ts'
 import { addAccess, listCertificateFiles, readCertificateList } from './access.ts'
 import { type Follow, followChains } from './chains.ts'
 import type { Bind } from './conditions.ts'
+import { readHttpCheck } from './http-check.ts'
 import { readRequestLog } from './log-format.ts'
 import {
   findValue,
@@ -61,6 +64,7 @@ export function parseHaproxyConfig(
     entrances: fronts.flatMap(each => readEntrances(each, follow, lists)),
     pools,
     needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
+    certificates: listCertificates(fronts, global, lists),
     lists: lists.size === 0 ? undefined : [...lists.keys()],
     statistics: [...fronts.flatMap(readPages), ...sockets],
     isQuiet: isQuiet || undefined,
@@ -84,9 +88,11 @@ const longestNotice: number = 86_400
 interface Shared {
   readonly needs: Pool['needs']
   readonly triesOthers: boolean
+  readonly isHttp: boolean
   readonly hasSource: boolean
   readonly isRedis: boolean
   readonly isVault: boolean
+  readonly check: CheckRequest | undefined
   /** use-server sends clients to these, although they have weight 0. */
   readonly chosen: ReadonlySet<string | undefined>
 }
@@ -103,6 +109,8 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
   const shared: Shared = {
     needs: isVault ? 'leader' : findNeed(lines),
     isVault,
+    check: findOption('httpchk') && readHttpCheck(lines),
+    isHttp: select(lines, 'mode').at(-1)?.[0] === 'http',
     triesOthers: redispatch !== undefined && redispatch[2] !== '0',
     hasSource: select(lines, 'source').length > 0,
     isRedis: select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? '')),
@@ -175,6 +183,8 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
   const weight: number = Math.min(256, Number(/^\d+$/.exec(findValue(words, 'weight') ?? '')?.[0] ?? 1))
   const hasHealthCheck = has('check') ?? has('track') ?? has('agent-check')
   const checkPort: string | undefined = findValue(words, 'port')
+  // A database may have a health check with HTTP at another port, but must get no such request itself.
+  const isRepeatable: boolean = (pool.isHttp || checkPort === undefined) && !has('addr') && !has('track')
   const isDrained: boolean = weight === 0 && !pool.chosen.has(name)
   const whyUnused = has('disabled', 'enabled') ? 'maintenance' : isDrained ? 'draining' : undefined
   return {
@@ -191,6 +201,7 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
     link: {
       checkSeconds: hasHealthCheck && readInterval(words),
       isCheckedElsewhere: (checkPort !== undefined && !address.endsWith(`:${checkPort}`)) || undefined,
+      check: pool.check && isRepeatable ? { ...pool.check, port: checkPort } : undefined,
       triesOthers: pool.triesOthers || undefined,
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,
@@ -280,4 +291,18 @@ function listNeeds(line: Line, global: readonly Line[]): string[] {
       : global.find(([each]) => each === `${key.split('-')[0]}-base`)
     return base === undefined ? (word.startsWith('/') ? word : []) : `${base[1]}/${word}`
   })
+}
+
+function listCertificates(
+  fronts: readonly Section[],
+  global: readonly Line[],
+  lists: Targets['lists'],
+): string[] {
+  const options: Line = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
+  const named: string[] = options.filter((_, at) => options[at - 1] === 'crt')
+  const listed: string[] = [...new Set(listCertificateFiles(options))].flatMap(
+    file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
+  )
+  const bases: Line[] = global.filter(([key]) => key === 'crt-base')
+  return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
 }

@@ -26,6 +26,7 @@ import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/join.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, type Reported } from './apply-states.ts'
+import { askAsClient } from './ask-as-client.ts'
 import { compareLimits, isBusy } from './limits.ts'
 import { readLoggedStates } from './logged-states.ts'
 import { type HaproxyState, parseStatistics } from './state.ts'
@@ -45,12 +46,10 @@ export async function observeHaproxy(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Watched> {
-  const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> =>
-    askPatroni(
-      failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline)),
-      probes,
-      deadline,
-    )
+  const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> => {
+    const connected = failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
+    return askPatroni(await askAsClient({ ...request, pools: connected }, probes, deadline), probes, deadline)
+  }
   const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
   request.noteSource?.(reportStatistics(problem))
   if (first === undefined) {

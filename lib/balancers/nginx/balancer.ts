@@ -2,6 +2,7 @@ import { fix } from '../../core/action.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { Balancer } from '../balancer.ts'
 import { splitAddress } from '../tree.ts'
+import { errorFixes } from './fixes.ts'
 
 export const nginx: Balancer = {
   name: 'nginx',
@@ -19,6 +20,7 @@ export const nginx: Balancer = {
     return fix(`On ${directors}, ${edit} the ${place}, then run`, reload)
   },
   errorLog: '/var/log/nginx/error.log',
+  errorFixes,
   logServers: 'add $upstream_addr and $request_time to the log_format of nginx',
   timeoutSetting: 'proxy_read_timeout',
   proxy: {

@@ -61,13 +61,18 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
     if (module.words[0] === 'http') sites = listSites(own, preparePlaces(block, prefix))
   }
   const all: Directive[] = flatten(top)
-  const needs: string[] = all.flatMap(({ words: [key = '', path = ''] }) =>
-    /^ssl_(?:certificate|certificate_key|dhparam)$/.test(key) && /^\/[^$]*$/.test(path) ? path : [],
-  )
+  const listPaths = (keys: RegExp): string[] => [
+    ...new Set(
+      all.flatMap(({ words: [key = '', path = ''] }) =>
+        keys.test(key) && /^\/[^$]*$/.test(path) ? path : [],
+      ),
+    ),
+  ]
   return {
     entrances,
     pools: [...pools.values()],
-    needs: [...new Set(needs)],
+    needs: listPaths(/^ssl_(?:certificate|certificate_key|dhparam)$/),
+    certificates: listPaths(/^ssl_certificate$/),
     roots: all.flatMap(({ words: [key, path = ''] }) => (key === 'root' || key === 'alias' ? path : [])),
     statistics: [],
     resources: listNeeds(top),

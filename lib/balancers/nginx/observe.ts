@@ -1,9 +1,11 @@
 /** nginx has no health checks. A connection shows whether a server is alive, and the error log what clients have got. */
+
 import { limits } from '../../core/limits.ts'
+import { nameError } from '../../parsers/foreign/errors.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { advisePermissions } from '../../probe/files/grant-access.ts'
 import { noteGap } from '../../probe/gaps.ts'
-import { findFrequentError } from '../../probe/host/unit-log.ts'
+import { findFrequentError, type LoggedError, mostErrors } from '../../probe/host/unit-log.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
 import { listDeclared } from '../proxy/declared.ts'
@@ -23,6 +25,7 @@ const manyErrors: number = 3
 const mostLogs: number = 5
 /** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
 const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
+const ofConfiguration: RegExp = /^[^,"]*(?:no resolver defined|redirection cycle)/
 /** The warnings of PHP look like errors of its server, but the request may succeed. */
 const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 
@@ -56,18 +59,34 @@ export async function observeNginx(
       return { ...pool, servers, hadClient: hadClient || undefined }
     },
   )
+  const error: LoggedError | undefined = findMainError(recent, { ...request, pools }, inLog, now)
+  return { ...(await addTraffic({ ...request, pools }, inLog, all, probes, deadline)), error }
+}
+
+function findMainError(
+  recent: readonly NginxError[],
+  { pools, config }: WatchRequest,
+  inLog: (server: ListedServer) => string,
+  now: number,
+): LoggedError | undefined {
   // Each client can cause errors about files, certificates and sizes.
   const own: NginxError[] = recent.filter(
     each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
   )
   // It only follows from the errors before.
   const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
-  const error = findFrequentError(
-    (first.length > 0 ? first : own).toReversed(),
-    now,
-    listDeclared(request.config),
+  const mistakes: NginxError[] = recent.filter(({ text }) => ofConfiguration.test(text))
+  const chosen: NginxError[] = [first, own].find(({ length }) => length > 0) ?? mistakes
+  const newest: NginxError[] = chosen.slice(-mostErrors).toReversed()
+  const declared = listDeclared(config)
+  const error: LoggedError | undefined = findFrequentError(newest, now, declared)
+  const upstreams = new Set(
+    newest.flatMap(each => (nameError(each.text, declared) === error?.text ? each.upstream : [])),
   )
-  return { ...(await addTraffic({ ...request, pools }, inLog, all, probes, deadline)), error }
+  const names: string[] = pools.flatMap(({ name, servers }) =>
+    servers.some(each => upstreams.has(inLog(each))) ? name : [],
+  )
+  return error && names.length > 0 ? { ...error, pools: names.slice(0, mostErrors) } : error
 }
 
 /** The oldest first. Of many logs, it reads the first one, and those that have changed last. */

@@ -1,6 +1,6 @@
 /** A proxy does not start if it must listen on a VIP that its host lacks. Its files show that without any log. */
 
-import { familyOf } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import { namesPort, readSettings } from '../../probe/host/idle-units.ts'
 import { readSysctl } from '../../probe/host/sysctl.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -23,7 +23,9 @@ export async function findAbsentVips(
   if (closed.length === 0 || absent.length === 0) return []
   const found = balancers.map(async ({ name, proxy }): Promise<AbsentVips[]> => {
     const lines: string[] = proxy === undefined ? [] : await readSettings([`/etc/${proxy.process}`], probes)
-    const ports: number[] = closed.filter(port => namesPort('', lines, port))
+    // With an address alone, nginx listens on port 80.
+    const hasUsualPort: boolean = lines.some(line => /listen\s+(?:\d+\.[\d.]+|\[[\w:]+\])(?:\s|$)/.test(line))
+    const ports: number[] = closed.filter(port => namesPort('', lines, port) || (port === 80 && hasUsualPort))
     const named: string[] = absent.filter(
       vip => ports.length > 0 && lines.some(line => needsAddress(line, vip)),
     )
@@ -38,7 +40,8 @@ export async function findAbsentVips(
 function needsAddress(line: string, vip: string): boolean {
   const words: string[] = line.replace(/[[\]]/g, '').split(/[\s,;@"']+/)
   return (
-    !words.includes('transparent') && words.some(word => word === vip || word.replace(/:[\d-]+$/, '') === vip)
+    !words.includes('transparent') &&
+    words.some(word => [word, word.replace(/:[\d-]+$/, '')].some(each => parseAddress(each)?.text === vip))
   )
 }
 

@@ -21,17 +21,21 @@ const tolerance: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
 const reloadMs: number = 3_000
 
+export function isAfterLoad(time: number, { loaded }: RunningProxy): boolean {
+  return time > loaded + tolerance
+}
+
 /**
  * The last change since the start of the worker. Its time is 0 if a file is missing.
  * `isOfConfig`: the files may name servers that the proxy does not use yet. A folder also changes for the swap file of an editor.
  */
 export async function findEdit(
-  { loaded }: RunningProxy,
+  proxy: RunningProxy,
   { files, listed, needs }: LocatedConfig,
   probes: Probes,
 ): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
   const describe = (paths: readonly string[]) => Promise.all(paths.map(each => probes.describeFile(each)))
-  const isNew = (time: number = Number.POSITIVE_INFINITY): boolean => time > loaded + tolerance
+  const isNew = (time: number = Number.POSITIVE_INFINITY): boolean => isAfterLoad(time, proxy)
   const listChanged = async (paths: readonly string[]) =>
     (await describe(paths)).flatMap(each => {
       if (!each.ok) return each.kind === 'missing' ? { modified: 0, type: 'missing' } : []
@@ -49,12 +53,12 @@ export async function findEdit(
 
 /** The proxy only reads a map or a list at its start. Its operator may have made the same change through its socket. */
 export async function hasEditedList(
-  { loaded }: RunningProxy,
+  proxy: RunningProxy,
   { lists = [] }: LocatedConfig,
   probes: Probes,
 ): Promise<boolean> {
   const described = await Promise.all(lists.map(each => probes.describeFile(each)))
-  return described.some(each => each.ok && each.value.modified > loaded + tolerance)
+  return described.some(each => each.ok && isAfterLoad(each.value.modified, proxy))
 }
 
 export async function testChange(

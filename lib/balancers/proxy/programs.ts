@@ -13,6 +13,7 @@ import type { Probes } from '../../probe/probes.ts'
 import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
 import { limitSources, reportSource, type SourceReport } from '../source.ts'
 import { type Access, listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
+import { examineCertificates } from './certificates.ts'
 import { findEdit, hasEditedList, testChange } from './change.ts'
 import {
   type ConfiguredPool,
@@ -172,6 +173,7 @@ async function gatherProxy(
         ? undefined
         : patterns.slice(0, mostOfWebsite).map(each => shorten(clean(each), 80)),
     isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
+    certificateFiles: await examineCertificates(proxy, config, probes),
     sources: limitSources(sources),
     load: { id: proxy.started, seconds: Math.max(0, Math.round((deadline.today() - proxy.loaded) / 1000)) },
     change,

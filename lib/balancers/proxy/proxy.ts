@@ -91,6 +91,8 @@ export interface ProxyConfig {
   readonly needs: readonly string[]
   /** The folders from which it serves files. */
   readonly roots?: readonly string[]
+  /** The files and folders with the certificates that it shows to clients. */
+  readonly certificates?: readonly string[]
   /** The maps and lists with names of websites. */
   readonly lists?: readonly string[] | undefined
   /** `isAdmin`: the socket also takes orders about servers. */
@@ -181,6 +183,7 @@ export interface ListedServer extends Server {
     readonly checkSeconds?: number | undefined
     /** Its health check asks another port than its clients use, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
+    readonly check?: CheckRequest | undefined
     /** The proxy tries another server if this one refuses a client. */
     readonly triesOthers?: true | undefined
     /** The proxy keeps trying this server after its errors. */
@@ -198,6 +201,15 @@ export interface ListedServer extends Server {
     readonly usesTls?: true | undefined
     readonly proxyProtocol?: 1 | 2 | undefined
   }
+}
+
+/** The request of a health check with HTTP. */
+export interface CheckRequest {
+  readonly method: string
+  readonly path: string
+  readonly version: '1.0' | '1.1'
+  readonly host: string | undefined
+  readonly port?: string | undefined
 }
 
 export interface WatchRequest {

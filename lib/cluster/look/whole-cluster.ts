@@ -21,6 +21,7 @@ import type { Plan } from '../site/plan/plan.ts'
 import { describeCluster } from '../site/plan/plan-layout.ts'
 import type { Snapshot } from '../wire/look.ts'
 import type { SentProgram } from '../wire/program.ts'
+import { ratePage } from '../wire/website-answers.ts'
 import type { AskedCluster, Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { listOrigins, toSource } from './origins.ts'
@@ -223,8 +224,9 @@ function asCopies(sources: readonly DirectorSource[], { directors }: Site): read
 
 /** An agent does not know whether the requests of the monitoring host fail. The error of a program only stays if they do, or those of clients. */
 function dropNeedlessErrors(gathered: Gathered): Gathered {
-  const { reports, views, direct = [] } = gathered
+  const { reports, views, direct = [], websites } = gathered
   const failing = new Set([
+    ...(websites?.visits ?? []).flatMap(each => (ratePage(each) === 'bad' ? each.service : [])),
     ...reports.flatMap(({ check, problems }) =>
       check === 'check_vip_service' ? problems.flatMap(({ about }) => about?.services ?? []) : [],
     ),

@@ -1,4 +1,4 @@
-import { type Action, fix, look, spellAction } from '../../core/action.ts'
+import { type Action, fix, look, runCommand } from '../../core/action.ts'
 import { describeAge, describeDays } from '../../core/days.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, state } from '../../core/finding.ts'
@@ -10,6 +10,7 @@ import { joinWords } from '../../core/text.ts'
 import { forReaders } from '../../core/values.ts'
 import { dayMs } from '../model/certificates.ts'
 import type { Cluster } from '../model/cluster.ts'
+import { adviseReload } from '../model/group/renewals.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
 import type { Certificate, Chain } from '../wire/certificate.ts'
 import { makeRobust } from './pager/mail.ts'
@@ -79,19 +80,25 @@ function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more 
   const [worst] = own
   const alike: RatedCertificate[] = own.filter(({ chain }) => chain.end === worst.chain.end)
   const hosts: string[] = alike.flatMap(({ host }) => host ?? [])
-  const renewed: RatedCertificate[] = own.filter(each => each.state === 'OK')
+  const renewed: RatedCertificate[] = own.filter(each => each.state === 'OK' && each.time === cluster.ended)
   const source: string = renewed.find(({ host }) => host)?.host ?? 'the active server'
   const isForgotten: boolean = hosts.length > 0 && renewed.length > 0
-  const action: Action = fix(
-    isForgotten
-      ? `Copy the newer one from ${source}, and reload the service`
-      : `${worst.chain.issuer ? 'Get a new chain from the issuer' : 'Renew it'}, and reload the service`,
-  )
+  const [service] = cluster.index.findServices(worst.service)
+  const serving: string[] = alike.flatMap(({ host }) => host ?? cluster.findVip(service?.vip).holders)
+  const reload = adviseReload(worst.service, worst.website ?? service?.request?.host, serving, cluster)
+  const action: Action =
+    reload ??
+    fix(
+      isForgotten
+        ? `Copy the newer one from ${source}, and reload the service`
+        : `${worst.chain.issuer ? 'Get a new chain from the issuer' : 'Renew it'}, and reload the service`,
+    )
   const latest: RatedCertificate = alike.reduce((one, other) => (other.time > one.time ? other : one))
   const name: string = nameCertificate(worst, cluster, alike.length < own.length ? hosts : [])
-  const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${spellAction(action)}`
+  const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${action.text}`
   return {
     ...state(worst.state, makeRobust(text)),
+    ...(reload?.command && { actions: [runCommand(reload.command)] }),
     rule: 'certificate-expires',
     about: { services: [worst.service], ...(worst.website && { websites: [worst.website] }) },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',

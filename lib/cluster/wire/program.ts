@@ -1,7 +1,8 @@
 /** The programs that serve the VIPs of a director, with their trees. Agents before 0.12.0 only send pools, and one state for each server. */
+
 import * as z from 'zod'
-import { type Defect, defectKinds } from '../../balancers/defect.ts'
-import { type OwnProgram, withoutTree } from '../../balancers/program.ts'
+import { type Contrast, contrastKinds, type Defect, defectKinds } from '../../balancers/defect.ts'
+import { maxCertificateFiles, type OwnProgram, withoutTree } from '../../balancers/program.ts'
 import {
   type Access,
   mostPages,
@@ -28,6 +29,13 @@ const defect = z.object({
   detail: name.optional(),
 } satisfies KeysOf<Defect>)
 
+const contrast = z.object({
+  of: z.enum(contrastKinds),
+  check: name,
+  client: name,
+  status: amount,
+} satisfies KeysOf<Contrast>)
+
 const server = z.object({
   name,
   address: name,
@@ -38,6 +46,7 @@ const server = z.object({
   whyUnused: z.enum(unusedReasons).optional().catch(undefined),
   alive: seen,
   defect: defect.optional(),
+  contrast: contrast.optional().catch(undefined),
   role: z.enum(roles).optional().catch('unknown'),
   seconds: seconds.optional(),
   weight: amount.optional(),
@@ -100,7 +109,12 @@ const wholeProgram = z
     isEdited: flag,
     sources: sourcesSchema,
     load: z.object({ id: amount, seconds }).optional().catch(undefined),
-    error: z.object({ text: name, seconds }).optional(),
+    error: z.object({ text: name, seconds, pools: names.optional() }).optional(),
+    certificateFiles: z
+      .array(z.object({ path: name, isChanged: z.boolean() }))
+      .max(maxCertificateFiles)
+      .optional()
+      .catch(undefined),
   } satisfies KeysOf<OwnProgram>)
   .extend({
     pools: z.array(pool).max(limits.backEnds),

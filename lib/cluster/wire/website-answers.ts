@@ -20,7 +20,7 @@ export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificat
 }
 
 /** Clients that accept a certificate for other names accept an expired one too. */
-export function isExpiring({ certificate }: WebsiteAnswer, now: number): boolean {
+export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, now: number): boolean {
   if (certificate === undefined || certificate.isForeign) return false
   return certificate.end - now < findLimits(certificate).warning * dayMs
 }

@@ -19,7 +19,8 @@ Segmentation fault | core dumped | command not found | error while loading share
 const ofTls: string = `
 certificate has expired | certificate verify failed | self-signed certificate | self signed certificate | unknown ca
 unable to get local issuer certificate | key values mismatch | wrong version number | handshake failure | no start line
-SSL handshake | TLS handshake | ee key too small | dh key too small | bad decrypt | no shared cipher`
+SSL handshake | TLS handshake | ee key too small | dh key too small | bad decrypt | no shared cipher | unrecognized name
+unable to verify the first certificate`
 
 const ofAnyProgram: string = `
 cannot connect | could not connect | unable to connect | failed to connect | cannot reach | cannot resolve | could not resolve
@@ -53,7 +54,8 @@ cannot load certificate key | cannot load certificate | no live upstreams | upst
 upstream prematurely closed connection | upstream sent too big header | upstream sent invalid header | upstream SSL certificate
 upstream sent no valid HTTP/1.0 header | upstream server temporarily disabled | worker_connections are not enough
 while connecting to upstream | while reading response header from upstream | while reading upstream | could not build
-while sending request to upstream | while SSL handshaking to upstream`
+while sending request to upstream | while SSL handshaking to upstream | upstream SSL certificate does not match
+rewrite or internal redirection cycle`
 
 const ofServers: string = `
 sorry, too many clients already | too many connections for role | too many connections for database | Too many connections

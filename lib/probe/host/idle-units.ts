@@ -102,7 +102,13 @@ export function namesPort(command: string, settings: readonly string[], port: nu
 }
 
 /** Keys, and files that no program reads. */
-const skipped = /key|secret|passw|cert|ssl|available|example|\.(?:pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
+const skipped = /key|secret|passw|available|\.(?:example|pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
+/** The same, unless it is a file such as ssl.conf, or sites-enabled/shop.example.com. */
+const doubtful = /cert|ssl|example/i
+const enabled = /\.(?:conf|cfg)$|-enabled\/[^/]*$/
+/** nginx allows several directives on a line. */
+const listening = /(?:^|[;{])[ \t]{0,40}"?[\w-]{0,20}(?:bind|listen|(?<![a-z])port)\b[^;\n]{0,200}/gim
+const comments = /#.*|^[ \t]{0,40};.*/gm
 
 /** The lines that say where to listen, in these files and folders. */
 export async function readSettings(paths: readonly string[], probes: Asking): Promise<string[]> {
@@ -110,12 +116,11 @@ export async function readSettings(paths: readonly string[], probes: Asking): Pr
   for (const [at, path] of queue.entries()) {
     if (at >= fileLimit) break
     const text = await readTextFile(path, byteLimit, probes)
-    if (text.ok)
-      lines.push(
-        text.value.match(/^[ \t]{0,40}"?[\w-]{0,20}(?:bind|listen|(?<![a-z])port)\b[^#\n]{0,200}/gim) ?? [],
-      )
+    if (text.ok) lines.push(text.value.replace(comments, '').match(listening) ?? [])
     else
-      for (const name of await listNames(path, probes)) if (!skipped.test(name)) queue.push(`${path}/${name}`)
+      for (const name of await listNames(path, probes))
+        if (!skipped.test(name) && (!doubtful.test(name) || enabled.test(`${path}/${name}`)))
+          queue.push(`${path}/${name}`)
   }
   return lines.flat()
 }

@@ -20,6 +20,8 @@ export interface LoggedError {
   readonly text: string
   /** Its age. */
   readonly seconds: number
+  /** The pools whose servers these lines name, if they name any. */
+  readonly pools?: readonly string[] | undefined
 }
 
 /**
@@ -69,7 +71,7 @@ export function findLastError(
 }
 
 /** Only so many errors count, so that a new kind soon replaces an older one. */
-const mostErrors: number = 50
+export const mostErrors: number = 50
 
 /**
  * The most frequent kind, with the age of its last line. Any known kind comes before the unknown ones.

@@ -26,6 +26,7 @@ const causes: readonly (readonly [status: number, ending: Ending, words: RegExp]
     'exhausted',
     /^.{20}\[(?:crit|alert)\][^,]*(?:failed \((?:12|23|24|28|30|122): |connections are not enough)/,
   ],
+  [502, 'proxy', /^[^,]*no resolver defined/],
   [500, 'proxy', /^[^,]*redirection cycle/],
   [500, 'proxy', /^.{20}\[(?:crit|alert)\](?![^,]*SSL)[^,]*, client: /],
 ]

@@ -91,7 +91,7 @@ function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
 }
 
 /** @param start the command that starts the program, if it is known */
-function allowAbsent(vips: readonly string[], start: string | undefined): Action {
+export function allowAbsent(vips: readonly string[], start: string | undefined): Action {
   const settings = [...new Set(vips.map(familyOf))].map(
     (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
   )

@@ -105,7 +105,24 @@ async function sendDue(
     // The alarm about many websites must end when their fault does.
     while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
   })
+  const reachable: PlannedVisit[] = all
+    .filter(({ visit }) => !unreached.has(`${visit.service} ${visit.standby}`))
+    .map(each => addAnswer(each, answers))
+  await runInTurns(selectWitnesses(reachable, now).slice(0, budget.ofPort), send)
   return [...unreached.values()]
+}
+
+/** If a certificate expires at the VIP, the step depends on the one that each standby has now. */
+function selectWitnesses(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
+  const findAtVip = indexCertificates(all.map(({ visit }) => visit))
+  return all.filter(
+    ({ visit }) =>
+      visit.standby !== undefined &&
+      visit.answer?.certificate !== undefined &&
+      visit.answer.time < now &&
+      !isExpiring(visit.answer, now) &&
+      isExpiring({ certificate: findAtVip(visit) }, now),
+  )
 }
 
 function isDue(visit: Visit, now: number, isRepeated: boolean): boolean {

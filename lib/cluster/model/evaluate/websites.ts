@@ -61,7 +61,7 @@ export function judgeWebsites(facts: Facts): Problem[] {
     ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
-      own => reportStandby(own, facts),
+      own => reportStandby(own, findAtVip(own[0]), facts),
     ),
   ]
 }
@@ -222,12 +222,14 @@ function listNames(own: Group): string[] {
   return [...new Set(own.map(({ name }) => name))]
 }
 
-function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): Problem {
+function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Problem {
   const [{ answer, vip, service, name }] = own
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
+  // An answer of an earlier run does not show what a standby has today.
   const isRenewed = (each: Visit): boolean =>
     each.answer?.certificate !== undefined &&
+    each.answer.time >= Math.min(parts.snapshot.began, answer?.time ?? 0) &&
     !each.answer.certificate.isForeign &&
     !isExpiring(each.answer, each.answer.time)
   const renewed: string[] = onStandby.flatMap(each =>
@@ -251,7 +253,7 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Parts): Pr
   }
 }
 
-function reportStandby(own: Group, parts: Parts): Problem {
+function reportStandby(own: Group, atVip: SeenCertificate | undefined, parts: Parts): Problem {
   const [{ standby: host = '', vip, answer }] = own
   const isMissing: boolean = answer?.certificate?.isForeign === true
   const isHarmful: boolean = isMissing || hasExpired(own[0])
@@ -259,6 +261,9 @@ function reportStandby(own: Group, parts: Parts): Problem {
     ? `it has no certificate for ${joinWords(listNames(own), 2)}`
     : describeExpiry(own)
   const source: string = parts.findVip(vip).holders[0] ?? 'the MASTER'
+  const canCopy: boolean =
+    atVip !== undefined && !atVip.isForeign && !isExpiring({ certificate: atVip }, answer?.time ?? 0)
+  const install: string = canCopy ? `Copy the certificate from ${source} to` : 'Install a new certificate on'
   const reason = isMissing ? 'certificate-untrusted' : 'certificate-expires'
   return {
     ...locate(own, listNames(own), parts),
@@ -272,6 +277,6 @@ function reportStandby(own: Group, parts: Parts): Problem {
       : say`on the standby ${thisHost}, ${symptom}`,
     clients: 'nothing yet',
     values: { role: 'standby', reason, symptom, isHarmful },
-    actions: [elsewhere(fix(`Copy the certificate from ${source} to ${host}, and reload the service there`))],
+    actions: [elsewhere(fix(`${install} ${host}, and reload the service there`))],
   }
 }

@@ -7,8 +7,20 @@ import { type Problem, shareService } from '../problem.ts'
 import { addComparison } from './compare-directors.ts'
 import { comparePools } from './compare-pools.ts'
 import { findStepDown } from './local-effects.ts'
+import { addProxyFix } from './proxy-errors.ts'
+import { adviseOnExpiry } from './renewals.ts'
 
 export function advise(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  return adviseByRule(problem.isDoubted ? problem : addKnownFix(problem, parts), all, parts)
+}
+
+function addKnownFix(problem: Problem, parts: Parts): Problem {
+  return (problem.values.reason ?? problem.rule) === 'certificate-expires'
+    ? { ...problem, actions: adviseOnExpiry(problem, parts) }
+    : addProxyFix(problem, parts)
+}
+
+function adviseByRule(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
   switch (problem.rule) {
     case 'back-end-down':
     case 'no-back-end':

@@ -32,7 +32,7 @@ function describeProgram({ rule, values }: Problem, { key, vip, branches }: Serv
 
 /** `d1 holds the VIP, but d2 answers well`; undefined for a virtual server, and unless exactly one director holds it. */
 function compareDirectors(
-  { rule, values }: Problem,
+  { rule, values, hasOwnFix }: Problem,
   service: Service,
   problems: readonly Problem[],
   { findVip, findDirector }: Parts,
@@ -57,7 +57,7 @@ function compareDirectors(
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
   const isBehind: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
-  const guess: string = isBehind ? ', so the cause probably lies behind them' : ''
+  const guess: string = isBehind && !hasOwnFix ? ', so the cause probably lies behind them' : ''
   if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${guess}`
   const unready = problems.filter(
     each => each.values.role === 'standby' && !isOfWebsite(each) && each.services?.has(service),

@@ -11,6 +11,7 @@ import type { Director, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 export function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+  if (problem.hasOwnFix) return problem
   const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
   // Only the holder knows who serves the clients.
   const { text } =
@@ -63,6 +64,6 @@ function compareDirectors(problem: Problem, { directors, trees, findDirector }: 
     ...problem,
     text: say`${problem.text}. ${evidence}${loss}`,
     values: { ...values, witnesses: names.join(' ') },
-    actions: [action],
+    actions: isSame && here.contrast ? problem.actions : [action],
   }
 }

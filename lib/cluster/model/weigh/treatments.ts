@@ -99,5 +99,6 @@ function retire(problem: Problem, { targets }: Comparison): Problem {
     state: state === 'CRITICAL' ? 'WARNING' : state,
     clients: 'nothing yet',
     actions: [elsewhere(remove), ...actions],
+    hasOwnFix: true,
   }
 }

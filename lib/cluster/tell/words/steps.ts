@@ -14,6 +14,7 @@ import { listSockets } from '../../model/names.ts'
 import type { Problem } from '../../model/problem.ts'
 import { lowerFirst } from '../../predict/words.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
+import { adviseOnAbsentVip } from './absent-vip.ts'
 import { adviseCutOff } from './cut-off.ts'
 
 /** An action, for a reader who does not know where the check ran. */
@@ -30,7 +31,7 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
 
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
   const { cause, alike, consequences, uncertain } = fault
-  if (cause.isDoubted) return listOwnSteps(fault, cluster)
+  if (cause.isDoubted || cause.hasOwnFix) return listOwnSteps(fault, cluster)
   if (cutOff !== undefined)
     return [makeStep('look next', adviseCutOff(cutOff, cluster.findDirector(cutOff.from)?.addresses), false)]
   const { isOneHost } = cluster
@@ -102,7 +103,8 @@ function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): 
     const ofUnit = consequences.find(
       each => cause.shows === 'tracker' && each.host === host && each.values.unit && each.values.error,
     )
-    const all: Hint = ofUnit?.actions ?? mergeHints(own.map(({ actions }) => actions))
+    const all: Hint =
+      ofUnit?.actions ?? mergeHints(own.map(each => adviseOnAbsentVip(each, cluster) ?? each.actions))
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
     return { host, actions: useful.length > 0 ? useful : all }
   })

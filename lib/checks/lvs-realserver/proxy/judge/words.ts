@@ -1,4 +1,4 @@
-import { describeDefect, locateDefect } from '../../../../balancers/defect.ts'
+import { type Contrast, describeDefect, locateDefect } from '../../../../balancers/defect.ts'
 import { isUsable, type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
 import { isOfLoopback } from '../../../../core/address.ts'
@@ -48,12 +48,28 @@ export function describeReason(servers: readonly Server[]): string {
   return `${reason}${ages.length === 0 ? '' : ` for ${describeAge(Math.min(...ages))}`}`
 }
 
+function adviseOnCheck(
+  name: string,
+  code: number | undefined,
+  { of, check, client, status }: Contrast,
+): Action {
+  const answers: string = `${name} answers ${code} to its ${check}, but ${status} to ${client}`
+  const texts: Record<Contrast['of'], string> = {
+    request: `Correct the health check (option httpchk, http-check send). ${answers}`,
+    path: `Correct the health check (option httpchk), or restore its page. ${answers}`,
+    port: `Correct port ${check} of the health check, or open it. ${name} answers ${status} on port ${client}`,
+    status: `If ${name} should get clients, allow status ${status} in http-check expect`,
+  }
+  return fix(texts[of])
+}
+
 /** @param all those with the same defect get the same advice */
 export function adviseOnDefect(
-  { address, defect }: Server,
+  { name, address, defect, contrast }: Server,
   all: readonly Server[],
   pools: readonly Pool[],
 ): Action {
+  if (contrast !== undefined) return adviseOnCheck(name, defect?.code, contrast)
   const locate = (target: string) =>
     (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)

@@ -1,0 +1,111 @@
+/** Finds out whether a server that fails its health check would serve a client, and in what the two requests differ. */
+
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { admitUrl } from '../../parsers/foreign/admit.ts'
+import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Contrast } from '../defect.ts'
+import type { CheckRequest, ConfiguredPool, ListedServer, WatchRequest } from '../proxy/proxy.ts'
+
+const maxPools: number = 8
+const maxSeconds: number = 2
+
+/** Asks one server of each pool, because the others have the same health check. */
+export function askAsClient(
+  { pools, entrances = [], isEdited }: WatchRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  let left: number = isEdited ? 0 : maxPools
+  const complete = async (pool: ConfiguredPool): Promise<ConfiguredPool> => {
+    // A follower serves clients too, but its health check is right.
+    const server = pool.needs === 'any' ? pool.servers.find(mayBeMisjudged) : undefined
+    if (server?.link.check === undefined || left-- <= 0) return pool
+    const website: string | undefined = entrances
+      .flatMap(({ websites }) => websites)
+      .flatMap(({ names, routes }) => (routes.some(each => each.pool === pool.name) ? names : []))
+      .find(name => !name.includes('*'))
+    const contrast = await findContrast(
+      server,
+      server.link.check,
+      website,
+      probes,
+      withinSeconds(maxSeconds, deadline),
+    )
+    return { ...pool, servers: pool.servers.map(each => (each === server ? { ...each, contrast } : each)) }
+  }
+  return Promise.all(pools.map(complete))
+}
+
+/** With most 5xx, a server reports a fault that its other pages may not show. */
+function mayBeMisjudged({ defect, link }: ListedServer): boolean {
+  if (defect === undefined || link.isUntestable) return false
+  const { kind, code = 0 } = defect
+  if (link.isCheckedElsewhere) return kind === 'refused' || kind === 'timeout'
+  return kind === 'status' && (code < 500 || code === 501 || code === 505)
+}
+
+async function findContrast(
+  { address, defect, link }: ListedServer,
+  check: CheckRequest,
+  website: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Contrast | undefined> {
+  const { host, port } = parseEndpoint(address) ?? {}
+  if (host === undefined || port === undefined) return undefined
+  const tls = link.usesTls && { serverName: host, verify: false }
+  const target = { host, port, tls, proxyProtocol: link.proxyProtocol, isHttp: true } as const
+  const ask = async ({ host: name, ...request }: CheckRequest): Promise<number> => {
+    const headers = name === undefined ? [] : [['Host', name] as const]
+    const reply = await probes.http({ ...request, target, headers, readBody: false, maxBody: 0 }, deadline)
+    return reply.ok ? reply.value.status : 0
+  }
+  const first: number = await ask(check)
+  if (link.isCheckedElsewhere)
+    return isGood(first)
+      ? { of: 'port', check: `${check.port}`, client: `${port}`, status: first }
+      : undefined
+  // Another status shows that our request differs in a way that we do not know.
+  if (first !== defect?.code) return undefined
+  if (isGood(first)) return { of: 'status', check: '', client: '', status: first }
+  for (const trial of listTrials(check, website ?? address)) {
+    const status: number = await ask(trial)
+    if (isGood(status))
+      return {
+        of: trial.path === check.path ? 'request' : 'path',
+        check: describeDifference(check, trial),
+        client: describeDifference(trial, check),
+        status,
+      }
+  }
+  return undefined
+}
+
+function isGood(status: number): boolean {
+  return status >= 200 && status < 300
+}
+
+/** Another path comes last, because the health page knows more than the start page. */
+function listTrials(check: CheckRequest, host: string): CheckRequest[] {
+  const modern = { version: '1.1', host } as const
+  const changes: Partial<CheckRequest>[] = [
+    {},
+    { method: 'GET' },
+    { host },
+    modern,
+    { ...modern, method: 'GET' },
+    { path: '/' },
+    { ...modern, method: 'GET', path: '/' },
+  ]
+  const all: CheckRequest[] = changes.map(change => ({ ...check, ...change }))
+  return [...new Map(all.map(each => [JSON.stringify(each), each])).values()].slice(1)
+}
+
+/** `GET /health without Host` */
+function describeDifference({ method, path, version, host }: CheckRequest, other: CheckRequest): string {
+  const words: string[] = [method, admitUrl(path).slice(0, 60)]
+  if (version !== other.version) words.push(`HTTP/${version}`)
+  if (host !== other.host) words.push(host === undefined ? 'without Host' : `with Host ${host.slice(0, 100)}`)
+  return words.join(' ')
+}

@@ -1,0 +1,65 @@
+/** Nobody should renew a certificate whose successor is already on a director. */
+
+import type { CertificateFile } from '../../../balancers/program.ts'
+import { type Action, elsewhere, fix, type Hint } from '../../../core/action.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Parts } from '../parts.ts'
+import { isOfWebsite, type Problem } from '../problem.ts'
+
+export function adviseOnExpiry(problem: Problem, parts: Parts): Hint {
+  const { place, host, about, services: [service] = [] } = problem
+  if (service === undefined) return problem.actions
+  const hosts: readonly string[] = place === 'director' ? [host] : parts.findVip(service.vip).holders
+  const name: string | undefined = about.websites?.[0] ?? service.request?.host
+  const reload: Action | undefined = adviseReload(service.key, name, hosts, parts)
+  if (reload !== undefined) return [reload, fix('If the alarm stays, install a new certificate')]
+  if (place === 'director' || isOfWebsite(problem) || hosts.length === 0) return problem.actions
+  const source = service.direct.find(
+    each =>
+      !hosts.includes(each.host) &&
+      !each.problem &&
+      Number(each.certificateEnd) > Number(service.certificateEnd),
+  )
+  return source === undefined ? problem.actions : [adviseCopy(source.host, hosts)]
+}
+
+function adviseCopy(source: string, hosts: readonly string[]): Action {
+  return fix(`Copy the newer certificate from ${source} to ${joinWords(hosts, 3)}, and reload the service`)
+}
+
+/**
+ * Returns the reload of each proxy that has not loaded the file of a certificate.
+ * @param hosts those that serve the old certificate. A reload of others alone would not help
+ */
+export function adviseReload(
+  service: string,
+  website: string | undefined,
+  hosts: readonly string[],
+  { directors }: Parts,
+): Action | undefined {
+  const pending = directors.flatMap(({ name: host, programs }) => {
+    const program = programs.find(({ services }) => services.includes(service))
+    const paths: string[] = listChanged(program?.certificateFiles ?? [], website)
+    return program === undefined || paths.length === 0 ? [] : { host, program, paths }
+  })
+  const first = pending.find(({ host }) => hosts.includes(host))
+  if (first === undefined) return undefined
+  const { program, paths } = first
+  const names: string[] = pending.map(({ host }) => host)
+  const text: string = `Reload ${program.name} on ${joinWords(names, 3)}. It has not loaded the new ${joinWords(paths, 1)}`
+  return elsewhere(fix(text, program.reload))
+}
+
+/** Only its path can show to which website a file belongs. If no path names this website, each file may be its own. */
+function listChanged(files: readonly CertificateFile[], website: string | undefined): string[] {
+  const domain: string | undefined = website?.replace(/^www\./, '')
+  const selectNamed = (name: string | undefined): CertificateFile[] =>
+    files.filter(({ path }) =>
+      path
+        .split('/')
+        .slice(-2)
+        .some(part => part.replace(/\.(?:pem|crt|cer)$|-\d{4}$/, '') === name),
+    )
+  const own = [website, domain, domain?.split('.')[0]].map(selectNamed).find(({ length }) => length > 0)
+  return (own ?? files).flatMap(({ path, isChanged }) => (isChanged ? path : []))
+}
