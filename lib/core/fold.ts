@@ -17,7 +17,7 @@ const shortestClause: number = 45
 const longestText: number = 2_000
 
 /**
- * Fits a text into one line. Nothing is lost: the rest continues the first sentence, or repeats it in full.
+ * Fits a text into one line. The rest continues the wording of that line, and repeats nothing.
  * @param wordings the whole text, then shorter ways to say the same
  */
 export function fold(wordings: NonEmpty<string>, room: number): Folded {
@@ -30,11 +30,27 @@ export function fold(wordings: NonEmpty<string>, room: number): Folded {
     return { line: join(fitting), rest: rest.slice(fitting) }
   }
   const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
-  const line: string = sentences.find(({ length }) => length <= room) ?? cut(sentences.at(-1) ?? '', room)
+  const fitting: number = sentences.findIndex(({ length }) => length <= room)
+  const [chosen = '', ...later] = splitSentences(wordings.at(fitting) ?? '')
+  const line: string = fitting < 0 ? cut(chosen, room) : chosen
   const start: string = line.replace(/\.{3}$/, '')
-  const end: string = first.slice(start.length).replace(/^ ?[,:;\u2026]? /, '')
-  const lacking: string = first.startsWith(start) && !/^'?\//.test(end) ? `... ${end}` : `In full: ${first}`
-  return { line, rest: [lacking, ...rest] }
+  return first.startsWith(start)
+    ? { line, rest: [...continueSentence(first, start), ...rest] }
+    : { line, rest: [...continueSentence(chosen, start), ...later] }
+}
+
+/** The words that `start` lacks. Brackets that it has skipped come last. */
+function continueSentence(sentence: string, start: string): string[] {
+  const skipped: string[] = []
+  let remaining: string = sentence
+  for (const bracket of sentence.match(brackets) ?? []) {
+    if (remaining.startsWith(start)) break
+    remaining = remaining.replace(bracket, '')
+    skipped.push(bracket.slice(2, -1))
+  }
+  const end: string = remaining.slice(start.length).replace(/^ ?[,:;\u2026]? /, '')
+  const lacking: string = skipped.length === 0 ? end : `${end} (${skipped.join(', ')})`.trimStart()
+  return lacking === '' ? [] : [`... ${tidy(lacking)}`]
 }
 
 export function splitSentences(text: string): string[] {

@@ -21,7 +21,7 @@ export function explainAll(look: Snapshot): Explanation[] {
 
 /** All that `status` tells about a cause, after the sentence about clients. */
 export function describeWhole({ reason, background }: Explanation): string {
-  return [reason[0], ...background].join('. ')
+  return [reason[0], ...background.map(({ text }) => text)].join('. ')
 }
 
 export function describeFirst(look: Snapshot): string {

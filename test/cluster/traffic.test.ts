@@ -181,7 +181,7 @@ describe('a mail', () => {
     const look = lookWith([pool('shop', [well, broken])])
     expect(askService(look, 'clients')).toMatchObject({
       state: 'OK',
-      line: expect.stringMatching(/^49 % (?!.*served)/),
+      mail: expect.stringMatching(/^The checks see no lasting fault(?!.*served).*\n49 % /),
     })
     expect(askService(look, 'redundancy').state).toBe('OK')
     expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')

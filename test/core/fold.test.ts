@@ -16,7 +16,8 @@ test.each([
   ],
   [`${subject} 'a. b: c' at once`, 62, `${subject} 'a. b: c'...`, ['... at once']],
   [`${subject}, but not that of d2`, 60, `${subject}...`, ['... but not that of d2']],
-  [`d1 (192.0.2.2) and ${subject}`, 60, `d1 and ${subject}`, [`In full: d1 (192.0.2.2) and ${subject}`]],
+  [`d1 (192.0.2.2) and ${subject}`, 60, `d1 and ${subject}`, ['... (192.0.2.2)']],
+  [`d1 (192.0.2.2) and ${subject}: it drops all`, 60, `d1 and ${subject}`, ['... it drops all (192.0.2.2)']],
   [
     `192.0.2.10:80: ${subject}`,
     60,
@@ -27,10 +28,10 @@ test.each([
   expect(fold([text], room)).toEqual({ line, rest })
 })
 
-test('a shorter wording is better than a cut', () => {
-  expect(fold([`${subject}: more`, 'd1 blocks port 80'], 50)).toEqual({
+test('a shorter wording is better than a cut, and replaces the whole one', () => {
+  expect(fold([`${subject}: more`, 'd1 blocks port 80. See a.conf:5'], 50)).toEqual({
     line: 'd1 blocks port 80',
-    rest: [`In full: ${subject}: more`],
+    rest: ['See a.conf:5'],
   })
 })
 

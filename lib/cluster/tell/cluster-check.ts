@@ -8,10 +8,10 @@ import type { Fault } from '../model/fault.ts'
 import { describeProblem } from '../model/names.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { writeCommandLine } from '../site/options/command-line.ts'
-import { type ClusterOptions, isService } from '../site/options/options.ts'
+import { type ClusterOptions, isBrief, isService } from '../site/options/options.ts'
 import { noteAge } from '../site/options/sharing.ts'
 import { judgeQuestion } from './pager/judge.ts'
-import { makeRobust, writeStep } from './pager/mail.ts'
+import { makeRobust, maxBodyLines, writeStep } from './pager/mail.ts'
 import { measureCluster } from './rates.ts'
 import { type Summary, summarizeCluster } from './summary.ts'
 import { usualRoom } from './words/first-line.ts'
@@ -27,7 +27,11 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
     options,
   )
   const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
-  const notes = options.about === undefined ? all : all.map(makeRobust)
+  const isMail: boolean = finding.state !== 'OK' && isBrief(options)
+  const maxNotes: number = isMail
+    ? Math.max(0, maxBodyLines - (finding.explanation?.length ?? 0))
+    : all.length
+  const notes: string[] = options.about === undefined ? all : all.slice(0, maxNotes).map(makeRobust)
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
@@ -143,6 +147,6 @@ function judgeStandbys({ cluster, causes }: Summary): Finding {
     tested.length === 0
       ? 'no standby was tested'
       : `${joinWords(tested)} ${plural(tested.length, 'answers', 'answer')} like the VIP`
-  const notes = describeUntested(cluster).map(each => state('OK', each))
+  const notes = describeUntested(cluster).map(({ text }) => state('OK', text))
   return problems.length === 0 ? state('OK', text, { children: notes }) : group('the standbys', problems)
 }

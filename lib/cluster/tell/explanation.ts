@@ -10,6 +10,7 @@ import type { Fault } from '../model/fault.ts'
 import type { Problem } from '../model/problem.ts'
 import { lowerFirst } from '../predict/words.ts'
 import { isMistakeInFile } from '../rules/rule-index.ts'
+import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
 import { describeHarms, isMeasured } from './words/clients.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
@@ -33,12 +34,14 @@ export interface Explanation {
   readonly sentence: string
   /** The sentences that follow the first line. */
   readonly lines: readonly string[]
+  /** The same, each with its kind. */
+  readonly body: readonly Line[]
   /** Writes both again, with these words at the end of the first line. */
   write(end: string): Folded
   /** For a reader who already knows what clients get: the whole cause, then shorter wordings. */
   readonly reason: NonEmpty<string>
   /** The sentences that follow the reason, such as why the VIP stays. */
-  readonly background: readonly string[]
+  readonly background: readonly Line[]
   /** The main consequence. */
   readonly headline: Brief | undefined
   /** All other consequences. */
@@ -97,16 +100,19 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   ]
   const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
   // "As a result" must not seem to follow from a change.
-  const nearest: string[] = inquiry?.isWeak
-    ? [...suspects, ...describeWeak(inquiry, ofRule[0])]
-    : [...effects, ...suspects]
-  const further: string[] = [
-    ...describeEvidence(fault, cluster),
-    ...describeFullDisks(fault, cluster),
-    ...describeStay(stay),
-    ...describeVacancy(fault, cluster),
-    ...(disagreement ? [describeDisagreement(disagreement)] : []),
-    ...(inquiry ? describeUnchanged(inquiry, cluster) : []),
+  const nearest: Line[] = inquiry?.isWeak
+    ? [...makeLines('change', suspects), ...makeLines('effect', describeWeak(inquiry, ofRule[0]))]
+    : [...makeLines('effect', effects), ...makeLines('change', suspects)]
+  const further: Line[] = [
+    ...makeLines('evidence', describeEvidence(fault, cluster)),
+    ...makeLines('reason', describeFullDisks(fault, cluster)),
+    ...makeLines('reason', describeStay(stay)),
+    ...makeLines('evidence', describeVacancy(fault, cluster)),
+    ...makeLines('reason', disagreement ? [describeDisagreement(disagreement)] : []),
+    ...makeLines(
+      suspects.length > 0 ? 'detail' : 'remark',
+      inquiry ? describeUnchanged(inquiry, cluster) : [],
+    ),
   ]
   // After the word CRITICAL, good news must not come first.
   const relief: string | undefined = fault.state === 'CRITICAL' ? served : undefined
@@ -117,20 +123,26 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     usualRoom,
     longestFirstLine - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
   )
-  const write = (end: string): Folded => {
+  const arrange = (end: string): { line: string; body: Line[] } => {
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
-    const middle: string[] = suspects.length > 0 ? [...nearest, ...others] : [...others, ...nearest]
+    const hurt: Line[] = makeLines('clients', others)
+    const middle: Line[] = suspects.length > 0 ? [...nearest, ...hurt] : [...hurt, ...nearest]
     const whole: string = `${line}. ${relief}`
     if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
-      return { line: whole, rest: [...middle, ...further] }
-    return { line, rest: [...rest, ...middle, ...(relief ? [relief] : []), ...further] }
+      return { line: whole, body: [...middle, ...further] }
+    const well: Line[] = makeLines('clients', relief ? [relief] : [])
+    return { line, body: [...makeCauseLines(rest), ...middle, ...well, ...further] }
   }
-  const { line, rest } = write('')
+  const { line, body } = arrange('')
   return {
     details,
     sentence: line,
-    lines: rest,
-    write,
+    lines: listTexts(body),
+    body,
+    write(end) {
+      const again = arrange(end)
+      return { line: again.line, rest: listTexts(again.body) }
+    },
     reason,
     background: [...nearest, ...further],
     headline: result ?? guess,

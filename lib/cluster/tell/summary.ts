@@ -10,7 +10,8 @@ import { isDoubt } from '../model/group/harms.ts'
 import { listAsked } from '../model/services.ts'
 import { followClients } from '../predict/way/follow.ts'
 import { type Explanation, explainFault, findDetails } from './explanation.ts'
-import { describeBrief, describeServed } from './words/clients.ts'
+import { type Line, listTexts, makeLines } from './words/budget.ts'
+import { claimsOwnRequests, describeBrief, describeServed, noLastingFault } from './words/clients.ts'
 import { describeUnchecked, describeUnknown, describeUnreadProxies } from './words/gaps.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeUntested } from './words/local-services.ts'
@@ -34,6 +35,8 @@ export interface Summary {
   readonly alarms: number
   /** What else the reader should know, each a sentence. */
   readonly remarks: readonly string[]
+  /** The same, each with its kind. */
+  readonly notes: readonly Line[]
   /** More remarks, about the directors whose configuration is unknown. */
   readonly unknowns: readonly string[]
   /** The next failover. It omits what would only repeat a fault. */
@@ -64,27 +67,34 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
       )
     })
   const outlook = foresees ? foreseeAtRest(cluster) : undefined
+  const isHurt: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
+  const brief: string | undefined = describeBrief(cluster)
+  const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
+  const notes: Line[] = [
+    ...makeLines('planned', describePlanned(cluster, planned, explain)),
+    ...describeOutlook(outlook, cluster),
+    ...describeUntested(cluster),
+    ...makeLines('remark', describeShares(cluster)),
+    ...makeLines('gap', [...adviseOnServices(cluster), ...describeUnchecked(cluster)]),
+    ...describeWebsites(cluster),
+    ...makeLines('gap', describeSkipped(cluster.directors.flatMap(({ programs }) => programs))),
+    ...makeLines(
+      'remark',
+      causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : [],
+    ),
+  ]
   return {
     cluster,
     state: worst(['OK', ...causes.map(({ state }) => state)]),
-    sentence: first ? explain(first).sentence : (describeBrief(cluster) ?? describeHealthy(cluster)),
-    basis: causes.some(({ hurtsUsers }) => hurtsUsers) ? [] : describeBasis(cluster),
+    sentence: first ? explain(first).sentence : calm(),
+    basis: isHurt ? [] : describeBasis(cluster, first !== undefined && claimsOwnRequests(cluster)),
     causes,
     planned,
     outlook,
     explain,
     alarms: cluster.results.filter(({ state }) => state !== 'OK').length,
-    remarks: [
-      ...describePlanned(cluster, planned, explain),
-      ...describeOutlook(outlook, cluster),
-      ...describeUntested(cluster),
-      ...describeShares(cluster),
-      ...adviseOnServices(cluster),
-      ...describeUnchecked(cluster),
-      ...describeWebsites(cluster),
-      ...describeSkipped(cluster.directors.flatMap(({ programs }) => programs)),
-      ...(causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : []),
-    ],
+    notes,
+    remarks: listTexts(notes),
     unknowns: describeUnknown(cluster),
   }
 }

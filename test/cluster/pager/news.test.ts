@@ -142,7 +142,7 @@ describe('clients', () => {
     const monitor = new Monitor('clients')
     monitor.settle(withPorts({ 80: 'refused' }, proxy))
     expect(monitor.settle(withPorts({ 80: 'refused', 443: 'refused' }, proxy))[0]).toMatch(/^PROBLEM 2 /)
-    expect(monitor.body).toMatch(/ sport = :443$/)
+    expect(monitor.body).toMatch(/ sport = :443\b/)
   })
 
   test('one check alone sends nothing during an alarm', () => {
@@ -351,9 +351,7 @@ describe('the memory', () => {
 
   test('is only printed during a problem', () => {
     expect(readMemory(line)?.seen.get('TCP 192.0.2.10:80')).toBe('CRITICAL')
-    expect(ask(healthy, '--about', 'clients', '--previous', `HARD,1,CRITICAL,OK,OK,${line}`).rest).toEqual([
-      'Only our own requests were seen',
-    ])
+    expect(ask(healthy, '--about', 'clients', '--previous', `HARD,1,CRITICAL,OK,OK,${line}`).rest).toEqual([])
   })
 
   test.each([

@@ -262,7 +262,7 @@ describe('planned work', () => {
   test('status shows it', () => {
     const text = show({ ...recorded('keepalived-stopped'), planned: ['d1'] })
     expect(text).toMatch(
-      / is OK: d2 holds .*\n.*\n\nd1 is in maintenance\nplanned: keepalived on d1 was stopped/,
+      / is OK: d2 holds .*\n.*\nd1 is in maintenance\nplanned: keepalived on d1 was stopped/,
     )
     expect(text).toContain('no keepalived, planned')
   })

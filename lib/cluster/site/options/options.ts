@@ -155,7 +155,9 @@ export const transportIdle: Idle<DirectorsOptions> = {
   applies: ({ ssh }) => ssh,
 }
 
-const isBrief = ({ verbose, output }: ClusterOptions) => verbose === 0 && output !== 'json'
+export function isBrief({ verbose, output }: ClusterOptions): boolean {
+  return verbose === 0 && output !== 'json'
+}
 
 export const clusterIdle: readonly Idle<ClusterOptions>[] = [
   {
@@ -302,7 +304,7 @@ export const statusOptions = {
   }),
   verbose: {
     ...commonOptions.verbose,
-    help: 'List all causes, and the full text of each consequence.',
+    help: 'Show all causes, steps and remarks, and the full text of each consequence.',
     section: 'Output',
   },
   'use-ipv4': commonOptions['use-ipv4'],

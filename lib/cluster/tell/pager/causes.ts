@@ -10,7 +10,7 @@ import type { ConcernValues } from '../../rules/concerns.ts'
 import { findWorst, type Levels, weigh } from '../../wire/levels.ts'
 import type { Explanation } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
-import { makeStep } from '../words/steps.ts'
+import { labelLaterStep, makeStep } from '../words/steps.ts'
 
 /** A concern is a weakness of the next failover, or a doubt that no check reports. */
 export type Cause = Fault | Concern<string, KnownValues | ConcernValues>
@@ -40,7 +40,10 @@ export function explainCause(cause: Cause | undefined, { cluster, explain }: Sum
   const doubt: string = cluster.isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
-  const steps = cause?.actions.map(each => makeStep('fix it', each, false)) ?? []
+  const steps = (cause?.actions ?? []).map((action, at) => {
+    const first: string = action.kind === 'fix' ? 'fix it' : 'look next'
+    return makeStep(at === 0 ? first : labelLaterStep(action), action, false)
+  })
   return { reason: [cause?.text ?? doubt], background: [], steps, details: {} }
 }
 

@@ -1,4 +1,4 @@
-import { look, spellAction } from '../../../core/action.ts'
+import { type Action, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
@@ -6,14 +6,16 @@ import type { State } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import type { Harm } from '../../model/fault.ts'
 import { nameCluster, writeCommandLine } from '../../site/options/command-line.ts'
-import type { ClusterOptions } from '../../site/options/options.ts'
+import { type ClusterOptions, isBrief } from '../../site/options/options.ts'
 import { joinLevels, type Levels } from '../../wire/levels.ts'
 import { type Notice, type Previous, writeMemory } from '../../wire/memory.ts'
 import { explainFault } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
-import { listTargets } from '../words/clients.ts'
+import { type Line, listTexts, makeCauseLines, makeLines } from '../words/budget.ts'
+import { claimsOwnRequests, describeBrief, listTargets, noLastingFault } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
-import { adviseStay } from '../words/stay.ts'
+import { listStepLines, makeStep, type NextStep } from '../words/steps.ts'
+import { describeBasis } from '../words/traffic.ts'
 import {
   type Cause,
   type CauseWords,
@@ -25,7 +27,7 @@ import {
   selectKeys,
 } from './causes.ts'
 import { holdAlarm, holdState } from './hold.ts'
-import { makeRobust, writeStep } from './mail.ts'
+import { fitMail, makeRobust, writeLabelledStep, writeStep } from './mail.ts'
 import { findNews, listNotified, type News } from './news.ts'
 import { askAboutClients, describeMove, listHarms, listLevels, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
@@ -33,7 +35,12 @@ import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
 const maxListed = 10
 
 /** An answer, with the command that shows all its details. */
-type Writer = PagerAnswer & { readonly status: string; readonly summary: Summary }
+interface Writer extends PagerAnswer {
+  readonly status: string
+  readonly summary: Summary
+  /** Otherwise it is for `-v` or JSON, which omit nothing. */
+  readonly isMail: boolean
+}
 
 /** The verdict for `--about`. */
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
@@ -47,28 +54,36 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   const kept: Finding | undefined =
     mayRecover && previous ? holdAlarm(previous, summary.cluster, status) : undefined
   if (kept !== undefined) return kept
-  const writer: Writer = { ...answer, status, summary }
-  const planned = summary.planned
-    .slice(0, maxListed)
-    .map(each => state('OK', makeRobust(`planned: ${summary.explain(each).reason[0]}`)))
-  const held = (answer.held ?? []).slice(0, maxListed).map(each => state('OK', makeRobust(each)))
-  if (answer.alarms.size === 0)
-    return state('OK', [...describeCalm(answer), answer.allClear].map(makeRobust).join('. '), {
-      explanation: about === 'clients' ? summary.basis.map(makeRobust) : [],
-      children: [...planned, ...held],
-    })
-  const alarming = reportAlarms(answer.alarms, notified, writer)
-  const finding = { ...alarming, children: [...alarming.children, ...planned, ...held] }
+  const writer: Writer = { ...answer, status, summary, isMail: isBrief(options) }
+  if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
+  const finding: Finding = reportAlarms(answer.alarms, notified, writer)
   if (previous === undefined) return finding
   const news = findNews(answer, previous)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, memory }
 }
 
-/** Bad news about clients would contradict the state OK. */
-function describeCalm(answer: PagerAnswer): string[] {
-  const [who] = answer.describeWho(new Map())
-  return who.state === 'OK' ? [who.text] : []
+/** Bad news about clients would contradict the state OK, so the first line has none. */
+function reportCalm(writer: Writer, isAboutClients: boolean): Finding {
+  const { cluster, basis } = writer.summary
+  const [who] = writer.describeWho(new Map())
+  const brief: string | undefined = describeBrief(cluster)
+  const pending: string[] = isAboutClients ? [noLastingFault] : []
+  const start: string[] = brief === undefined && who.state === 'OK' ? [who.text] : pending
+  const evidence: string[] =
+    isAboutClients && basis.length > 0 ? describeBasis(cluster, claimsOwnRequests(cluster)) : []
+  return state('OK', [...start, writer.allClear].map(makeRobust).join('. '), {
+    explanation: [...(brief === undefined ? [] : [brief]), ...evidence].map(makeRobust),
+    children: listExcused(writer).map(each => state('OK', makeRobust(each))),
+  })
+}
+
+/** The faults that cause no alarm. */
+function listExcused({ summary, held = [], traces = [], isMail }: Writer): string[] {
+  return [
+    ...summary.planned.slice(0, maxListed).map(each => `planned: ${summary.explain(each).reason[0]}`),
+    ...[...held, ...(isMail ? [] : traces)].slice(0, maxListed),
+  ]
 }
 
 /** The results of the numbered services, until the next run of the main one. */
@@ -78,8 +93,8 @@ function writeNotices(
   writer: Writer,
 ): (Notice | undefined)[] {
   const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
-    const { text, explanation = [], actions = [] } = reportAlarms(alarms, new Map(), writer, begin)
-    return { text: spell(text), lines: [...explanation, ...actions.slice(0, 1).map(spellAction)] }
+    const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isMail: true }, begin)
+    return { text: spell(text), lines: explanation }
   }
   const recover = (begin: (who: string) => string): Notice => ({
     state: 'OK',
@@ -125,22 +140,55 @@ function reportAlarms(
     const own: CauseWords = explainCause(other, writer.summary)
     const [why] = writeReason(other, own, writer)
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
-    return report(other, writer.stateOf(levels), text, writeSteps(own, writer).slice(0, 1))
+    const steps: readonly NextStep[] = listOwnSteps(own, writer).slice(0, 1)
+    const finding: Finding = report(other, writer.stateOf(levels), text)
+    return writer.isMail
+      ? { ...finding, explanation: steps.map(each => writeLabelledStep(each, writer.status)) }
+      : { ...finding, actions: listHints(steps, writer) }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
-  const { line, rest } = writeFirstLine(starts, writeReason(cause, words, writer), ends)
-  const [step, ...steps] = cause === undefined ? [] : writeSteps(words, writer)
+  const reason: NonEmpty<string> = writeReason(cause, words, writer)
+  const { line, rest } = writeFirstLine(starts, reason, ends)
+  const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
   // The usual mail of Nagios has only the first line.
-  const whole: string = `${makeRobust(line)}. ${step}`
-  const hasStep: boolean = step !== undefined && whole.length <= usualRoom
-  const forStay = adviseStay(words.details.stay).map(({ action }) => writeStep(action, writer.status))
-  const hints = new Set([...(hasStep || step === undefined ? [] : [step]), ...steps.slice(0, 1), ...forStay])
+  const whole: string | undefined =
+    steps[0] && `${makeRobust(line)}. ${writeStep(steps[0].action, writer.status)}`
+  const needsNextLine: boolean = Boolean(rest[0]?.startsWith('...') || words.details.inquiry?.isLead)
+  const hasStep: boolean = whole !== undefined && whole.length <= usualRoom && !needsNextLine
+  const head: Finding = report(
+    cause,
+    writer.stateOf(listLevels(alarms)),
+    (hasStep && whole) || makeRobust(line),
+  )
+  const facts: Line[] = [...makeCauseLines(rest), ...words.background]
+  const children: Finding[] = others.slice(0, maxListed).map(reportOther)
+  if (writer.isMail) {
+    const protect = (each: Line): Line => ({ ...each, text: makeRobust(each.text) })
+    const lines: Line[] = [
+      ...[
+        ...facts,
+        ...makeLines(
+          'clients',
+          more.map(({ text }) => text),
+        ),
+      ].map(protect),
+      ...listStepLines(steps, each => writeLabelledStep(each, writer.status)).slice(hasStep ? 1 : 0),
+      ...makeLines('planned', listExcused(writer)).map(protect),
+    ]
+    // These remarks only help somebody who already searches, and `status` shows them.
+    return { ...head, explanation: fitMail(lines.filter(({ kind }) => kind !== 'remark')), children }
+  }
   return {
-    ...report(cause, writer.stateOf(listLevels(alarms)), hasStep ? whole : makeRobust(line), [...hints]),
-    explanation: [...rest, ...words.background].map(makeRobust),
+    ...head,
+    explanation: listTexts(facts).map(makeRobust),
+    actions: listHints(steps.slice(hasStep ? 1 : 0), writer),
+    details: line.toLowerCase().includes(reason[0].toLowerCase())
+      ? []
+      : [makeRobust(`the checks report: ${reason[0]}`)],
     children: [
       ...more.map(each => state(each.state, makeRobust(each.text))),
-      ...others.slice(0, maxListed).map(reportOther),
+      ...children,
+      ...listExcused(writer).map(each => state('OK', makeRobust(each))),
     ],
   }
 }
@@ -156,8 +204,8 @@ function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summar
   return explainFault({ ...cause, cause: first, alike }, summary.cluster, whole.details)
 }
 
-function report(cause: Cause | undefined, level: State, text: string, steps: readonly string[]): Finding {
-  return { ...state(level, text, { actions: steps.map(each => look(each)) }), ...(cause && identify(cause)) }
+function report(cause: Cause | undefined, level: State, text: string): Finding {
+  return { ...state(level, text), ...(cause && identify(cause)) }
 }
 
 /** An unrelated fault must not look like the cause of an outage. */
@@ -168,9 +216,11 @@ function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: W
 }
 
 /** There is always one thing to do. */
-function writeSteps(words: CauseWords, { status }: Writer): string[] {
-  const steps = words.steps.map(({ action }) => writeStep(action, status))
-  return steps.length > 0
-    ? [...new Set(steps)]
-    : [writeStep(look('Look next on the monitoring host', status), status)]
+function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextStep[] {
+  const action: Action = { ...look('Run', status), isSelfEvident: true }
+  return steps.length > 0 ? steps : [makeStep('look next on the monitoring host', action, true)]
+}
+
+function listHints(steps: readonly NextStep[], { status }: Writer): Action[] {
+  return [...new Set(steps.map(({ action }) => writeStep(action, status)))].map(each => look(each))
 }

@@ -1,6 +1,8 @@
 import { type Action, spellAction } from '../../../core/action.ts'
 import { numberCommands } from '../../../core/show-command.ts'
+import { fitLines, type Line, listTexts } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
+import type { NextStep } from '../words/steps.ts'
 
 /** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
 const fragile = /[`~$&|'"<>;\\\u2026]/
@@ -10,7 +12,29 @@ const mostCommands = 3
 
 /** A text that every monitoring system passes on as it is. */
 export function makeRobust(text: string): string {
-  return beginSentence(text.replaceAll(';', ',').replace(/[`~$&|'"<>\\]/g, ''))
+  return beginSentence(removeFragile(text))
+}
+
+function removeFragile(text: string): string {
+  return text.replaceAll(';', ',').replace(/[`~$&|'"<>\\]/g, '')
+}
+
+/** The first line, `more:` and `checked at` are the other three of six lines. */
+export const maxBodyLines: number = 3
+
+/** The lines below the first one. At most one of them comes before the step. */
+export function fitMail(lines: readonly Line[]): string[] {
+  const kept: Line[] = fitLines(lines, maxBodyLines)
+  const [first, second, step] = kept
+  if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
+  // The step may speak of "this change", but a sentence that continues the first line cannot move.
+  const continues: boolean = first.kind === 'cause' && /^(?:\.{3}|The same) /.test(first.text)
+  const isSwapped: boolean = second.kind === 'change' && first.kind !== 'change' && !continues
+  const [before, after] = isSwapped ? [second, first] : [first, second]
+  // Below the step, these would seem to belong to it.
+  return after.kind === 'effect' || after.kind === 'aside'
+    ? fitMail(lines.filter(each => each !== after))
+    : listTexts([before, step, after])
 }
 
 /**
@@ -18,14 +42,34 @@ export function makeRobust(text: string): string {
  * @param status the command that shows all actions in a terminal
  */
 export function writeStep({ command, ...action }: Action, status: string): string {
-  const words = spellAction(action)
+  const words: string = spellAction(action)
+  const step: string | undefined = joinRobustly(command === undefined ? words : `${words}: `, command)
+  if (step !== undefined) return step
+  return action.isLasting ? makeRobust(words) : `To see what to do, ${pointTo(status)}`
+}
+
+/** The same with the label that `status` prints. */
+export function writeLabelledStep({ label, lead, command, action }: NextStep, status: string): string {
+  const step: string | undefined = joinRobustly(lead, command)
+  if (step !== undefined) return `${removeFragile(label)}: ${step}`
+  const words: string | undefined = joinRobustly(
+    lead.replace(/\brun: $/i, 'run a command').replace(/: $/, ''),
+  )
+  if (!words) return `look next: To see what to do, ${pointTo(status)}`
+  return `${removeFragile(label)}: ${words}${action.isLasting ? '' : `. For the command, ${pointTo(status)}`}`
+}
+
+/** undefined if a mail would change the step, or if it is too long. */
+function joinRobustly(words: string, command?: string): string | undefined {
   // Without quotes in any part, these characters can only separate commands.
-  const commands = command?.split(/; | && /) ?? []
-  const step = makeRobust(words) + (command === undefined ? '' : `: ${numberCommands(commands)}`)
+  const commands: string[] = command?.split(/; | && /) ?? []
+  const step: string = removeFragile(words) + numberCommands(commands)
   // Words may contain a line to write, but their apostrophes and semicolons do not matter.
-  const isRobust = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
-  if (isRobust && commands.length <= mostCommands && step.length <= longestStep) return step
-  if (action.isLasting) return makeRobust(words)
-  const isUsable = !fragile.test(status) && status.length < longestStep - 50
-  return `To see what to do, run on the monitoring host: ${isUsable ? status : 'lvs-checks status'}`
+  const isRobust: boolean = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
+  return isRobust && commands.length <= mostCommands && step.length <= longestStep ? step : undefined
+}
+
+function pointTo(status: string): string {
+  const isUsable: boolean = !fragile.test(status) && status.length < longestStep - 50
+  return `run on the monitoring host: ${isUsable ? status : 'lvs-checks status'}`
 }

@@ -20,8 +20,10 @@ import type { Present } from './news.ts'
 /** The answer to `--about`, before anybody knows what is new in it. */
 export interface PagerAnswer extends Present {
   readonly alarms: LevelsByCause
-  /** A sentence for each fault that needs no mail, or none yet. */
+  /** A sentence for each fault that needs no mail yet. */
   readonly held?: readonly string[]
+  /** A sentence for each fault that is over. */
+  readonly traces?: readonly string[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
   describeWho(alarms: LevelsByCause, notified?: Levels): NonEmpty<Who>
   /** Clients are hurt, but not by this cause. */

@@ -15,6 +15,7 @@ import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import { findWorst, joinLevels, type Levels, toLevels } from '../../wire/levels.ts'
 import type { Summary } from '../summary.ts'
+import { describeBrief, noLastingFault } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { describeReservation } from '../words/local-services.ts'
 import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
@@ -71,15 +72,18 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   const withoutDoor = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const [who] = describeWho(ofClients, cluster)
   const isWell = ofClients.size === 0
+  const isPending: boolean = describeBrief(cluster) !== undefined
+  const isServed: boolean = isWell && !isPending
   const describeClear = (): string => {
     const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
+    const start: string = isServed ? '' : 'No alarm yet. '
     if (lost.size > 0)
-      return `The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
-    if (waiting.size > 0) return `A paused replica only notifies after ${describeAge(cluster.grace)}`
+      return `${start}The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
+    if (waiting.size > 0) return `${start}A paused replica only notifies after ${describeAge(cluster.grace)}`
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
-    return `Nothing is broken${describeReservation(cluster)}`
+    return (isPending ? noLastingFault : 'Nothing is broken') + describeReservation(cluster)
   }
   return {
     alarms,
@@ -88,8 +92,8 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
         .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
         .map(each => `no alarm yet: ${describeWeakness(each)}`),
       ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
-      ...[...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
     ],
+    traces: [...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutDoor].includes(hostOfFault(key)),
@@ -103,7 +107,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     describeEnd(keys, who) {
       const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
       const excused = hosts.filter(host => planned.includes(host))
-      const start: string = isWell ? `${who}. ` : ''
+      const start: string = isServed ? `${who}. ` : ''
       if (excused.length > 0)
         return `${start}${withVerb(excused, 'is', 'are', 3)} in maintenance, but more is broken`
       return `${start}A fault${hosts.length === 0 ? '' : ` of ${joinWords(hosts, 3)}`} has ended, but more is broken`

@@ -137,6 +137,14 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
     : `Our own requests ${still}work${directors && ` via ${directors}`}${down && `, except those to ${down}`}`
 }
 
+/** It begins an OK while a fault is too new to notify. */
+export const noLastingFault: string = 'The checks see no lasting fault'
+
+/** describeServed() speaks of our own requests, so no later line needs to. */
+export function claimsOwnRequests(cluster: Cluster): boolean {
+  return describeBrief(cluster) === undefined && findClaim(cluster).strength === 'own requests'
+}
+
 /** For the harm that does not notify yet. */
 export function describeBrief({ brief = [] }: Cluster): string | undefined {
   const [first] = brief.toSorted(

@@ -5,6 +5,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { type Line, makeLines } from './budget.ts'
 
 /** A standby about which a run cannot tell whether it could serve. */
 interface Untested {
@@ -54,19 +55,25 @@ const reasons: Readonly<Record<Readiness['socket'], string>> = {
 }
 
 /** What a run does not know about these services, each a sentence. */
-export function describeUntested(cluster: Cluster): string[] {
+export function describeUntested(cluster: Cluster): Line[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
   return [
-    ...untested.map(same => {
+    // describeReservation() names these hosts, and nobody can act on the reasons.
+    ...untested.map((same): Line => {
       const keys = joinWords([...new Set(same.map(({ key }) => shortenKey(key)))], 3)
-      return `${same[0].host} was not tested for ${keys}: ${reasons[same[0].socket]}`
+      return {
+        kind: 'detail',
+        text: `${same[0].host} was not tested for ${keys}: ${reasons[same[0].socket]}`,
+      }
     }),
     ...[...unasked].flatMap(([reason, same]) => {
       if (reason === undefined) return []
       const hosts = same.map(({ name }) => name)
       const agents = `the ${plural(hosts.length, 'agent', 'agents')} of ${joinWords(hosts, 3)}`
-      return `${agents} did not check the local services (${shorten(reason, 120)}). Update the package there. With NRPE, also copy the new file from lvs-checks objects nrpe`
+      return makeLines('gap', [
+        `${agents} did not check the local services (${shorten(reason, 120)}). Update the package there. With NRPE, also copy the new file from lvs-checks objects nrpe`,
+      ])
     }),
   ]
 }

@@ -1,30 +1,34 @@
 /** Sentences about the next failover of a cluster at rest. */
 
 import { type Action, elsewhere, look, spellHint } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
 import { count } from '../../../core/text.ts'
 import type { RestingOutlook } from '../../diagnose/at-rest.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Weakness } from '../../predict/outlook/outlook.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
+import { type Line, makeLines } from './budget.ts'
 import { describeGap } from './gaps.ts'
 
 const mostShown = 3
 
-export function describeOutlook(outlook: RestingOutlook | undefined, { naming }: Cluster): string[] {
+export function describeOutlook(outlook: RestingOutlook | undefined, { naming, faults }: Cluster): Line[] {
   if (outlook === undefined) return []
   const { weaknesses, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
   const rest = weaknesses.length - mostShown
   const more = rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''
+  const describe = (weakness: Weakness): string => {
+    const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
+    return `not safe: ${describeWeakness(weakness)}. ${spellHint(urgent)}`
+  }
+  // Without an action, the reason is a fault or planned work, which the reader has just seen.
+  const isNews = ({ actions }: Gap): boolean =>
+    faults.length === 0 || (actions.length > 0 && !faults.some(({ hurtsUsers }) => hurtsUsers))
   return [
-    ...weaknesses
-      .slice(0, mostShown)
-      .map(
-        each =>
-          `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command).filter(({ isLasting }) => !isLasting))}`,
-      ),
-    ...(weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
-    ...unseen.map(describeGap),
+    ...makeLines('weakness', weaknesses.slice(0, mostShown).map(describe)),
+    ...makeLines('remark', weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
+    ...unseen.map((gap): Line => ({ kind: isNews(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
   ]
 }
 

@@ -1,6 +1,7 @@
 import { listServing } from '../../../balancers/tree.ts'
 import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
+import { splitSentences } from '../../../core/fold.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Stay } from '../../diagnose/details.ts'
@@ -89,10 +90,22 @@ export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undef
   const write = (text: string): string => (fault.isUnproven ? `A possible cause: ${text}` : text)
   const brief: string | undefined = describeBriefly(fault, stay)
   if (brief !== undefined) return [write(brief)]
-  const terse: string = describeTersely(fault) ?? describeAlike(fault, cluster, 'terse')
   // Without a consequence, the reader needs to know what it would be.
   const length: Length = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
-  return [write(describeAlike(fault, cluster, length)), write(terse)]
+  const whole: string = describeAlike(fault, cluster, length)
+  const terse: string | undefined = describeTersely(fault)
+  if (terse === undefined) return [write(whole), write(describeAlike(fault, cluster, 'terse'))]
+  const hasAllHosts: boolean = hostsOf(fault.alike).every(host => terse.includes(host))
+  const source: string = hasAllHosts ? describeProblem(cause, cluster, length) : whole
+  return [write(whole), write([terse, ...listAdditions(cause, source)].join('. '))]
+}
+
+/** The parts of the whole text of a cause that describeTersely() omits, but that the repair needs. */
+function listAdditions({ rule }: Problem, whole: string): string[] {
+  const [first = '', ...later] = splitSentences(whole)
+  if (rule === 'service-not-on-vip' || rule === 'not-accepted' || rule === 'gateway') return [first, ...later]
+  if (rule !== 'no-real-server' && rule !== 'sorry-server-active') return later
+  return [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`, ...later]
 }
 
 /** Only the connections show this fault. */

@@ -15,6 +15,7 @@ import type { Problem } from '../../model/problem.ts'
 import { lowerFirst } from '../../predict/words.ts'
 import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import { adviseOnAbsentVip } from './absent-vip.ts'
+import type { Line } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
 
 /** An action, for a reader who does not know where the check ran. */
@@ -115,12 +116,15 @@ function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): 
     if (number > 0 && !own.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
     return (own.length > 0 ? own : adviseSilent(cause, cluster)).map((action, at) => {
-      if (at > 0)
-        return makeStep(action.isLasting ? 'to keep it' : action.isAlternative ? 'or' : 'also', action, false)
+      if (at > 0) return makeStep(labelLaterStep(action), action, false)
       const place = action.isElsewhere ? '' : where
       return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
     })
   })
+}
+
+export function labelLaterStep({ isLasting, isAlternative }: Action): string {
+  return isLasting ? 'to keep it' : isAlternative ? 'or' : 'also'
 }
 
 /** @param namesHost otherwise the label adds nothing to a whole sentence */
@@ -132,6 +136,21 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
   const isLabelled = namesHost || (isSelfEvident && !isAlternative)
   return { label, lead, text: lead + (command ?? ''), kind, command, action: isLabelled ? labelled : action }
+}
+
+/** `fix it on lvs1: systemctl start keepalived`, and the steps after it. */
+export function listStepLines(
+  steps: readonly NextStep[],
+  write = ({ label, text }: NextStep): string => `${label}: ${text}`,
+): Line[] {
+  return steps.map((step, at) => {
+    const isNeeded: boolean = step.kind === 'fix' && !step.action.isAlternative
+    return {
+      kind: at === 0 ? 'step' : isNeeded ? 'repair' : 'option',
+      text: write(step),
+      command: step.command,
+    }
+  })
 }
 
 /** The check has found the problem on the host itself, not from outside. */

@@ -19,8 +19,11 @@ import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from 
 import { onlyRedirects } from '../../model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
-/** `2,340 requests in the last minute, 2 failed`. At most one line. */
-export function describeBasis(cluster: Cluster): string[] {
+/**
+ * `2,340 requests in the last minute, 2 failed`. At most one line.
+ * @param isLimitKnown the line before it claims no more than our own requests show
+ */
+export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
     joinSeen(listActiveTrees(cluster).flatMap(listSeen)),
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
@@ -46,7 +49,7 @@ export function describeBasis(cluster: Cluster): string[] {
     silence ? describeSilence(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers) : [],
     hasClients && servers.length > 0 ? `No source shows the answers of ${joinWords(servers, 3)}` : [],
-    unseen.length === 0 || silence?.names.length === 0
+    unseen.length === 0 || silence?.names.length === 0 || (isLimitKnown && !hasClients)
       ? []
       : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} our own ${plural(unseen.length, 'request was', 'requests were')} seen`,
     connections.requests > ownRequests

@@ -10,6 +10,7 @@ import { describeFailure, nameVisit } from '../../model/evaluate/websites.ts'
 import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import { findLoss, ratePage } from '../../wire/website-answers.ts'
 import type { SkippedWebsite, Visit } from '../../wire/websites.ts'
+import { type Line, makeLines } from './budget.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
 
@@ -62,7 +63,7 @@ export function countAnswering(
 }
 
 /** What a look does not know about the websites, each a sentence. */
-export function describeWebsites(cluster: Cluster): string[] {
+export function describeWebsites(cluster: Cluster): Line[] {
   const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
   const active: Visit[] = visits.filter(({ isPaused }) => !isPaused)
   const closed = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
@@ -85,8 +86,7 @@ export function describeWebsites(cluster: Cluster): string[] {
     ...(waiting.length === 0 ? [] : [`the next looks will send ${count(waiting.length, 'more request')}`]),
     ...(oldest === undefined ? [] : [oldest]),
   ]
-  return [
-    ...(progress.length === 0 ? [] : [`websites and their certificates: ${progress.join(', and ')}`]),
+  const gaps: string[] = [
     ...unreached
       .slice(0, mostRemarks)
       .map(({ service, standby, reason }) =>
@@ -107,12 +107,27 @@ export function describeWebsites(cluster: Cluster): string[] {
         own =>
           `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. Add a url under websites in the site file`,
       ),
-    ...(foreign.length === 0
-      ? []
-      : [`skipped: the certificate of ${list(foreign)}: it is meant for other names`]),
-    ...groupAlike(skipped, ({ reason }) => reason).map(
-      own =>
-        `skipped: the ${plural(own.length, 'website', 'websites')} ${joinWords(own.map(({ name }) => name))}: ${reasons[own[0].reason]}`,
+  ]
+  return [
+    ...makeLines(
+      waiting.length > 0 ? 'gap' : 'detail',
+      progress.length === 0 ? [] : [`websites and their certificates: ${progress.join(', and ')}`],
     ),
+    ...makeLines('gap', gaps),
+    ...makeLines(
+      'detail',
+      foreign.length === 0
+        ? []
+        : [`skipped: the certificate of ${list(foreign)}: it is meant for other names`],
+    ),
+    ...groupAlike(skipped, ({ reason }) => reason).map((own): Line => {
+      const [{ reason }] = own
+      const names: string = joinWords(own.map(({ name }) => name))
+      return {
+        // The user has chosen these two.
+        kind: reason === 'excluded' || reason === 'no answer' ? 'detail' : 'gap',
+        text: `skipped: the ${plural(own.length, 'website', 'websites')} ${names}: ${reasons[reason]}`,
+      }
+    }),
   ]
 }

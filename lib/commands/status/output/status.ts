@@ -2,6 +2,7 @@ import { makeCluster } from '../../../cluster/model/cluster.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
 import { describeProblem } from '../../../cluster/model/names.ts'
 import { type Summary, summarizeCluster } from '../../../cluster/tell/summary.ts'
+import { type Line, listTexts, makeLines } from '../../../cluster/tell/words/budget.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Snapshot } from '../../../cluster/wire/look.ts'
 import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
@@ -31,12 +32,22 @@ export function makeStatus(look: Snapshot, since?: number): Status {
   const { directors, vips, services } = cluster
   const hasParts = directors.length + vips.length + services.length > 0
   return {
-    ...summary,
-    remarks: [...summary.remarks, ...summary.unknowns, ...cluster.notes.map(note => `note: ${note}`)],
+    ...addNotes(summary, [
+      ...makeLines('gap', summary.unknowns),
+      ...makeLines(
+        'remark',
+        cluster.notes.map(note => `note: ${note}`),
+      ),
+    ]),
     look,
     picture: isChecked && hasParts ? drawPicture(summary) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
   }
+}
+
+function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]): Whole {
+  const notes: Line[] = [...summary.notes, ...more]
+  return { ...summary, notes, remarks: listTexts(notes) }
 }
 
 /** The sentences of the checks behind a cause, each once. */
@@ -48,5 +59,5 @@ export function makeAnswer({ look, others, remarks = [], since }: SavedLook): St
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(each => makeStatus(each, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))
-  return { worst: { ...first, remarks: [...first.remarks, ...remarks] }, others: others && rest }
+  return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }
 }

@@ -1,8 +1,10 @@
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
 import { describeProblem } from '../../../cluster/model/names.ts'
+import { fitLines, type Line, makeLines } from '../../../cluster/tell/words/budget.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
-import { describeRecent, describeSuspect } from '../../../cluster/tell/words/suspects.ts'
+import { listStepLines } from '../../../cluster/tell/words/steps.ts'
+import { describeRecent } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { cleanStep } from '../../../core/show-command.ts'
@@ -15,7 +17,10 @@ export interface TextStyle {
   readonly isVerbose: boolean
 }
 
-const most = { causes: 3, follows: 2, moments: 30, firstLines: 5 }
+const most = { causes: 3, follows: 2, moments: 30 }
+/** With the empty line that follows them, eight lines are above the picture. */
+const maxTopLines: number = 7
+const maxLinesOfFurtherFault: number = 5
 
 /** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
 export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
@@ -25,27 +30,15 @@ export function renderAnswer({ worst, others = [] }: StatusResult, style: TextSt
     .join('\n')
 }
 
-/** The causes, then the picture, then the timeline. Sentences are not wrapped, so that commands can be pasted. */
+/** Sentences are not wrapped, so that commands can be pasted. */
 export function renderStatus(status: Status, style: TextStyle): string {
-  const { cluster, state, sentence, basis, causes, remarks, picture, explain } = status
-  const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
-  const [first = [...basis, ...describeRecent(cluster)].map(each => `  ${clean(each)}`), ...others] =
-    shown.map((cause, at) => [
-      ...(at === 0
-        ? []
-        : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(explain(cause).sentence)}`]),
-      ...[...arrangeLines(cause, at === 0, status), ...(at === 0 ? basis : [])].map(each =>
-        clean(`  ${each}`),
-      ),
-      ...renderCause(cause, status, style),
-    ])
-  const hidden = causes.length - shown.length
-  const blocks = [
-    [`${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
-    ...others,
-    [...(hidden === 0 ? [] : [`${count(hidden, 'more fault')}: use -v`]), ...remarks.map(clean)],
-    style.isVerbose ? listDismissed(cluster).map(clean) : [],
-    picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length }),
+  const { cluster, causes, picture } = status
+  const drawn: string[] =
+    picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length })
+  const blocks: string[][] = [
+    ...(style.isVerbose
+      ? [...renderAll(status, style), drawn]
+      : [renderTop(status, style), drawn, ...renderFurther(status, style)]),
     style.isVerbose && picture !== undefined ? listRateLines(cluster).map(clean) : [],
     renderTimeline(status, style).map(clean),
   ]
@@ -59,40 +52,96 @@ function listDismissed(cluster: Cluster): string[] {
   )
 }
 
-/** The suspects end within the first five lines. A further fault only shows its likeliest one. */
-function arrangeLines(fault: Fault, isFirst: boolean, { cluster, explain }: Status): string[] {
-  const { lines, details } = explain(fault)
-  const own: string[] = details.inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
-  const needless: string[] = isFirst ? [] : own.slice(1)
-  const kept: string[] = lines.filter(each => !needless.includes(each))
-  const start: number = kept.findIndex(each => own.includes(each))
-  if (start + own.length - needless.length < most.firstLines) return kept
+/** The first fault or the good news, and the remarks that have room. */
+function renderTop(status: Status, style: TextStyle): string[] {
+  const { causes, notes } = status
+  const [first, ...others] = causes
+  const lines: Line[] = [...listLines(first, status), ...notes]
+  const end: string[] = others.length === 0 ? [] : [`${count(others.length, 'more fault')}: see below`]
   return [
-    kept
-      .slice(0, start)
-      .join('. ')
-      .replace(/\.*\. \.\.\. /g, ' '),
-    ...kept.slice(start),
+    renderHeadline(first, status, style),
+    ...renderFitting(lines, maxTopLines - 1 - end.length, findManual(first, status)),
+    ...end,
   ]
 }
 
-function renderCause(cause: Fault, status: Status, { isVerbose }: TextStyle): string[] {
-  const { follows, steps, details } = status.explain(cause)
-  const rest = follows.length - most.follows
-  const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
-  const more: string[] = isVerbose
-    ? ['the checks report:', ...listEvidence(cause, status).map(each => `  ${each}`)]
-    : brief.length === 0
-      ? []
-      : [`follows from it: ${brief.join(' · ')}`]
+function renderFurther(status: Status, style: TextStyle): string[][] {
+  const hidden: number = status.causes.length - most.causes
+  const blocks: string[][] = status.causes
+    .slice(1, most.causes)
+    .map(fault => [
+      renderHeadline(fault, status, style),
+      ...renderFitting(listLines(fault, status), maxLinesOfFurtherFault - 1, findManual(fault, status)),
+    ])
+  return hidden > 0 ? [...blocks, [`${count(hidden, 'more fault')}: use -v`]] : blocks
+}
+
+/** If lines are missing, the last one shows that. */
+function renderFitting(lines: readonly Line[], maxLines: number, manual: string | undefined): string[] {
+  const all: Line[] = fitLines(lines, lines.length)
+  const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
+  if (all.length + end.length <= maxLines) return [...all.map(renderLine), ...end]
+  const kept: Line[] = fitLines(all, maxLines - 1)
+  const gaps: number = all.filter(each => each.kind === 'gap' && !kept.includes(each)).length
+  const without: string = gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
+  return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
+}
+
+/** The blocks above the picture with `-v`. */
+function renderAll(status: Status, style: TextStyle): string[][] {
+  const { cluster, causes, notes } = status
+  const renderFault = (fault: Fault | undefined): string[] => {
+    const manual: string | undefined = findManual(fault, status)
+    const details: string[] =
+      fault === undefined
+        ? describeRecent(cluster).map(indent)
+        : ['the checks report:', ...listEvidence(fault, status).map(indent)]
+    return [
+      renderHeadline(fault, status, style),
+      ...listLines(fault, status, true).map(renderLine),
+      ...(manual === undefined ? [] : [`more: ${manual}`]),
+      ...details.map(clean),
+    ]
+  }
+  const [first, ...others] = causes
+  return [...[first, ...others].map(renderFault), notes.map(renderLine), listDismissed(cluster).map(clean)]
+}
+
+function renderHeadline(fault: Fault | undefined, status: Status, style: TextStyle): string {
+  const { cluster, state, sentence, causes, explain } = status
+  return fault === undefined || fault === causes[0]
+    ? `${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`
+    : `fault ${causes.indexOf(fault) + 1} is ${paint(fault.state, style)}: ${clean(explain(fault).sentence)}`
+}
+
+/** The lines below a headline. `-v` lists the consequences in full instead. */
+function listLines(fault: Fault | undefined, { causes, basis, explain }: Status, isVerbose = false): Line[] {
+  const traffic: Line[] = makeLines('evidence', fault === causes[0] ? basis.map(indent) : [])
+  if (fault === undefined) return traffic
+  const { body, steps, follows } = explain(fault)
+  const rest: number = follows.length - most.follows
+  const brief: readonly string[] = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
   return [
-    // Only a monitoring system takes a pipe for the start of perfdata.
-    ...steps.map(({ label, text, command }) => cleanStep(`${label}: ${text}`, command)),
-    ...(details.inquiry?.isWeak
-      ? []
-      : [clean(`why, and what not to do: lvs-checks explain ${cause.cause.rule}`)]),
-    ...more.map(clean),
+    ...body.map(each => ({ ...each, text: indent(each.text) })),
+    ...traffic,
+    ...listStepLines(steps),
+    ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`follows from it: ${brief.join(' · ')}`]),
   ]
+}
+
+/** The command that explains a fault. A weak suspect has none, because its remedy would mislead. */
+function findManual(fault: Fault | undefined, { explain }: Status): string | undefined {
+  if (fault === undefined || explain(fault).details.inquiry?.isWeak) return undefined
+  return clean(`lvs-checks explain ${fault.cause.rule}`)
+}
+
+function indent(text: string): string {
+  return `  ${text}`
+}
+
+/** Only a monitoring system takes a pipe for the start of perfdata, so a command keeps it. */
+function renderLine({ text, command }: Line): string {
+  return cleanStep(text, command)
 }
 
 function renderTimeline({ timeline, cluster }: Status, { isVerbose }: TextStyle): string[] {

@@ -1,0 +1,77 @@
+/** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
+
+/**
+ * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot
+ * push out the step. The lines that remain come after all of these.
+ */
+const priorities = [
+  // The first thing to do.
+  'step',
+  // A fault of the call itself, such as a site file that was skipped.
+  'notice',
+  // The part of the cause that the first line has no room for.
+  'cause',
+  'change',
+  // Why a failover would not be safe.
+  'weakness',
+  // Why the fault arose or lasts.
+  'reason',
+  'cause',
+  // What clients get, beyond the first line.
+  'clients',
+  // A further step that the repair needs.
+  'repair',
+  // The brackets that the first line has no room for.
+  'aside',
+  'effect',
+  'change',
+  'repair',
+  'reason',
+  // A further step that the reader may skip.
+  'option',
+  'change',
+  'cause',
+  'repair',
+  'planned',
+  'evidence',
+  // Something that the run has not seen.
+  'gap',
+  'weakness',
+  'gap',
+  'gap',
+  'remark',
+] as const
+
+/** A line below the first one. */
+export interface Line {
+  /** Only `-v` shows a `detail`. */
+  readonly kind: (typeof priorities)[number] | 'detail'
+  readonly text: string
+  /** The end of the text, if the reader can paste it. */
+  readonly command?: string
+}
+
+export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] {
+  return texts.map(text => ({ kind, text }))
+}
+
+/** @param rest what writeFirstLine() has left over */
+export function makeCauseLines(rest: readonly string[]): Line[] {
+  return rest.map(text => ({ kind: /^\.{3} \([^()]*\)$/.test(text) ? 'aside' : 'cause', text }))
+}
+
+export function listTexts(lines: readonly Line[]): string[] {
+  return lines.map(({ text }) => text)
+}
+
+/** Keeps the most important lines, each text once and in the given order. */
+export function fitLines(lines: readonly Line[], maxLines: number): Line[] {
+  const candidates: Line[] = lines.filter(({ kind }) => kind !== 'detail')
+  const unique: Line[] = [...Map.groupBy(candidates, ({ text }) => text).values()].flatMap(
+    ([first]) => first ?? [],
+  )
+  const queues = Map.groupBy(unique, ({ kind }) => kind)
+  const ranked: Line[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
+  const kept = new Set([...new Set([...ranked, ...unique])].slice(0, maxLines))
+  return unique.filter(each => kept.has(each))
+}
