@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { countCertificateDays, listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
+import { listTables, listTakeovers } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { findFirstExpiry } from '../../lib/commands/status/page/certificates.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'
@@ -11,7 +12,7 @@ const findTables = (facts: Snapshot, key: string) =>
 const find = (facts: Snapshot, key: string) => {
   const cluster = makeCluster(facts)
   const service = cluster.services.find(each => each.key === key)
-  return service && { ...service, certificateDays: countCertificateDays(service, cluster) }
+  return service && { ...service, expiry: findFirstExpiry([service], cluster) }
 }
 const change = (facts: Snapshot, host: string, own: Partial<View>): Snapshot => ({
   ...facts,
@@ -39,11 +40,11 @@ test('a real server that keepalived has removed is down, and has neither weight 
 
 test('a service has its time and the days of its certificate', () => {
   expect(find(recorded('certificate-expires'), 'TCP 192.0.2.10:443')).toMatchObject({
-    certificateDays: 9,
+    expiry: { left: '9 days' },
     responseSeconds: expect.any(Number),
   })
-  expect(find(recorded('certificate-on-one'), 'TCP 192.0.2.10:443')?.certificateDays).toBe(-4)
-  expect(find(healthy, web)?.certificateDays).toBeUndefined()
+  expect(find(recorded('certificate-on-one'), 'TCP 192.0.2.10:443')?.expiry?.left).toBe('expired')
+  expect(find(healthy, web)?.expiry).toBeUndefined()
   expect(find(recorded('no-master'), web)?.responseSeconds).toBeUndefined()
 })
 

@@ -2,9 +2,8 @@
 
 import { isUsable, type Pool, type Server, summarizeServer } from '../../balancers/tree.ts'
 import { groupAlike } from '../../core/group-alike.ts'
-import { dayMs } from '../model/certificates.ts'
 import type { Cluster } from '../model/cluster.ts'
-import type { Branch, Service } from '../model/parts.ts'
+import type { Branch } from '../model/parts.ts'
 
 /** How an instance got its present MASTER. */
 export interface Takeover {
@@ -44,11 +43,6 @@ export const failoverMs = 15_000
 const yieldMs: number = 3_000
 /** A database may need so long to choose its next leader. */
 const vacancyMs = 120_000
-
-/** Whole days until the first certificate of its chains expires; negative if it has expired. */
-export function countCertificateDays({ certificateEnd }: Service, { ended }: Cluster): number | undefined {
-  return certificateEnd && Math.floor((certificateEnd - ended) / dayMs)
-}
 
 /** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
 export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {

@@ -6,7 +6,7 @@ import { healthy, recorded, reportOf, withReports } from '../../cluster/support.
 import { readWallScene } from '../../lab/status/wall.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
-import { boardOf, renderClusters, renderRuns, setClock, startBrowser } from './pages.ts'
+import { boardOf, readTwoVips, renderClusters, renderRuns, setClock, startBrowser } from './pages.ts'
 import { addDomain, addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
@@ -94,6 +94,18 @@ need('chromium')('the page of --html, in a browser', () => {
     ).toBeGreaterThanOrEqual(14)
     for (const size of [screen, { width: 1100, height: 1400 }, { width: 768, height: 1024 }, phone]) {
       await page.setViewport(size)
+      expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(size.width)
+    }
+  })
+
+  test('websites on two VIPs use the whole width, from a wall screen to a phone', async () => {
+    await using page = await open(renderClusters(readTwoVips('shop-down')))
+    for (const size of [screen, { width: 1300, height: 900 }, phone]) {
+      await page.setViewport(size)
+      const [pool, card] = await page.$$eval('.pool, .trees > :last-child', all =>
+        all.map(each => Math.round(each.getBoundingClientRect().right)),
+      )
+      expect(card).toBe(pool)
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(size.width)
     }
   })

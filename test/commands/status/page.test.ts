@@ -9,7 +9,7 @@ import { ask } from '../../cluster/pager/support.ts'
 import { makePair, virtualServer } from '../../cluster/predict/services/pair.ts'
 import { healthy, recorded, show, withReports } from '../../cluster/support.ts'
 import { readWallScene } from '../../lab/status/wall.ts'
-import { boardOf, renderClusters, renderRuns } from './pages.ts'
+import { boardOf, readTwoVips, renderClusters, renderRuns } from './pages.ts'
 import { addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
@@ -80,6 +80,32 @@ test.each([1, 500])(
     expect(/<ul class="servers.*?<\/ul>/s.exec(page)?.[0]).toContain('web1999</b> <span>missing')
   },
 )
+
+describe('websites on two VIPs', () => {
+  const readText = (facts: Snapshot): string => renderClusters(facts).replace(/(?:<[^>]+>|\s)+/g, ' ')
+
+  test('the page shows the certificate that expires first, and not the default one', () => {
+    const text: string = readText(readTwoVips('healthy'))
+    expect(text).toContain('Certificate 39 days shop.example.com Last failover')
+    expect(text).toContain('certificate: 39 days (shop.example.com)')
+    expect(text).not.toContain('89 days')
+  })
+
+  test('each VIP shows its own traffic, also with the same fault', () => {
+    const text: string = readText(readTwoVips('shop-down'))
+    expect(text.match(/(?<=shop\.example\.com )\d+ req\/\w+/g)).toEqual(['40 req/min', '2 req/s'])
+    expect(text).not.toContain('shared pools')
+  })
+
+  test('the forecasts name the present fault once, after the failures that add harm', () => {
+    const text: string = readText(readTwoVips('shop-down'))
+    expect(text).toMatch(
+      /If one more thing fails.*cache1 dies not safe.*other failures shop.example.com still fails/,
+    )
+    expect(text.match(/still fails|nothing changes|are safe/g)).toEqual(['still fails'])
+    expect(readText(readTwoVips('healthy'))).toContain('If one thing fails 12 of 17 are safe')
+  })
+})
 
 test('the numbers of the page do not hide a real server or a connection', () => {
   expect(renderClusters(recorded('no-master'))).toContain('· 5 real servers')

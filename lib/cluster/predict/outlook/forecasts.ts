@@ -4,6 +4,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Concern } from '../../model/problem.ts'
 import { nameKind } from '../../model/trees.ts'
 import { predictFailures } from '../failures.ts'
 import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
@@ -13,25 +14,55 @@ const mostNames = 3
 
 /** Plays every single failure from the present state, as `lvs-checks what-if` does. */
 export function listForecasts(cluster: Cluster): Forecast[] {
+  const all: Prediction[] = predictFailures(cluster)
+  const present: Prediction | undefined = all.find(({ question }) => question.host === '')
+  const identify = ({ rule, state, about }: Concern): string => JSON.stringify([rule, state, about])
+  const known = new Set(present?.concerns.filter(({ values }) => !values?.isPresent).map(identify))
+  const isNew = (each: Concern): boolean =>
+    each.state === 'UNKNOWN' || !(each.values?.isPresent || (known.size > 0 && known.has(identify(each))))
+  const withoutPresent = (each: Prediction): Prediction => ({
+    ...each,
+    concerns: each.concerns.filter(isNew),
+  })
+  const { own = [], repeated = [] } = Object.groupBy(
+    all.filter(each => each !== present),
+    each => (stateOf(withoutPresent(each)) === stateOf(each) ? 'own' : 'repeated'),
+  )
+  return [...groupForecasts(own.map(withoutPresent), cluster), ...groupRepeated(repeated)]
+}
+
+/** The failures that are only unsafe because of a present fault. */
+function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
+  return groupAlike(predictions, each => `${stateOf(each)} ${each.concerns[0]?.text}`).map(same => ({
+    condition: describeConditions(same),
+    failures: same.length,
+    state: stateOf(same[0]),
+    result: same[0].concerns[0]?.text ?? '',
+    isAsNow: true,
+  }))
+}
+
+function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): Forecast[] {
   const directors = new Set(cluster.situation.directors.map(({ name }) => name))
   const kind: string = `${nameKind(cluster.trees)}s`
-  const isOfServer = ({ question: { host } }: Prediction): boolean => host !== '' && !directors.has(host)
+  const isOfServer = ({ question: { host } }: Prediction): boolean => !directors.has(host)
   const identify = (each: Prediction): string => {
     const state = stateOf(each)
     if (!isOfServer(each)) return JSON.stringify([each.question.host, state, describeDirectorResult(each)])
     const { rule, isByDesign } = each.concerns[0] ?? {}
     return JSON.stringify(state === 'OK' ? [] : [state, rule, isByDesign])
   }
-  return groupAlike(predictFailures(cluster), identify).map((same): Forecast => {
+  return groupAlike(predictions, identify).map((same): Forecast => {
     const [first] = same
     const state = stateOf(first)
     const problems = first.concerns.filter(each => each.state !== 'OK')
     return {
       condition: isOfServer(first) ? describeServers(same, kind) : describeConditions(same),
-      failures: first.question.host === '' ? 0 : same.length,
+      failures: same.length,
       state,
       result: isOfServer(first) ? describeServerResult(first, same, kind) : describeDirectorResult(first),
       isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
+      isAsNow: false,
     }
   })
 }
@@ -39,7 +70,8 @@ export function listForecasts(cluster: Cluster): Forecast[] {
 function describeConditions(same: readonly Prediction[]): string {
   const [first, ...others] = same.map(({ condition }) => condition)
   if (others.length < 2) return [first, ...others].join(', or ')
-  return `${first}, or ${count(others.length, 'other failure')} there`
+  const hosts = new Set(same.map(({ question }) => question.host))
+  return `${first}, or ${count(others.length, 'other failure')}${hosts.size === 1 ? ' there' : ''}`
 }
 
 function describeServers(same: readonly Prediction[], kind: string): string {
@@ -68,11 +100,13 @@ function describeServerResult(first: Prediction, same: readonly Prediction[], ki
 export interface Forecast {
   /** `lvs1 dies`, `any one of 4 real servers dies` */
   readonly condition: string
-  /** The number of these failures; 0 for the present state. */
+  /** The number of these failures. */
   readonly failures: number
   readonly state: State
   /** `lvs2 takes over within 3.6 s` */
   readonly result: string
   /** The cluster is built that way, as with a service that has one real server. */
   readonly isByDesign?: true
+  /** Their worst result is the fault that clients have already. */
+  readonly isAsNow: boolean
 }

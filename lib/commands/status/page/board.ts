@@ -29,7 +29,15 @@ export interface Board {
 }
 
 /** Cards on a wall screen. Those of a large cluster need more lines. */
-const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36, websites: 12, allWebsites: 18 }
+const room = {
+  services: 16,
+  ofLargeCluster: 12,
+  withWebsites: 6,
+  servers: 6,
+  allServers: 36,
+  websites: 12,
+  allWebsites: 18,
+}
 
 export function makeBoard(status: Status, since: number = pageHistory): Board {
   const { cluster, picture } = status
@@ -67,6 +75,11 @@ function chooseServices(picture: Picture): FoldedService[] {
   const foldOne = (each: Picture['services'][number]) =>
     foldService(each, 0, { servers, websites, besideTrouble: websites })
   if (picture.services.length <= room.services && detailed === 0) return picture.services.map(foldOne)
+  const troubled = picture.services.filter(({ health }) => health === 'troubled')
+  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
+  // Two VIPs with the same fault have different traffic, so only a large cluster shows one card for both.
+  if (picture.services.length <= room.services && detailed <= room.withWebsites)
+    return [...troubled, ...others].map(foldOne)
   const { services } = fold(picture, {
     vips: 0,
     servers: room.servers,
@@ -74,7 +87,6 @@ function chooseServices(picture: Picture): FoldedService[] {
     besideTrouble: 6,
     lines: 10 * room.services,
   })
-  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
   return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(
     0,
     room.ofLargeCluster,

@@ -1,6 +1,5 @@
 /** The card of a service, with its websites and servers. */
 import type { Service } from '../../../cluster/model/parts.ts'
-import { countCertificateDays } from '../../../cluster/tell/measurements.ts'
 import type { Rates } from '../../../cluster/tell/rates.ts'
 import { abbreviateRates } from '../../../cluster/tell/words/rates.ts'
 import { listSome } from '../../../core/text.ts'
@@ -8,7 +7,8 @@ import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } f
 import type { FaultMark } from '../picture/marks.ts'
 import { describeServer, isNoteworthy, type ServerRow } from '../picture/services.ts'
 import { type Board, findService, type Run } from './board.ts'
-import { formatDays, formatResponseTime } from './figures.ts'
+import { findFirstExpiry } from './certificates.ts'
+import { formatResponseTime } from './figures.ts'
 import { html, type Markup } from './markup.ts'
 import { drawIcon, drawLine } from './symbols.ts'
 
@@ -41,26 +41,41 @@ export function renderService(service: FoldedService, board: Board, runs: readon
   const { key, name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
   const modelled = findService(key, board.status)
   const responseSeconds = modelled?.responseSeconds
-  const certificateDays = modelled && countCertificateDays(modelled, board.status.cluster)
+  const expiry = modelled && findFirstExpiry([modelled], board.status.cluster)
   const doubt =
     modelled?.test === 'unconfirmed' ? 'not confirmed' : modelled?.test !== 'asked' && 'not checked'
   const time = responseSeconds === undefined ? doubt : formatResponseTime(responseSeconds)
   const local = listLocalHosts(modelled, board)
   const notes = [
     local.length > 0 && settings === '' ? 'runs on the directors' : settings,
-    certificateDays === undefined ? '' : `certificate: ${formatDays(certificateDays)}`,
+    expiry && `certificate: ${expiry.left}${expiry.place === name ? '' : ` (${expiry.place})`}`,
   ].filter(Boolean)
   // Shares can only be compared in cells of the same width.
   const cell =
     Math.max(0, ...servers.map(each => each.name.length)) +
-    (local.length > 0 ? 18 : hasLargeCards(board) ? 3.5 : 5)
+    (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
   const table = board.tables.find(each => each.service === key)
   const busy = new Set(table?.servers.flatMap(each => (each.entries ? each.name : [])))
   const chart = drawLine(runs.map(each => each.services.get(key)))
   return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
 <p>${renderMark(mark, board) ?? html`<small>${notes.join(' · ')}</small>${chart}`}</p>${renderRates(service.traffic)}
+${local.length > 0 && html`<ul class="servers" style="--cell:18ch">${local}</ul>`}
 ${websites.length > 0 && html`<ul class="websites">${websites.map(each => renderWebsite(each, busy, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
-<ul class="servers" style="--cell:${cell}ch">${servers.map(each => renderServer(each, busy.has(each.name), board))}${local}</ul>${[moreServers, moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
+<ul class="servers" style="--cell:${cell}ch">${servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
+}
+
+/** A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add these cards. */
+function describeSharing({ key, websites }: FoldedService, { status }: Board): string | undefined {
+  const counted = new Set<Rates | undefined>(
+    websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
+  )
+  const others = (status.picture?.services ?? []).filter(
+    each =>
+      each.key !== key &&
+      each.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
+  )
+  const names: string[] = others.map(({ name }) => name)
+  return names.length === 0 ? undefined : `the numbers of shared pools include ${listSome(names, 2)}`
 }
 
 function renderWebsite(

@@ -1,7 +1,7 @@
 /** The four numbers that show that a healthy cluster is alive. */
 
 import type { Cluster } from '../../../cluster/model/cluster.ts'
-import { countCertificateDays, listTakeovers } from '../../../cluster/tell/measurements.ts'
+import { listTakeovers } from '../../../cluster/tell/measurements.ts'
 import {
   describeNoFailure,
   formatFailures,
@@ -11,6 +11,7 @@ import {
 import { describeAge } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
 import type { Board, Run } from './board.ts'
+import { findFirstExpiry } from './certificates.ts'
 import { html, type Markup } from './markup.ts'
 import { drawLine } from './symbols.ts'
 
@@ -20,10 +21,7 @@ export function renderFigures(board: Board, runs: readonly Run[]): Markup {
   const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
   const timed = cluster.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
   const slowest = nameOf(timed.find(({ responseSeconds }) => responseSeconds === seconds)?.key)
-  const [certificate] = cluster.services
-    .map(each => ({ key: each.key, days: countCertificateDays(each, cluster) }))
-    .flatMap(({ key, days }) => (days === undefined ? [] : { key, days }))
-    .toSorted((one, other) => one.days - other.days)
+  const expiry = findFirstExpiry(cluster.services, cluster)
   return html`<dl class="figures">${[
     renderFigure(
       timed.length > 1 ? 'Slowest answer' : 'Response time',
@@ -32,11 +30,7 @@ export function renderFigures(board: Board, runs: readonly Run[]): Markup {
       drawLine(runs.map(each => each.seconds)),
     ),
     renderLoad(board, runs),
-    renderFigure(
-      'Certificate',
-      certificate && formatDays(certificate.days),
-      nameOf(certificate?.key) ?? 'none was checked',
-    ),
+    renderFigure('Certificate', expiry?.left, expiry?.place ?? 'none was checked'),
     renderFailover(cluster),
   ]}</dl>`
 }
@@ -84,9 +78,4 @@ function renderFigure(
 export function formatResponseTime(seconds: number): string {
   const ms = seconds * 1000
   return ms >= 999.5 ? `${seconds.toFixed(1)} s` : `${ms.toFixed(ms < 10 ? 1 : 0)} ms`
-}
-
-export function formatDays(days: number): string {
-  if (days < 0) return 'expired'
-  return days === 0 ? 'last day' : count(days, 'day')
 }

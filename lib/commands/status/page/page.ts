@@ -10,7 +10,7 @@ import type { Board, Run, Runs } from './board.ts'
 import { renderFigures } from './figures.ts'
 import { html, Markup } from './markup.ts'
 import { style } from './style.ts'
-import { drawIcon } from './symbols.ts'
+import { drawIcon, type Tone } from './symbols.ts'
 import { renderTimeline } from './timeline.ts'
 import { renderDirectors, renderTraffic } from './traffic.ts'
 import { renderCause, renderStep, renderVerdicts } from './verdicts.ts'
@@ -85,21 +85,27 @@ ${renderDetails(status)}</article>`
 }
 
 /** What would happen at each single failure, the worst first. */
-function renderForecasts({ status: { cluster }, forecasts }: Board): Markup {
-  const sorted = forecasts.toSorted((one, other) => severity(one.state) - severity(other.state))
+function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients } }: Board): Markup {
+  const sorted = forecasts.toSorted(
+    (one, other) =>
+      Number(one.isAsNow) - Number(other.isAsNow) || severity(one.state) - severity(other.state),
+  )
   const rest = sorted.slice(most.rows)
   const sum = (some: readonly Forecast[]) => some.reduce((all, { failures }) => all + failures, 0)
   const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
   const missing = cluster.isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'This run has made no prediction: use lvs-checks what-if'
-  return html`<section class="forecasts"><h3>If one thing fails${forecasts.length > 0 && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
+  const isBroken: boolean = clients.state === 'CRITICAL' || forecasts.some(({ isAsNow }) => isAsNow)
+  return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
 ${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, most.rows).map(renderForecast)}</ul>`}
 ${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(renderForecast)}</ul></details>`}</section>`
 }
 
-function renderForecast({ condition, state, result, isByDesign }: Forecast): Markup {
-  return html`<li class="${state}">${drawIcon(state)}<b>${condition}</b><span class="mark">${verdicts[state]}${isByDesign && ', by design'}</span><small>${shorten(result, most.characters)}</small></li>`
+function renderForecast({ condition, state, result, isByDesign, isAsNow }: Forecast): Markup {
+  const tone: Tone = isAsNow ? 'neutral' : state
+  const verdict: string = isAsNow ? '' : `${verdicts[state]}${isByDesign ? ', by design' : ''}`
+  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, most.characters)}</small></li>`
 }
 
 /** The end of a cluster's page, for somebody who sits in front of it. */

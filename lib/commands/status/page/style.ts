@@ -89,6 +89,7 @@ const traffic = `
 .directors b { font-size: 1.4rem; line-height: 1.2; font-weight: 400 }
 .directors > .active { border: .12rem solid var(--flow); background: var(--flow); color: var(--on-flow) }
 .active b { font-size: 1.8rem; line-height: 1.1; font-weight: 800 }
+.traffic .directors.mixed li b { font-size: 1.3rem }
 .active small { color: inherit }
 .way .active::before { content: ""; position: absolute; bottom: 100%; left: calc(50% - .6rem); border: .6rem solid transparent; border-top: .7rem solid var(--flow); border-bottom: 0 }
 .mark { color: var(--state); font-size: .875rem; font-weight: 600 }
@@ -114,10 +115,13 @@ const traffic = `
 .servers .idle { background: none; color: var(--quiet); outline: .07rem dashed var(--quiet); outline-offset: -.07rem }
 .servers .cause { background: var(--fill); color: var(--on-fill) }
 .servers .effect { background: var(--card); color: var(--state); outline: .1rem solid; outline-offset: -.1rem }
-.services.trees { flex: none; align-items: start }
-.trees .servers { flex: none }
+.servers:empty { display: none }
+.pool:has(.trees) .services { flex: none; display: flex; flex-wrap: wrap }
+.pool:has(.trees) .services > li { flex: 1 1 22rem; gap: .2rem }
+.pool:has(.trees) .services.trees > li { flex-basis: max(24rem, 40%) }
+.pool:has(.trees) .servers { flex: none }
 .screen:has(.trees) { min-height: 0 }
-.websites { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 19rem), 1fr)); gap: .2rem; margin: .2rem 0 }
+.websites { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr)); gap: .2rem; margin: .2rem 0 }
 .websites > li { min-width: 0; padding: .15rem .45rem; border-left: .25rem solid var(--flow); border-radius: .25rem; background: var(--card) }
 .websites > [data-health="not checked"] { border-left: .25rem dashed var(--quiet) }
 .websites > [data-health="troubled"] { grid-column: 1 / -1; padding-bottom: .35rem; border-color: var(--state) }
@@ -141,10 +145,10 @@ const traffic = `
 
 const sidePanels = `
 aside { display: flex; flex-direction: column; gap: .8rem }
-aside > * { flex: auto }
+aside > :last-child { flex: auto }
 .forecasts li { display: grid; grid-template-columns: auto 1fr auto; gap: 0 .3rem; margin-top: .55rem }
 .forecasts .icon { margin-top: .08rem; color: var(--state) }
-.forecasts b { font-weight: 600 }
+.forecasts b { padding-right: .5rem; font-weight: 600 }
 .forecasts small { grid-column: 2 / -1 }
 aside details, aside .note { margin-top: .4rem }
 .lanes { display: grid; grid-template-columns: fit-content(30%) 1fr; gap: .1rem .8rem; margin: .6rem .4rem .5rem 0 }
@@ -218,6 +222,7 @@ const smallScreens = `
   .row > li { margin: 0 .2rem }
   .directors > li { padding: .3rem .2rem }
   .directors :is(b, span:first-child) { font-size: 1.05rem }
+  .traffic .directors.mixed li b { max-width: 6.4em; font-size: 1.05rem }
   .row .mark { padding: 0 .2rem; font-size: .8rem }
   .few > li { padding: .5rem; font-size: 1.1rem }
   .few :is(small, .mark), .services.few .servers:nth-child(n) li { font-size: .9rem }

@@ -43,7 +43,20 @@ export function renderTraffic(board: Board, picture: Picture, runs: readonly Run
 <p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
 ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
 </div>${renderFigures(board, runs)}</div>
-${hasServices && html`<div class="pool"><ul class="services ${hasLargeCards(board) && 'few'} ${board.services.some(({ websites }) => websites.length > 0) && 'trees'}">${board.services.map(each => renderService(each, board, runs))}</ul><p class="note">${describeTotals(picture, board)}</p></div>`}</section>`
+${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="note">${describeTotals(picture, board)}</p></div>`}</section>`
+}
+
+/** A card with websites is much higher than the others, so each kind has its own rows. A broken service comes first. */
+function renderServices(board: Board, runs: readonly Run[]): Markup[] {
+  const kinds = [...Map.groupBy(board.services, ({ websites }) => websites.length > 0)]
+  const ordered =
+    board.services[0]?.health === 'troubled'
+      ? kinds
+      : kinds.toSorted(([one], [other]) => Number(other) - Number(one))
+  return ordered.map(
+    ([hasWebsites, same]) =>
+      html`<ul class="services ${hasLargeCards(board) && 'few'} ${hasWebsites && 'trees'}">${same.map(each => renderService(each, board, runs))}</ul>`,
+  )
 }
 
 function centreOf(at: number, row: readonly unknown[]): number {
@@ -66,7 +79,8 @@ function renderVips({ addresses, holder, mark }: VipGroup, board: Board): Markup
 
 export function renderDirectors(board: Board): Markup {
   const directors = board.status.picture?.directors ?? []
-  return html`<ul class="row directors">${directors.map(each => renderDirector(each, board))}</ul>`
+  const hasMixedRoles: boolean = directors.some(({ role }) => role.includes(','))
+  return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(each => renderDirector(each, board))}</ul>`
 }
 
 function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Board): Markup {
