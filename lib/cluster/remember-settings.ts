@@ -63,6 +63,11 @@ export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
   return { ...look, past: { hosts: [past], onsets: [] } }
 }
 
+/** The present name of a section of 0.12.0. */
+function updateName(section: string): string {
+  return section.replace(/^configuration of /, 'config of ')
+}
+
 function markSeen(past: HostPast, seen: number): HostPast {
   return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
 }
@@ -93,7 +98,9 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   })
   const oldest: number = until - storedFiles.settings.lifetime
   // A stopped program, or a user with fewer rights, must not make us forget a section.
-  const unseen: Section[] = old.filter(({ name, seen = 0 }) => !find(present, name) && seen > oldest)
+  const unseen: Section[] = old.filter(
+    ({ name, seen = 0 }) => !find(present, name) && !find(present, updateName(name)) && seen > oldest,
+  )
   const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(
     0,
     mostSections,
