@@ -8,6 +8,8 @@ import { weak } from '../../cluster/metrics/scenes.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { makePair, virtualServer } from '../../cluster/predict/services/pair.ts'
 import { healthy, recorded, show, withReports } from '../../cluster/support.ts'
+import { readRecording } from '../../gallery/recording.ts'
+import { openLook } from '../../lab/status/look-files.ts'
 import { readWallScene } from '../../lab/status/wall.ts'
 import { boardOf, readTwoVips, renderClusters, renderRuns } from './pages.ts'
 import { addThirdDirector, makeLarge, rename } from './variants.ts'
@@ -95,6 +97,14 @@ describe('websites on two VIPs', () => {
     const text: string = readText(readTwoVips('shop-down'))
     expect(text.match(/(?<=shop\.example\.com )\d+ req\/\w+/g)).toEqual(['40 req/min', '2 req/s'])
     expect(text).not.toContain('shared pools')
+  })
+
+  test('if one director has both VIPs, each card names the other one beside their common numbers', () => {
+    const { after = '' } = readRecording<{ after: string }>('haproxy-websites')['fail-lb1'] ?? {}
+    expect(readText(openLook(after)).match(/(?<=shared pools include )\S+/g)).toEqual([
+      '192.0.2.11:443',
+      '192.0.2.10:443',
+    ])
   })
 
   test('the forecasts name the present fault once, after the failures that add harm', () => {
