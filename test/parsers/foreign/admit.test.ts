@@ -54,9 +54,12 @@ test.each([
   ['open() "/srv/logs/shop.log" failed (2: No such file)', 'open() … /srv/logs … No such file'],
   [
     '*7 upstream SSL certificate does not match "shop.example.com"',
-    'upstream SSL certificate … shop.example.com',
+    'upstream SSL certificate does not match shop.example.com',
   ],
-  ['*7 upstream SSL certificate does not match "sesame.example.com"', 'upstream SSL certificate'],
+  [
+    '*7 upstream SSL certificate does not match "sesame.example.com"',
+    'upstream SSL certificate does not match',
+  ],
   ['shop.example.com sesame', 'an unknown error'],
 ])('the error %j only shows the names that nginx.conf declares', (message, shown) => {
   const declared: Set<string> = listDeclared(readNginxConfig(parseNginxFile(nginx) ?? []))
