@@ -37,6 +37,7 @@ export function repeatsFault(concern: Concern, problems: readonly Problem[]): bo
   if (isPresent) return true
   if (state === 'OK' || state === 'UNKNOWN') return false
   if (problems.some(each => each.rule === reason || explains(each, concern))) return true
+  if (isUdpByMistake(concern, problems)) return true
   // The pools of a proxy are played as they are, and they may share their servers.
   if (about.backEnds !== undefined)
     return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of back end'))
@@ -48,6 +49,18 @@ export function repeatsFault(concern: Concern, problems: readonly Problem[]): bo
       (about[kind] ?? []).every(name => causes.some(each => covers(each.about[kind], name))),
     )
   )
+}
+
+/** Without a valid protocol, keepalived uses UDP. The weaknesses of UDP end when that line is fixed. */
+function isUdpByMistake(
+  { rule, about: { services = [] }, values }: Concern,
+  problems: readonly Problem[],
+): boolean {
+  if (rule !== 'clients-would-stay' || values?.cause === 'persistence') return false
+  const mistaken: string[] = problems.flatMap(each =>
+    each.rule === 'no-protocol' || each.rule === 'unknown-protocol' ? (each.about.services ?? []) : [],
+  )
+  return services.length > 0 && services.every(key => mistaken.includes(key))
 }
 
 function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
