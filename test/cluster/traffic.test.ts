@@ -183,7 +183,10 @@ describe('a mail', () => {
       state: 'OK',
       mail: expect.stringMatching(/^The checks see no lasting fault(?!.*served).*\n49 % /),
     })
-    expect(askService(look, 'redundancy').state).toBe('OK')
+    expect(askService(look, 'redundancy')).toMatchObject({
+      state: 'OK',
+      line: 'The checks see no lasting fault',
+    })
     expect(ask(look, '--about', 'clients').state).toBe('CRITICAL')
   })
 

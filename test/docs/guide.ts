@@ -97,8 +97,7 @@ export async function expectExample(monitor: BootedHost, command: string): Promi
   const output: string = await monitor.shell(`${command} || true`)
   const mask = (line: string = ''): string => line.replace(/\d+/g, 'N')
   expect(mask(output.split('\n')[0]), output).toBe(mask(answer))
-  // Beside a stopped director, no failover is left to predict.
-  expect(output).not.toMatch(/not checked(?!: the next failover: keepalived is not running)/)
+  expect(output).not.toContain('not checked')
   return output
 }
 

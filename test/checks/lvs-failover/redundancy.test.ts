@@ -34,7 +34,7 @@ describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
     expect(await askAbout(pair(weak))).toMatchObject({
       state: 'WARNING',
       mail: expect.stringMatching(
-        /\. If chk_haproxy fails on lvs1, .*\n.* -20 .*\nhint: Use weight -60.*keepalived\.conf:3\)$/m,
+        /\. If chk_haproxy fails on lvs1, .*\n.* -20 .*\nfix it: Use weight -60.*keepalived\.conf:3\)$/m,
       ),
     })
   })

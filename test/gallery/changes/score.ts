@@ -29,7 +29,7 @@ export function findNamingLine(output: string, change: Change): number | undefin
   return (
     listLines(output)
       .slice(0, 5)
-      .findIndex(line => !/^(look |why,)/.test(line) && names(line, change)) + 1 || undefined
+      .findIndex(line => !/^(look |more:)/.test(line) && names(line, change)) + 1 || undefined
   )
 }
 

@@ -140,7 +140,9 @@ function reportAlarms(
     const own: CauseWords = explainCause(other, writer.summary)
     const [why] = writeReason(other, own, writer)
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
-    const steps: readonly NextStep[] = listOwnSteps(own, writer).slice(0, 1)
+    const isNew = ({ label, text }: NextStep): boolean =>
+      label !== words.steps[0]?.label || text !== words.steps[0].text
+    const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew).slice(0, 1)
     const finding: Finding = report(other, writer.stateOf(levels), text)
     return writer.isMail
       ? { ...finding, explanation: steps.map(each => writeLabelledStep(each, writer.status)) }
@@ -150,9 +152,10 @@ function reportAlarms(
   const reason: NonEmpty<string> = writeReason(cause, words, writer)
   const { line, rest } = writeFirstLine(starts, reason, ends)
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
+  const stepLines: Line[] = listStepLines(steps, each => writeLabelledStep(each, writer.status))
+  const step: string | undefined = stepLines[0]?.text.replace(/^\w/, letter => letter.toUpperCase())
   // The usual mail of Nagios has only the first line.
-  const whole: string | undefined =
-    steps[0] && `${makeRobust(line)}. ${writeStep(steps[0].action, writer.status)}`
+  const whole: string | undefined = step && `${makeRobust(line)}. ${step}`
   const needsNextLine: boolean = Boolean(rest[0]?.startsWith('...') || words.details.inquiry?.isLead)
   const hasStep: boolean = whole !== undefined && whole.length <= usualRoom && !needsNextLine
   const head: Finding = report(
@@ -172,7 +175,7 @@ function reportAlarms(
           more.map(({ text }) => text),
         ),
       ].map(protect),
-      ...listStepLines(steps, each => writeLabelledStep(each, writer.status)).slice(hasStep ? 1 : 0),
+      ...stepLines.slice(hasStep ? 1 : 0),
       ...makeLines('planned', listExcused(writer)).map(protect),
     ]
     // These remarks only help somebody who already searches, and `status` shows them.

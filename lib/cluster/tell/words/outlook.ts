@@ -12,7 +12,10 @@ import { describeGap } from './gaps.ts'
 
 const mostShown = 3
 
-export function describeOutlook(outlook: RestingOutlook | undefined, { naming, faults }: Cluster): Line[] {
+export function describeOutlook(
+  outlook: RestingOutlook | undefined,
+  { naming, faults, gaps }: Cluster,
+): Line[] {
   if (outlook === undefined) return []
   const { weaknesses, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
@@ -22,9 +25,12 @@ export function describeOutlook(outlook: RestingOutlook | undefined, { naming, f
     const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
     return `not safe: ${describeWeakness(weakness)}. ${spellHint(urgent)}`
   }
-  // Without an action, the reason is a fault or planned work, which the reader has just seen.
-  const isNews = ({ actions }: Gap): boolean =>
-    faults.length === 0 || (actions.length > 0 && !faults.some(({ hurtsUsers }) => hurtsUsers))
+  const isNews = ({ actions }: Gap): boolean => {
+    // Without an action, the reason is a fault or planned work, which the reader has just seen.
+    if (actions.length === 0) return faults.length === 0
+    const isListed: boolean = gaps.some(each => spellHint(each.actions) === spellHint(actions))
+    return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
+  }
   return [
     ...makeLines('weakness', weaknesses.slice(0, mostShown).map(describe)),
     ...makeLines('remark', weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),

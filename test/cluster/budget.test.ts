@@ -1,0 +1,128 @@
+// An alarm fits on a phone. These tests count the lines as they are printed.
+
+import { beforeAll, describe, expect, test } from 'vitest'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { renderStatus } from '../../lib/commands/status/output/text.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { bySweep } from '../support/sweep.ts'
+import { loadRecordings, type Recording } from './laws/support/recordings.ts'
+import { ask } from './pager/support.ts'
+import { healthy, recorded, show } from './support.ts'
+
+const recordings: Recording[] = loadRecordings()
+
+interface Scene {
+  readonly name: string
+  readonly faults: number
+  /** The lines of `status` above its picture, with the empty ones. */
+  readonly top: readonly string[]
+  /** The first step of the first fault. */
+  readonly step: string | undefined
+  readonly mails: readonly (readonly string[])[]
+}
+
+function print(name: string, look: Snapshot): Scene {
+  const status = makeStatus(look)
+  const lines: string[] = renderStatus(status, { colour: false, isVerbose: false }).split('\n')
+  const mails: string[][] = ['clients', 'redundancy'].map(about => {
+    // The memory takes the line of "checked at". A shared look adds a note.
+    const { state, line, rest } = ask(
+      { ...look, age: 20 },
+      '--about',
+      about,
+      '--previous',
+      'HARD,0,OK,OK,OK,',
+    )
+    return [`${state} - ${line}`, ...rest]
+  })
+  const [first] = status.causes
+  const step: string | undefined = first && status.explain(first).steps[0]?.label
+  return { name, faults: status.causes.length, top: lines.slice(0, lines.indexOf('clients')), step, mails }
+}
+
+describe('each recording', () => {
+  let scenes: Scene[] = []
+  beforeAll(() => {
+    scenes = recordings
+      .filter((_, at) => at % bySweep(16, 1) === 0)
+      .map(({ name, text }) => print(name, openLook(text)))
+  }, 1_200_000)
+
+  const isOk = ([first = '']: readonly string[]): boolean => /^(?:\S+ is )?OK\b/.test(first)
+
+  test('the mail about one fault has six lines, its step in the first three, and its memory', () => {
+    const mails = scenes
+      .flatMap(({ faults, mails }) => (faults <= 1 ? mails : []))
+      // A weakness of the next failover is a second fault.
+      .filter(mail => !isOk(mail) && !/and \d+ more fault/.test(mail[0] ?? ''))
+    const hasStep = (mail: readonly string[]): boolean =>
+      /(?:^|\. )(?:fix it|look next|look first)\b.*: /im.test(mail.slice(0, 3).join('\n'))
+
+    expect(mails.length).toBeGreaterThan(bySweep(20, 450))
+    expect(mails.filter(({ length }) => length > 6)).toEqual([])
+    expect(mails.filter(mail => !hasStep(mail))).toEqual([])
+    expect(mails.filter(mail => !mail.at(-1)?.startsWith('for the next check: '))).toEqual([])
+    expect(mails.flatMap(mail => mail.slice(0, -1)).filter(({ length }) => length > 260)).toEqual([])
+  })
+
+  test('status has eight lines above its picture, and the step is one of them', () => {
+    expect(scenes.filter(({ top }) => top.length > 8)).toEqual([])
+    expect(scenes.filter(({ top, step }) => step && !top.some(each => each.startsWith(step)))).toEqual([])
+  })
+
+  test('no line repeats a sentence, and a cut one is continued', () => {
+    const isFlawed = (lines: readonly string[]): boolean => {
+      const sentences: string[] = lines
+        .flatMap(line => line.replace(/^(?:\w+ - |\S+ is \w+: | *(?:\.{3} )?)/, '').split('. '))
+        .filter(({ length }) => length > 25)
+        .map(each => each.toLowerCase())
+      return (
+        new Set(sentences).size < sentences.length ||
+        /our own requests (?:still )?work.*\n *Only our own requests? \w+ seen$/ims.test(lines.join('\n')) ||
+        (/\.{3}$/.test(lines[0] ?? '') && !/^ *\.{3} /.test(lines[1] ?? ''))
+      )
+    }
+    const answers = scenes.flatMap(({ faults, top, mails }) => (faults <= 1 ? [top, ...mails] : []))
+    expect(answers.filter(isFlawed)).toEqual([])
+  })
+
+  test('an OK begins with no failure, and has neither changes nor old incidents', () => {
+    const answers = scenes.flatMap(({ top, mails }) => [top, ...mails]).filter(isOk)
+    const starts: string[] = answers.map(([first = '']) => first.split(/\. | \(/)[0] ?? '')
+
+    expect(answers.length).toBeGreaterThan(100)
+    expect(starts.filter(each => /%|\b(?:fail(?:s|ed)?|errors|wait|slow|loss)\b/.test(each))).toEqual([])
+    expect(answers.flat().filter(each => /^ *changed\b|earlier incident/.test(each))).toEqual([])
+  })
+})
+
+test('-v and JSON keep what a mail and status omit', () => {
+  const look: Snapshot = recorded('auth-pass-differs')
+  const askClients = (...words: string[]): string => ask(look, '--about', 'clients', ...words).mail
+
+  expect(askClients()).not.toContain('both answer')
+  expect(askClients('-v')).toContain('both answer')
+  expect(askClients('--output', 'json')).toContain('both answer')
+  expect(show(look)).toMatch(/^more: use -v/m)
+  expect(show(look)).not.toContain('not checked: the next failover')
+  expect(renderStatus(makeStatus(look), { colour: false, isVerbose: true })).toContain(
+    'not checked: the next failover',
+  )
+})
+
+test('a healthy status counts the gaps that it has no room for', () => {
+  const notes = Array.from({ length: 9 }, (_, at) => ({ kind: 'gap', text: `not checked: ${at}` }) as const)
+  expect(renderStatus({ ...makeStatus(healthy), notes }, { colour: false, isVerbose: false })).toContain(
+    'not checked: 3\nnot checked: 5 more things: use -v\n\nclients\n',
+  )
+})
+
+test('a weakness of UDP is no news if a missing protocol has caused it', () => {
+  const { text = '' } =
+    recordings.find(({ name }) => name === 'gallery/changes/2-nat-looks/nat-3/changed/look') ?? {}
+  const listRemarks = (saved: string): string => makeStatus(openLook(saved)).remarks.join()
+
+  expect(listRemarks(text)).not.toContain('UDP clients')
+  expect(listRemarks(text.replaceAll('"no-protocol"', '"unknown-keyword"'))).toContain('UDP clients')
+})
