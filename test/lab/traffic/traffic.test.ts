@@ -66,7 +66,7 @@ describe('a slow real server', () => {
         web2: 4 s for 7 connections. web1: less than 1 s for 5 connections
       look next: On web2, check the load, and what the application waits for
       or: if long connections are normal, find out why the others end theirs at once
-      why, and what not to do: lvs-checks explain server-outlier"
+      more: lvs-checks explain server-outlier"
     `)
     expect(notify(slow)).toBe('WARNING')
   })
@@ -77,7 +77,7 @@ describe('a slow real server', () => {
         web2: 4 s for 3 requests. web1: 4 ms for 3 requests
       fix it: web1 will get twice the load. Set the weight of web2 for 192.0.2.10:80 to 0 in keepalived.conf of lvs1 and lvs2, then run there: systemctl reload keepalived
       also: On web2, check the load, and what the application waits for
-      why, and what not to do: lvs-checks explain server-outlier"
+      more: lvs-checks explain server-outlier"
     `)
     expect(notify(withTimings())).toBe('OK')
     expect(showFirst(withTimings(2))).toMatch(/^shop is OK/)

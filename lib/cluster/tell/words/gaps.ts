@@ -49,8 +49,14 @@ export function describeUnchecked(cluster: Cluster): string[] {
       directors.flatMap(({ origin }) => (origin && origin.from !== 'nothing' ? origin : [])),
     ),
     ...describeUnreadFilters(cluster),
-    ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
+    ...dropRepeatedActions(listUnchecked(cluster).slice(0, gapLimit)).map(describeGap),
   ]
+}
+
+/** One missing permission often causes several gaps. */
+function dropRepeatedActions(gaps: readonly Gap[]): Gap[] {
+  const hints = gaps.map(({ actions }) => spellHint(actions))
+  return gaps.map((gap, at) => (hints.indexOf(hints[at]) < at ? { ...gap, actions: [] } : gap))
 }
 
 /** Lists the logs and statistics that fail to show the present clients. */
