@@ -298,3 +298,9 @@ describe('a host without keepalived.conf', () => {
     )
   })
 })
+
+test('the step for the retired VIP of an unused entry is its removal', () => {
+  const { status } = new Views(openLook(readRecording('keepalived-for-vip')['left-over']?.looks.ssh ?? ''))
+  const fault = status.causes.find(({ cause }) => cause.host === '192.0.2.99') ?? expect.fail()
+  expect(status.explain(fault).steps[0]?.text).toContain('remove it from the IPVS table')
+})

@@ -50,7 +50,7 @@ export interface Problem
   readonly isAssumed?: boolean
   /** Evidence contradicts it, so nobody should change a host because of it. */
   readonly isDoubted?: true
-  /** It is only a symptom, but its first action ends it. So nobody needs to search for its cause. */
+  /** Its first action ends it, so nobody needs to search for its cause. */
   readonly hasOwnFix?: true
   /** From weigh(): the state of the service Clients if they feel it, and for which targets. */
   readonly harm?: { readonly state: 'CRITICAL' | 'WARNING'; readonly targets: readonly (Service | string)[] }

@@ -65,7 +65,7 @@ export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): 
 /** @param served the sentence about clients if none is hurt */
 export function explainFault(fault: Fault, cluster: Cluster, details: Details, served?: string): Explanation {
   const { consequences, uncertain, harms } = fault
-  const { stay, disagreement, cutOff, inquiry } = details
+  const { stay, disagreement, inquiry } = details
   const isInFirstLine = (each: Problem): boolean =>
     isMeasured(each) && harms.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
@@ -153,16 +153,39 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
-      // Nobody should load a file before its mistake is fixed.
-      ...(inquiry && (inquiry.isWeak || !isMistakeInFile(fault.cause.check, fault.cause.rule))
-        ? adviseOnLead(inquiry, cluster)
-        : []),
-      ...(disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
-      ...(inquiry?.isWeak ? listStepsForSymptoms(fault, cluster) : listSteps(fault, cluster, cutOff)),
+      ...listMainSteps(fault, cluster, details),
       ...adviseStay(stay),
       ...(disagreement && !isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
       ...adviseOnConsole(listCutOff(fault, cluster), cluster),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }
+}
+
+/** The undoing of a change comes first. But a known fix replaces it if it is only a guess. */
+function listMainSteps(
+  fault: Fault,
+  cluster: Cluster,
+  { disagreement, cutOff, inquiry }: Details,
+): NextStep[] {
+  const { cause } = fault
+  // Nobody should load a file before its mistake is fixed.
+  const ofChange: NextStep[] =
+    inquiry && (inquiry.isWeak || !isMistakeInFile(cause.check, cause.rule))
+      ? adviseOnLead(inquiry, cluster)
+      : []
+  const ofCheck: NextStep[] =
+    disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []
+  if (inquiry?.isWeak) return [...ofChange, ...ofCheck, ...listStepsForSymptoms(fault, cluster)]
+  const own: NextStep[] = [...ofCheck, ...listSteps(fault, cluster, cutOff)]
+  if (inquiry?.isClear || (ofCheck.length === 0 && !hasKnownFix(cause))) return [...ofChange, ...own]
+  return [...own, ...ofChange.filter(({ kind }) => kind === 'fix')]
+}
+
+/** A log, or a request that differs from the health check, has shown what ends this problem. */
+function hasKnownFix({ hasOwnFix, values, actions }: Problem): boolean {
+  return (
+    hasOwnFix ??
+    (actions[0]?.kind === 'fix' && (values.checkDiffers !== undefined || values.defect === 'status'))
+  )
 }
