@@ -15,6 +15,7 @@ import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { Facts } from './facts.ts'
 import { type Grouped, groupByCause } from './group/group.ts'
+import { joinSharedCauses } from './group/shared/join.ts'
 import { normalize } from './normalize/normalize.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Problem } from './problem.ts'
@@ -76,7 +77,7 @@ const usualGrace: number = 300
 /** Only a snapshot passes from gathering to judging. Its copies share their views, which lead to the model of the run. */
 const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly cluster: Cluster }>()
 
-/** A run adds these keys after it has built its model. No stage reads them. */
+/** A run adds these keys after it has built its model. Of the stages, only withSharedCauses() reads one. */
 const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
 
 /** Builds the model of a new snapshot, and keeps it for the history and the judge. */
@@ -99,10 +100,15 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
     !hasSameFacts(known.from, taken) ||
     !isDeepStrictEqual(chosen, readStates(taken))
   )
-    return buildCluster(taken, chosen)
+    return withSharedCauses(buildCluster(taken, chosen))
   const { cluster } = known
   const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.sightings)
-  return { ...cluster, settings, hasNoStore: taken.hasNoStore, notes: taken.notes ?? [] }
+  return withSharedCauses({ ...cluster, settings, hasNoStore: taken.hasNoStore, notes: taken.notes ?? [] })
+}
+
+/** The last step of grouping needs the changes of the settings, which a run only knows after it has saved them. */
+function withSharedCauses(cluster: Cluster): Cluster {
+  return { ...cluster, faults: joinSharedCauses(cluster.faults, cluster) }
 }
 
 function hasSameFacts(one: Snapshot, other: Snapshot): boolean {
@@ -174,7 +180,7 @@ export function waitForLasting(cluster: Cluster): Cluster {
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster
   const lasting: Problem[] = cluster.weighed.filter(each => !isBrief(each))
-  return { ...cluster, ...groupByCause(lasting, cluster), brief }
+  return withSharedCauses({ ...cluster, ...groupByCause(lasting, cluster), brief })
 }
 
 /** Predictions need that. A look at one host has no configuration. */

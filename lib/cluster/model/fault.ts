@@ -1,6 +1,9 @@
+import type { locateDefect } from '../../balancers/defect.ts'
+import type { Server } from '../../balancers/tree.ts'
 import type { About } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
+import type { Change } from '../wire/settings/pack.ts'
 import type { Service } from './parts.ts'
 import type { Problem } from './problem.ts'
 
@@ -25,6 +28,27 @@ export interface Fault {
   /** It follows from planned work, and clients do not feel it. */
   readonly isPlanned: boolean
   readonly harms: readonly Harm[]
+  /** What its pools have in common, if it has joined them for that. */
+  readonly shared?: SharedCause
+}
+
+/** A Manner is the place at which the connections to a server fail. */
+export type Manner = ReturnType<typeof locateDefect>
+
+/** A SharedPart is common to servers that fail together. */
+export interface SharedPart {
+  /** `all`: the way to each server of some directors. `director`: only these directors fail, or they were changed. */
+  readonly kind: 'all' | 'subnet' | 'port' | 'director' | 'resolver' | 'servers'
+  /** Tells it from others of its kind: `192.0.2.0/24`, `8080`. */
+  readonly name?: string | undefined
+}
+
+export interface SharedCause extends SharedPart {
+  readonly manner: Manner
+  readonly directors: readonly string[]
+  readonly servers: readonly Server[]
+  /** A change on these directors that may block them all, and that came just before. */
+  readonly cut: Change | undefined
 }
 
 /** What clients use: a service, or a VIP without any. */
@@ -40,4 +64,6 @@ export interface Harm {
   readonly problem: Problem
   /** A connection through the VIP has shown it. Otherwise another check expects it. */
   readonly isSeen: boolean
+  /** Only with a shared cause, whose harms get one sentence: the names of all websites of the cluster. */
+  readonly allWebsites?: ReadonlySet<string>
 }

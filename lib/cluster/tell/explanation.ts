@@ -16,6 +16,7 @@ import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { usualRoom, writeFirstLine } from './words/first-line.ts'
 import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
 import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
+import { adviseOnShared, describeShared } from './words/shared.ts'
 import { adviseStay, describeStay } from './words/stay.ts'
 import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
 import {
@@ -79,16 +80,18 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   )
   // The sentence about clients covers the services that fail.
   const isNews = ({ problems }: Brief): boolean =>
-    problems.some(each => each.place !== 'service' || !fault.hurting.includes(each))
+    problems.some(each =>
+      each.place === 'service'
+        ? !fault.hurting.includes(each)
+        : !(fault.shared && each.shows === 'pool' && harms.length > 0),
+    )
   const [who] = describeHarms(harms)
-  const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen)).flatMap(({ text }) =>
-    text === who?.text ? [] : text,
+  const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen || fault.shared)).flatMap(
+    ({ text }) => (text === who?.text ? [] : text),
   )
-  const ofRule: NonEmpty<string> = describeCause(
-    inquiry?.isWeak ? { ...fault, isUnproven: false } : fault,
-    cluster,
-    stay,
-  )
+  const ofRule: NonEmpty<string> =
+    describeShared(fault, inquiry) ??
+    describeCause(inquiry?.isWeak ? { ...fault, isUnproven: false } : fault, cluster, stay)
   const reason: NonEmpty<string> = inquiry?.isWeak
     ? [result && isNews(result) ? result.text : describeLead(inquiry)]
     : ofRule
@@ -177,7 +180,10 @@ function listMainSteps(
   const ofCheck: NextStep[] =
     disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []
   if (inquiry?.isWeak) return [...ofChange, ...ofCheck, ...listStepsForSymptoms(fault, cluster)]
-  const own: NextStep[] = [...ofCheck, ...listSteps(fault, cluster, cutOff)]
+  const own: NextStep[] = [
+    ...ofCheck,
+    ...(adviseOnShared(fault, inquiry) ?? listSteps(fault, cluster, cutOff)),
+  ]
   if (inquiry?.isClear || (ofCheck.length === 0 && !hasKnownFix(cause))) return [...ofChange, ...own]
   return [...own, ...ofChange.filter(({ kind }) => kind === 'fix')]
 }

@@ -13,6 +13,17 @@ export interface Notice {
   readonly lines?: readonly string[]
 }
 
+/** A LostKey is a key of a fault in which directors have lost servers. Other pools may share its cause. */
+export interface LostKey {
+  readonly key: string
+  /** When a run first saw it. Absent if another fault had notified about it before. */
+  readonly began?: number | undefined
+  /** What it has shared with other keys. */
+  readonly part?: string | undefined
+  /** Since when it has outlasted that. */
+  readonly left?: number | undefined
+}
+
 /** What a run leaves for the next one. The monitoring system keeps it, or a receipt for it. */
 export interface Memory {
   readonly stamp: string
@@ -28,6 +39,8 @@ export interface Memory {
   readonly notices: readonly (Notice | undefined)[]
   /** `seen` differs from the run before, so the next run must confirm it. */
   readonly isChanging?: boolean
+  /** Absent up to 0.12.0. */
+  readonly lost?: readonly LostKey[]
 }
 
 /** What the monitoring system knows about the services of one question. */
@@ -90,7 +103,7 @@ export const previousResults: Kind<Previous> = {
 
 /** One line that no monitoring system and no shell changes. */
 export function writeMemory(memory: Memory): string {
-  const { stamp, seen, seenState, state, told, ended, notices, isChanging } = memory
+  const { stamp, seen, seenState, state, told, ended, notices, isChanging = false, lost = [] } = memory
   const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
   const json = JSON.stringify([
     stamp,
@@ -100,7 +113,8 @@ export function writeMemory(memory: Memory): string {
     told.map(each => [...each]),
     ended,
     pairs,
-    ...(isChanging ? [true] : []),
+    ...(isChanging || lost.length > 0 ? [isChanging] : []),
+    ...lost.map(({ key, began, part, left }) => [key, began, part, left]),
   ])
   // Not imported: it would slow down each start.
   return memoryLabel + process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
@@ -116,7 +130,7 @@ export function readMemory(output: string): Memory | undefined {
     const json = process
       .getBuiltinModule('node:zlib')
       .inflateSync(packed, { maxOutputLength: mostMemoryBytes })
-    const [stamp, seen, seenState, state, told, ended, notices, isChanging] = toList(
+    const [stamp, seen, seenState, state, told, ended, notices, isChanging, ...lost] = toList(
       JSON.parse(json.toString()),
     )
     return {
@@ -128,6 +142,7 @@ export function readMemory(output: string): Memory | undefined {
       ended: toList(ended).map(toText),
       notices: toList(notices).map(each => (each === null ? undefined : toNotice(each))),
       ...(isChanging === true && { isChanging }),
+      ...(lost.length > 0 && { lost: lost.map(toLostKey) }),
     }
   } catch {
     return undefined
@@ -153,6 +168,16 @@ function toState(value: unknown): State {
 function toLevels(value: unknown): Levels {
   const pairs = toList(value).map(toList)
   return new Map(pairs.map(([key, state]) => [toText(key), toState(state)]))
+}
+
+function toLostKey(value: unknown): LostKey {
+  const [key, began, part, left] = toList(value)
+  return {
+    key: toText(key),
+    began: typeof began === 'number' ? began : undefined,
+    part: typeof part === 'string' ? part : undefined,
+    left: typeof left === 'number' ? left : undefined,
+  }
 }
 
 function toNotice(value: unknown): Notice {

@@ -2,8 +2,8 @@
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
+import { findArea } from '../../model/settings/effect.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
-import { findArea } from './effect.ts'
 import type { Way } from './way.ts'
 
 /** undefined if the setting names no packets, or if the failing ones are unknown. */

@@ -3,9 +3,9 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
+import { findArea, findSeverity, type Severity } from '../../model/settings/effect.ts'
 import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
-import { findArea, findSeverity, type Severity } from './effect.ts'
 import { matchPackets } from './packets.ts'
 import { isBeside, listWords, namesFailing, type Way } from './way.ts'
 
@@ -39,6 +39,7 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
   const reasons: readonly (readonly [applies: boolean, points: number])[] = [
     [blamed, isOpen ? 3 : 6],
     [isOn(way.failing), 1],
+    [kind === fault.shared?.cut?.kind && severity === 'drastic', 4],
     [isAimed, severity === 'mild' ? 0 : 2],
     [packets === 'others' || packets === 'unlikely', -5],
     [kind === 'proxy' && !isNamed && listWords(difference).some(each => way.working.has(each)), -4],

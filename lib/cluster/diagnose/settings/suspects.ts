@@ -4,10 +4,10 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Fault } from '../../model/fault.ts'
 import { hostsOf, type Problem } from '../../model/problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
+import { findSeverity } from '../../model/settings/effect.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
-import { findSeverity } from './effect.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { type Case, isBlamed, isReadAtStart, outranksCause, points, rate } from './rate.ts'
 import { findWay, listWords, namesFailing, type Way } from './way.ts'
@@ -63,7 +63,9 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     isProxyLikelier ||
     workingHost !== undefined ||
     hasWorkedWithSameSettings(fault, way, good, recent, cluster)
-  const isOpen: boolean = isWeak || (way.blamed.length === 0 && showsOnlySymptom(fault))
+  // After the removal of a rule that accepts, a check blames the next rule that drops.
+  const lacksRule: boolean = fault.shared?.cut?.kind === 'filter' && fault.shared.cut.after === undefined
+  const isOpen: boolean = isWeak || lacksRule || (way.blamed.length === 0 && showsOnlySymptom(fault))
   const own: Case = { fault, way, cluster, isOpen: isOpen || fault.isUnproven, isWeak }
   const rated: Rated[] = choose(
     [

@@ -113,8 +113,11 @@ function keyOf(problem: Problem): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
   if (['agent-silent', 'not-checked', 'description-missing', 'door-failed'].includes(rule))
     return `${rule} ${values.reason}`
-  if (isOfWebsite(problem))
-    return `${rule} ${variant} ${problem.host} ${values.downtime} ${problem.isDoubted}`
+  if (isOfWebsite(problem)) {
+    // The variant is the second in which the certificate ends, so it is the same one on each VIP.
+    const where: string = rule === 'certificate-expires' ? place : problem.host
+    return `${rule} ${variant} ${where} ${values.downtime} ${problem.isDoubted}`
+  }
   if (place === 'real server') return `${place} ${rule}`
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`

@@ -58,7 +58,7 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
   const finding: Finding = reportAlarms(answer.alarms, notified, writer)
   if (previous === undefined) return finding
-  const news = findNews(answer, previous)
+  const news = findNews(answer, previous, summary.cluster.ended)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, memory }
 }
@@ -199,7 +199,7 @@ function reportAlarms(
 /** The words for the cause of these harms. If only connections show it, they must not name those of an older outage. */
 function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summary): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
-  if (!isFault(cause)) return whole
+  if (!isFault(cause) || cause.shared) return whole
   const shown = new Set(harms.map(({ problem }) => problem))
   const alike = cause.alike.filter(each => each.place === 'service' && shown.has(each))
   const [first] = alike

@@ -1,9 +1,12 @@
 import type { State } from '../../../core/state.ts'
 import { joinLevels, type Levels, weigh } from '../../wire/levels.ts'
 import { alarmCount, type Memory, type Previous } from '../../wire/memory.ts'
+import type { LevelsByCause } from './causes.ts'
+import { followSharedCauses } from './shared.ts'
 
 /** What one run has found. */
 export interface Present {
+  readonly alarms: LevelsByCause
   readonly levels: Levels
   /** The state that some of these levels mean together. */
   stateOf(levels: Levels): State
@@ -25,18 +28,23 @@ export interface News extends Omit<Memory, 'notices'> {
  * Decides which service notifies. A monitoring system only notifies if a state changes, and an acknowledgement stops even
  * that. So each piece of news gets a service that is OK. A change counts once two runs in a row have seen it.
  */
-export function findNews({ levels, stateOf, isHidden }: Present, previous: Previous): News {
+export function findNews(
+  { alarms, levels, stateOf, isHidden }: Present,
+  previous: Previous,
+  time: number,
+): News {
   const { memory, states } = previous
   const seenState = stateOf(levels)
-  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen: levels, seenState }
+  const known = listNotified(previous)
+  const followed = followSharedCauses(alarms, known, memory?.lost ?? [], time)
+  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen: levels, seenState, lost: followed.lost }
   const turns = Array<Turn>(alarmCount).fill('idle')
   if (!previous.isHard || states[0] === 'OK')
     return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
 
   const before = memory?.seen ?? new Map<string, State>()
   const lasting = joinLevels([before, levels])
-  const known = listNotified(previous)
-  const told = keepWorse(known.map(each => relax(each, lasting, isHidden)))
+  const told = keepWorse(followed.told.map(each => relax(each, lasting, isHidden)))
   const all = joinLevels(told)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
   const ended = [...new Set([...(memory?.ended ?? []), ...left])].filter(key => !levels.has(key))
@@ -67,7 +75,8 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
     turns[free] = 'alarm'
   } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
-  const [over, open] = turns.includes('ended') ? [ended, []] : [[], ended]
+  // The mail about a fault that has stayed is enough: it no longer names the others.
+  const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
   const isChanging =
     levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
   return { ...now, ...(isChanging && { isChanging }), state, told, ended: open, turns: turns.slice(1), over }

@@ -19,7 +19,6 @@ import type { Present } from './news.ts'
 
 /** The answer to `--about`, before anybody knows what is new in it. */
 export interface PagerAnswer extends Present {
-  readonly alarms: LevelsByCause
   /** A sentence for each fault that needs no mail yet. */
   readonly held?: readonly string[]
   /** A sentence for each fault that is over. */

@@ -1,5 +1,5 @@
 import { joinAbout } from '../../../core/finding.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
@@ -34,7 +34,10 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
   const ranked = harms.toSorted(
     (one, other) => severity(one.state) - severity(other.state) || Number(other.isSeen) - Number(one.isSeen),
   )
-  return groupAlike(ranked, each => `${describeEffect(each)} ${each.part === undefined}`).map(own => {
+  const identify = (harm: Harm) =>
+    isTotalAndShared(harm) ? harm.allWebsites : `${describeEffect(harm)} ${harm.part === undefined}`
+  return groupAlike(ranked, identify).map(own => {
+    if (own.length > 1 && isTotalAndShared(own[0])) return describeSharedHarms(own)
     const targets: Target[] = [...new Set(own.map(({ target }) => target))]
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
@@ -59,6 +62,41 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
       brief: isLong ? `${effect} ${count(targets.length, nounOf(targets))}` : undefined,
     }
   })
+}
+
+/** Other harms of a shared cause, such as a sorry server, keep their own sentences. */
+function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean {
+  return (
+    allWebsites !== undefined &&
+    state === 'CRITICAL' &&
+    (part !== undefined || problem.clients === 'all fail')
+  )
+}
+
+/** `Clients get errors from all 5 websites and 192.0.2.11:6379`. A pool without a website of its own serves the unknown names. */
+function describeSharedHarms(harms: NonEmpty<Harm>): Who {
+  const [{ state, allWebsites = new Set() }] = harms
+  const pools: string[] = harms.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
+  const names = new Set([
+    ...harms.flatMap(({ part }) => part?.websites ?? []),
+    ...pools.map(name => `the pool ${name}`),
+  ])
+  const targets: Target[] = [...new Set(harms.flatMap(({ part, target }) => (part ? [] : target)))]
+  const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
+  const isPathOfOther = (name: string): boolean =>
+    name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
+  const parts: string[] = [...names].filter(each => !isPathOfOther(each))
+  const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
+  const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
+  const plain: Harm | undefined = harms.find(({ problem }) => !isMeasured(problem))
+  const effect: string = parts.length === 0 && plain ? describeEffect(plain) : 'Clients get errors from'
+  const write = (ofParts: readonly string[], ofTargets: () => string): string =>
+    `${effect} ${joinWords([...(parts.length > 0 ? ofParts : []), ...(targets.length > 0 ? [ofTargets()] : [])])}`
+  return {
+    state,
+    text: write(named, () => listTargets(targets)),
+    brief: write(parts.length > 1 ? [counted] : parts, () => count(targets.length, nounOf(targets))),
+  }
 }
 
 function nounOf(targets: readonly Target[]): string {

@@ -1,0 +1,127 @@
+/** Describes each fault in which directors lose servers in the same terms, whatever their balancer is. */
+
+import { locateDefect } from '../../../../balancers/defect.ts'
+import { isPaused, type Pool, type Server } from '../../../../balancers/tree.ts'
+import { hasTrait } from '../../../rules/rule-index.ts'
+import type { Sighting } from '../../../wire/sightings.ts'
+import type { Fault, Manner } from '../../fault.ts'
+import type { Parts } from '../../parts.ts'
+import { hostsOf, type Problem } from '../../problem.ts'
+import type { ClusterSettings } from '../../settings/settings.ts'
+import { identifyProblem } from '../../sightings/troubles.ts'
+
+/** The parts of a cluster, with their past. */
+export interface Context extends Parts {
+  readonly began: number
+  readonly ended: number
+  readonly sightings: readonly Sighting[]
+  readonly settings: ClusterSettings
+}
+
+/** A Period contains the moment in which something has begun. */
+export interface Period {
+  readonly from: number
+  readonly until: number
+}
+
+export interface Loss {
+  readonly fault: Fault
+  readonly manner: Manner
+  readonly directors: readonly string[]
+  readonly pools: readonly Pool[]
+  readonly servers: readonly Server[]
+  readonly onset: Period
+}
+
+/** What the repeated health checks of keepalived report if no packet returns. */
+const ofSilence: RegExp =
+  /^(?:silent|no-ping|no-host|denied|unreachable|own-drops|no-own-route|no-route-at-router|E[A-Z]+)$/
+
+/** undefined unless this problem of a director shows how its servers fail. */
+export function findManner(problem: Problem): Manner | undefined {
+  const { rule, place, shows, servers, values } = problem
+  if (place !== 'director' || !servers?.size) return undefined
+  if (blamesDirector(problem)) return 'way'
+  if (hasTrait(rule, 'of back end')) return values.defect && locateDefect(values.defect)
+  if ((shows !== 'pool' && shows !== 'member') || values.failure === undefined) return undefined
+  const failures: string[] = `${values.failure}`.split(',')
+  if (failures.every(each => ofSilence.test(each))) return 'way'
+  return failures.every(each => each === 'closed-port') ? 'port' : 'program'
+}
+
+/** Its rule has found the setting that blocks the servers. */
+export function blamesDirector({ rule }: Problem): boolean {
+  return rule === 'real-server-filtered' || rule === 'real-server-unroutable'
+}
+
+export function listLosses(faults: readonly Fault[], context: Context): Loss[] {
+  const entries = Map.groupBy(
+    context.trees.flatMap(({ director, pools }) =>
+      pools.flatMap(pool => pool.servers.map(server => ({ director, pool, server }))),
+    ),
+    ({ director, server }) => `${director} ${server.name}`,
+  )
+  const listEntries = (problem: Problem) => {
+    const { host, servers = [], about } = problem
+    const services = new Set(about.services)
+    return [...servers]
+      .flatMap(name => entries.get(`${host} ${name}`) ?? [])
+      .filter(({ server }) => blamesDirector(problem) || isDown(server))
+      .filter(({ pool }) => about.pools?.includes(pool.name) ?? true)
+      .filter(({ pool }) => services.size === 0 || pool.services.some(key => services.has(key)))
+  }
+  return faults.flatMap((fault): Loss | [] => {
+    const manner: Manner | undefined = findManner(fault.cause)
+    if (manner === undefined) return []
+    const own = fault.alike.flatMap(listEntries)
+    if (own.length === 0) return []
+    const servers: Server[] = own.map(({ server }) => server)
+    return {
+      fault,
+      manner,
+      directors: hostsOf(fault.alike).toSorted(),
+      pools: [...new Set(own.map(({ pool }) => pool))],
+      servers,
+      onset: findOnset(fault, context, servers),
+    }
+  })
+}
+
+function isDown(server: Server): boolean {
+  const { alive, whyUnused } = server
+  return !isPaused(server) && (alive === 'no' || whyUnused === 'missing' || whyUnused === 'weight 0')
+}
+
+/** HAProxy knows the second in which a server fell, but it forgets that in a reload. The sightings only know the run. */
+export function findOnset(
+  { cause }: Fault,
+  { sightings, began, ended }: Context,
+  servers: readonly Server[] = [],
+): Period {
+  const id: string = identifyProblem(cause)
+  const { before = Number.NEGATIVE_INFINITY, first = ended } =
+    sightings.find(({ subject, after }) => subject === id && after === undefined) ?? {}
+  const ageMs: number = servers.reduce(
+    (age, { seconds = Infinity }) => Math.min(age, seconds * 1000),
+    Infinity,
+  )
+  return ageMs < Infinity && began - ageMs <= first
+    ? { from: began - ageMs, until: ended - ageMs }
+    : { from: before, until: first }
+}
+
+const usualNoticeSeconds: number = 60
+const slackSeconds: number = 5
+
+/** The period in which the cause of a loss has struck. Its health checks have needed some time to notice it. */
+export function findStrike({ onset: { from, until }, pools }: Loss): Period {
+  const seconds: number = pools.reduce(
+    (longest, { noticeSeconds = usualNoticeSeconds }) => Math.max(longest, noticeSeconds),
+    0,
+  )
+  return { from: from - (seconds + slackSeconds) * 1000, until }
+}
+
+export function doCoincide(one: Period, other: Period): boolean {
+  return one.from <= other.until && other.from <= one.until
+}

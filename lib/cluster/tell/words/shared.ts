@@ -1,0 +1,90 @@
+/** The sentence and the step for several pools with one cause. */
+
+import { describeDefect } from '../../../balancers/defect.ts'
+import { splitAddress } from '../../../balancers/tree.ts'
+import { type Action, look } from '../../../core/action.ts'
+import { parseAddress } from '../../../core/address.ts'
+import type { NonEmpty } from '../../../core/group-alike.ts'
+import type { SettingKind } from '../../../core/setting.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import type { Inquiry } from '../../diagnose/settings/suspects.ts'
+import type { Fault, SharedCause } from '../../model/fault.ts'
+import { blamesDirector } from '../../model/group/shared/losses.ts'
+import { makeStep, type NextStep } from './steps.ts'
+
+const nouns: Partial<Record<SettingKind, string>> = {
+  filter: 'packet filter',
+  route: 'routes',
+  link: 'interfaces',
+  address: 'addresses',
+}
+
+/** undefined if the fault has no shared cause, or if only its rule knows the setting. */
+export function describeShared(
+  { shared, cause }: Fault,
+  inquiry: Inquiry | undefined,
+): NonEmpty<string> | undefined {
+  if (shared === undefined) return undefined
+  const { directors, servers, cut, kind } = shared
+  const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'back end')
+  if (cut !== undefined && inquiry?.suspects[0]?.kind === cut.kind) {
+    const since: string = ` since ${plural(directors.length, 'its', 'their')} ${nouns[cut.kind]} changed`
+    return [whole + since, brief + since]
+  }
+  if (blamesDirector(cause)) return undefined
+  const defect = servers.find(each => each.defect?.kind === cause.values.defect)?.defect
+  const reason: string = defect && kind !== 'resolver' ? `: ${describeDefect(defect)}` : ''
+  const witnesses: string[] = cause.values.witnesses?.split(' ') ?? []
+  const contrast: string =
+    witnesses.length === 0 ? '' : `. ${withVerb(witnesses, 'does', 'do', 3)} not have this fault`
+  return [whole + reason + contrast, brief + reason]
+}
+
+function describeLoss(
+  { kind, name, manner, directors, servers }: SharedCause,
+  noun: string,
+): [whole: string, brief: string] {
+  const reach: string = withVerb(directors, 'reaches', 'reach', 3)
+  const cannot: string = `${joinWords(directors, 3)} cannot ${manner === 'way' ? 'reach' : manner === 'name' ? 'resolve' : 'use'}`
+  const brief: string = `${cannot} ${count(servers.length, noun)}`
+  switch (kind) {
+    case 'all':
+      return [`${reach} none of ${plural(directors.length, 'its', 'their')} ${noun}s`, `${reach} no ${noun}`]
+    case 'subnet':
+      return [`${reach} no ${noun} in ${name}`, brief]
+    case 'port':
+      return [`${reach} no ${noun} on port ${name}`, brief]
+    case 'resolver':
+      return [`${cannot} the names of ${count(servers.length, noun)}`, brief]
+    default: {
+      const names: string[] = servers.map(each => each.name)
+      const [host = '', other] = new Set(servers.map(each => each.host))
+      const place: string = other !== undefined || names[0]?.startsWith(host) ? '' : ` on ${host}`
+      return [`${cannot} ${plural(names.length, noun, `${noun}s`)} ${joinWords(names, 3)}${place}`, brief]
+    }
+  }
+}
+
+/** It replaces the steps for single servers. undefined if these are the right ones. */
+export function adviseOnShared(
+  { shared, cause }: Fault,
+  inquiry: Inquiry | undefined,
+): NextStep[] | undefined {
+  if (shared === undefined) return undefined
+  if (shared.cut !== undefined && inquiry?.isClear) return []
+  if (shared.kind === 'servers' || blamesDirector(cause)) return undefined
+  return [makeStep(`look next on ${joinWords(shared.directors, 3)}`, chooseAction(shared), true)]
+}
+
+function chooseAction({ kind, name, servers }: SharedCause): Action {
+  if (kind === 'port') return look(`Look for a firewall that blocks port ${name}`)
+  const hosts: string[] = servers.flatMap(({ address }) => splitAddress(address).host || [])
+  if (kind === 'resolver')
+    return look('Check the name servers of the proxy', hosts[0] && `getent hosts ${quoteWord(hosts[0])}`)
+  const address: string | undefined = hosts.find(each => parseAddress(each))
+  return look(
+    'If the servers are running, check the packet filter, the link and the route',
+    address && `ip route get ${quoteWord(address)}`,
+  )
+}

@@ -1,0 +1,133 @@
+/**
+ * The snapshots are from `status --save`, with the real HAProxy and IPVS. The pair has five websites. The back ends of api and
+ * wiki are in a second subnet, and shop shares a host with www. `blog` means that its service is stopped.
+ */
+
+import { describe, expect, it } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
+import { openLook, readTexts } from '../lab/status/look-files.ts'
+import { Monitor } from './pager/monitor.ts'
+import { ask } from './pager/support.ts'
+
+const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
+const open = (name: string): Snapshot => openLook(texts.get(name) ?? '')
+const listKinds = (snapshot: Snapshot) => makeCluster(snapshot).faults.map(({ shared }) => shared?.kind)
+const withoutPast = (snapshot: Snapshot): Snapshot => ({ ...snapshot, past: undefined, sightings: undefined })
+
+function shift(snapshot: Snapshot, minutes: number): Snapshot {
+  return { ...snapshot, began: snapshot.began + minutes * 60_000, ended: snapshot.ended + minutes * 60_000 }
+}
+
+describe('pools that fail together', () => {
+  it.each([
+    [
+      'filter',
+      'all 5 websites. d1 and d2 reach none of their back ends since their packet filter changed',
+      'Restore this rule',
+    ],
+    [
+      'ipvs',
+      'd1 and d2 reach none of their real servers since their packet filter changed',
+      'Restore this rule',
+    ],
+    ['subnet', 'reach no back end in 198.51.100.0/24 since their packet filter changed', 'Remove this rule'],
+    ['route', 'reach no back end in 198.51.100.0/24 since their routes changed', 'Undo this change'],
+    ['switch', 'reach no back end in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.23'],
+    ['host', 'cannot reach back ends shop1 and www2 on 192.0.2.22', 'ping -c 3 192.0.2.22'],
+    ['resolver', 'cannot resolve the names of 3 back ends', 'Check the name servers'],
+  ])('have one cause and one step: %s', (name, cause, step) => {
+    const { line, rest, mail } = ask(open(name), '--about', 'clients')
+    expect(line).toContain(cause)
+    expect([line, ...rest.slice(0, 2)].join()).toContain(step)
+    expect(mail).not.toContain('[CRITICAL]')
+  })
+
+  it('are one fault of the standby', () => {
+    expect(ask(open('standby'), '--about', 'clients').state).toBe('OK')
+    expect(ask(open('standby'), '--about', 'redundancy').line).toContain('d2 reaches none of its back ends')
+  })
+
+  it('blame no change without a past', () => {
+    const { line } = ask(withoutPast(open('filter')), '--about', 'clients')
+    expect(line).toContain('none of their back ends: connection timed out')
+  })
+
+  it('stay apart if they share nothing, or fail in different ways', () => {
+    expect(listKinds(open('two-hosts'))).toEqual([undefined, undefined])
+    expect(listKinds(open('subnet-and-blog'))).toEqual(['subnet', undefined])
+  })
+
+  it('do not include a pool that has been down for an hour', () => {
+    const age = (_: string, value: { name?: string }) =>
+      value?.name === 'blog1' ? { ...value, seconds: 3600 } : value
+    expect(listKinds(JSON.parse(JSON.stringify(open('filter'), age)))).toEqual(['all', undefined])
+  })
+})
+
+describe('the mails about a shared cause', () => {
+  function play(...scenes: readonly (string | Snapshot)[]): string[] {
+    const monitor = new Monitor('clients')
+    for (const each of scenes) monitor.settle(typeof each === 'string' ? open(each) : each)
+    return monitor.mails.map(each => each.replace(/ CRITICAL: Clients get errors from|\. .*/g, ''))
+  }
+
+  it('are one if the pools fall and recover one by one', () => {
+    expect(play('first-pool', 'subnet', 'first-pool')).toEqual(['PROBLEM 1 api.example.com'])
+  })
+
+  it('report a pool that follows much later', () => {
+    expect(play(shift(open('first-pool'), -10), 'subnet')).toEqual([
+      'PROBLEM 1 api.example.com',
+      'PROBLEM 2 wiki.example.com',
+    ])
+  })
+
+  it('report it during another outage', () => {
+    expect(play('blog', 'filter')).toEqual([
+      'PROBLEM 1 blog.example.com',
+      expect.stringMatching(/^PROBLEM 2/),
+    ])
+  })
+
+  it('report another fault that begins meanwhile, but only once', () => {
+    const mails: string[] = play('subnet', 'subnet-and-blog', 'last-pool-and-blog', 'blog')
+    expect(mails.filter(each => each.startsWith('PROBLEM')).slice(1)).toEqual(['PROBLEM 2 blog.example.com'])
+  })
+
+  it('report a stopped service that the cause has hidden', () => {
+    expect(play('filter', 'blog')).toEqual(['PROBLEM 1 all 5 websites', 'PROBLEM 2 blog.example.com'])
+  })
+
+  it('report a pool that stays silent after the repair, but not at once', () => {
+    expect(play('filter', 'first-pool')).toHaveLength(1)
+    expect(play('filter', 'first-pool', shift(open('first-pool'), 3)).slice(1)).toEqual([
+      'PROBLEM 2 api.example.com',
+    ])
+  })
+
+  it('do not include one of Redundancy for the same host', () => {
+    expect(ask(open('host'), '--about', 'redundancy').state).toBe('OK')
+  })
+
+  it('do not come again with the memory of 0.12.0, which had a fault for each pool', () => {
+    const keys: string[] = ['www', 'shop', 'api', 'wiki', 'blog'].map(each => ` for part ${each}.example.com`)
+    const seen = new Map(
+      ['', ' for all', ...keys].map(each => [`TCP 192.0.2.10:443${each}`, 'CRITICAL' as const]),
+    )
+    const memory: Memory = {
+      stamp: '1',
+      seen,
+      seenState: 'CRITICAL',
+      state: 'CRITICAL',
+      told: [seen],
+      ended: [],
+      notices: [],
+    }
+    const monitor = new Monitor('clients', 1)
+    monitor.accept(1, 'CRITICAL', '', writeMemory(memory))
+    expect(monitor.settle(open('filter'))).toEqual([])
+    expect(readMemory(monitor.services[0]?.output ?? '')?.seen).toEqual(seen)
+  })
+})
