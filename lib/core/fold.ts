@@ -53,6 +53,16 @@ function continueSentence(sentence: string, start: string): string[] {
   return lacking === '' ? [] : [`... ${tidy(lacking)}`]
 }
 
+/** A line of `rest` continues the sentence of the first line. */
+export function isContinuation(line: string = ''): boolean {
+  return line.startsWith('... ')
+}
+
+/** It adds nothing but brackets. */
+export function isAside(line: string): boolean {
+  return removeBrackets(line) === '...'
+}
+
 export function splitSentences(text: string): string[] {
   const bounded: string = shorten(text, longestText)
   const ends: number[] = findBreaks(bounded, /\. /g)

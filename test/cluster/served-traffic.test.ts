@@ -30,7 +30,7 @@ test('a real server is compared with its siblings', () => {
       r2: 198 of 200 failed. r1: 0 of 200
     fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application
-    why, and what not to do: lvs-checks explain server-outlier"
+    more: lvs-checks explain server-outlier"
   `)
 })
 
@@ -41,7 +41,7 @@ test('two virtual servers with one log have one fault, and their requests count 
       r2: 198 of 200 failed. r1: 0 of 200
     fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 and 192.0.2.10:443 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application
-    why, and what not to do: lvs-checks explain server-outlier"
+    more: lvs-checks explain server-outlier"
   `)
   expect(showWith({ r1: serve(both, 0), r2: serve(both, 0) })).toContain('400 requests in the last minute')
 })
@@ -51,7 +51,7 @@ test('one real server does not stand for those without a log', () => {
     "shop is WARNING: 30 % of the requests for 192.0.2.10:80 on r2 have failed in the last minute. r2 answers 502, although it passes its health check
       60 of 200 requests have failed
     look next: On r2, read the log of the application
-    why, and what not to do: lvs-checks explain requests-failing"
+    more: lvs-checks explain requests-failing"
   `)
   expect(showWith({ r2: serve(web, 0) })).toContain('none failed. No source shows the answers of r1')
 })
@@ -62,7 +62,7 @@ test('behind NAT, the port of the real server counts', () => {
       ... its health check
       100 of 200 requests have failed
     look next: On n1, read the log of the application
-    why, and what not to do: lvs-checks explain requests-failing"
+    more: lvs-checks explain requests-failing"
   `)
 })
 

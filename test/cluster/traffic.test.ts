@@ -83,7 +83,7 @@ describe('one server that fails', () => {
         shop2: 191 of 193 failed. shop1: 0 of 195
       fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
       also: On shop2, read the log of the application
-      why, and what not to do: lvs-checks explain server-outlier"
+      more: lvs-checks explain server-outlier"
     `)
   })
 
@@ -129,7 +129,7 @@ test('a slow server is named beside its sibling', () => {
       shop2: 4 s for 100 requests. shop1: 4 ms for 195 requests
     fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
     also: On shop2, check the load, and what the application waits for
-    why, and what not to do: lvs-checks explain server-outlier"
+    more: lvs-checks explain server-outlier"
   `)
 })
 
@@ -143,7 +143,7 @@ describe('a pool that fails', () => {
         20 of 200 requests have failed
       look next: On shop1 and shop2, check the load, and what the application waits for
       or: if this time is normal, raise timeout server of HAProxy
-      why, and what not to do: lvs-checks explain requests-failing"
+      more: lvs-checks explain requests-failing"
     `)
   })
 
@@ -207,8 +207,8 @@ describe('a mail', () => {
     expect(askService(look, 'clients').mail.split('\n').slice(0, -1).join('\n')).toMatchInlineSnapshot(`
       "49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
       shop2: 191 of 193 failed. shop1: 0 of 195
-      hint: To see what to do, run on the monitoring host: lvs-checks status --site /etc/lvs-checks/shop.yaml
-      hint: On shop2, read the log of the application
+      fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root. For the command, run on the monitoring host: lvs-checks status --site /etc/lvs-checks/shop.yaml
+      also: On shop2, read the log of the application
       more: lvs-checks explain server-outlier"
     `)
     expect(askService(look, 'redundancy').state).toBe('OK')

@@ -134,7 +134,10 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
       return { line: whole, body: [...middle, ...further] }
     const well: Line[] = makeLines('clients', relief ? [relief] : [])
-    return { line, body: [...makeCauseLines(rest), ...middle, ...well, ...further] }
+    return {
+      line,
+      body: [...makeCauseLines(rest, fault.cause.values.comparison), ...middle, ...well, ...further],
+    }
   }
   const { line, body } = arrange('')
   return {

@@ -5,7 +5,10 @@ import { listDirectors } from './testbed.ts'
 
 /** The picture has the names of all hosts, so it never counts. */
 export const listLines = (output: string): string[] =>
-  (output.split(/^clients$/m)[0] ?? '').trimEnd().split('\n')
+  output
+    .replace(/^clients\n(?:.+\n)*\n?/m, '')
+    .trimEnd()
+    .split('\n')
 
 /** A part of a word or of an address does not count. Chains and methods keep their case. */
 function hasPhrase(line: string, phrase: string): boolean {

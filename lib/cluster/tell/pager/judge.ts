@@ -1,5 +1,6 @@
 import { type Action, look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
+import { isContinuation } from '../../../core/fold.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
 import type { State } from '../../../core/state.ts'
@@ -153,17 +154,19 @@ function reportAlarms(
   const { line, rest } = writeFirstLine(starts, reason, ends)
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
   const stepLines: Line[] = listStepLines(steps, each => writeLabelledStep(each, writer.status))
-  const step: string | undefined = stepLines[0]?.text.replace(/^\w/, letter => letter.toUpperCase())
+  const step: string | undefined = stepLines[0]?.text
   // The usual mail of Nagios has only the first line.
-  const whole: string | undefined = step && `${makeRobust(line)}. ${step}`
-  const needsNextLine: boolean = Boolean(rest[0]?.startsWith('...') || words.details.inquiry?.isLead)
+  const whole: string | undefined =
+    step && `${makeRobust(line)}. ${step.charAt(0).toUpperCase()}${step.slice(1)}`
+  const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
   const hasStep: boolean = whole !== undefined && whole.length <= usualRoom && !needsNextLine
   const head: Finding = report(
     cause,
     writer.stateOf(listLevels(alarms)),
     (hasStep && whole) || makeRobust(line),
   )
-  const facts: Line[] = [...makeCauseLines(rest), ...words.background]
+  const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
+  const facts: Line[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
   if (writer.isMail) {
     const protect = (each: Line): Line => ({ ...each, text: makeRobust(each.text) })

@@ -1,4 +1,5 @@
 import { type Action, spellAction } from '../../../core/action.ts'
+import { isContinuation } from '../../../core/fold.ts'
 import { numberCommands } from '../../../core/show-command.ts'
 import { fitLines, type Line, listTexts } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
@@ -28,7 +29,7 @@ export function fitMail(lines: readonly Line[]): string[] {
   const [first, second, step] = kept
   if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
   // The step may speak of "this change", but a sentence that continues the first line cannot move.
-  const continues: boolean = first.kind === 'cause' && /^(?:\.{3}|The same) /.test(first.text)
+  const continues: boolean = first.kind === 'cause' && isContinuation(first.text)
   const isSwapped: boolean = second.kind === 'change' && first.kind !== 'change' && !continues
   const [before, after] = isSwapped ? [second, first] : [first, second]
   // Below the step, these would seem to belong to it.

@@ -1,5 +1,7 @@
 /** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
 
+import { isAside, splitSentences } from '../../../core/fold.ts'
+
 /**
  * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot
  * push out the step. The lines that remain come after all of these.
@@ -21,10 +23,12 @@ const priorities = [
   'clients',
   // A further step that the repair needs.
   'repair',
+  'change',
   // The brackets that the first line has no room for.
   'aside',
   'effect',
-  'change',
+  // Whether the other director fails too.
+  'comparison',
   'repair',
   'reason',
   // A further step that the reader may skip.
@@ -55,9 +59,16 @@ export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] 
   return texts.map(text => ({ kind, text }))
 }
 
-/** @param rest what writeFirstLine() has left over */
-export function makeCauseLines(rest: readonly string[]): Line[] {
-  return rest.map(text => ({ kind: /^\.{3} \([^()]*\)$/.test(text) ? 'aside' : 'cause', text }))
+/**
+ * @param rest what writeFirstLine() has left over
+ * @param comparison its first sentence compares the directors. That must not push out the message of a log, which follows it
+ */
+export function makeCauseLines(rest: readonly string[], comparison: string = ''): Line[] {
+  const [compared] = splitSentences(comparison)
+  return rest.map(text => ({
+    kind: isAside(text) ? 'aside' : text === compared ? 'comparison' : 'cause',
+    text,
+  }))
 }
 
 export function listTexts(lines: readonly Line[]): string[] {

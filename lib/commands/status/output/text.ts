@@ -6,6 +6,7 @@ import { listRateLines } from '../../../cluster/tell/words/rates.ts'
 import { listStepLines } from '../../../cluster/tell/words/steps.ts'
 import { describeRecent } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
+import { isContinuation, longestFirstLine, separateBrackets } from '../../../core/fold.ts'
 import { paint } from '../../../core/render.ts'
 import { cleanStep } from '../../../core/show-command.ts'
 import { clean, count } from '../../../core/text.ts'
@@ -57,12 +58,17 @@ function renderTop(status: Status, style: TextStyle): string[] {
   const { causes, notes } = status
   const [first, ...others] = causes
   const lines: Line[] = [...listLines(first, status), ...notes]
-  const end: string[] = others.length === 0 ? [] : [`${count(others.length, 'more fault')}: see below`]
-  return [
-    renderHeadline(first, status, style),
-    ...renderFitting(lines, maxTopLines - 1 - end.length, findManual(first, status)),
-    ...end,
-  ]
+  const headline: string = renderHeadline(first, status, style)
+  const fit = (maxLines: number): string[] => renderFitting(lines, maxLines, findManual(first, status))
+  if (others.length === 0) return [headline, ...fit(maxTopLines - 1)]
+  const more: string = `${count(others.length, 'more fault')} below`
+  const plain: string = renderHeadline(first, status, { ...style, colour: false })
+  const end: string = ` (and ${more})`
+  const hasRoom: boolean =
+    plain.length + end.length <= longestFirstLine && !isContinuation(first && status.explain(first).lines[0])
+  return hasRoom
+    ? [separateBrackets(headline + end), ...fit(maxTopLines - 1)]
+    : [headline, ...fit(maxTopLines - 2), `see ${more}`]
 }
 
 function renderFurther(status: Status, style: TextStyle): string[][] {
