@@ -43,6 +43,9 @@ function matchPorts(
   )
   // Nobody knows which ports the application of a real server needs.
   if (isOutgoing && !isOnDirector) return undefined
+  // A proxy only accepts connections on the ports of its services.
+  const isIncoming: boolean = !isOutgoing && / (?:input|output|prerouting|postrouting) /i.test(rule)
+  if (isIncoming && isOnDirector && defect === 'way') return 'unlikely'
   const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
   const isHit: boolean = list.split(',').some(range => {
     const [from = 0, to = from] = range.split(/[:-]/).map(Number)
@@ -68,8 +71,11 @@ function matchAddress(
   if (endpoints.some(({ host }) => isNamed(host)))
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(text) ? 'failing' : 'unlikely'
   if (services.some(({ vip }) => isNamed(vip)) && defect === undefined) return 'failing'
-  if (endpoints.length === 0 || isOfElection) return undefined
   const hosts = [...directors, ...realServers].filter(({ addresses }) => addresses.some(isNamed))
+  // The destination of an incoming packet is an address of this host, or that of VRRP.
+  const isForStranger: boolean = hosts.length === 0 && / input rule .*(?:-d|daddr) (?!224\.)/i.test(text)
+  if (isForStranger && isOnDirector) return 'others'
+  if (endpoints.length === 0 || isOfElection) return undefined
   if (hosts.length > 0) return hosts.some(({ name }) => way.hosts.has(name)) ? undefined : 'unlikely'
   // Any other address may be that of a client, or of a back end with a name.
   const knowsTargets: boolean =

@@ -103,7 +103,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: C
       return defect === undefined && (!isAnswered || /server|persist/.test(name))
     case 'requests':
       if (defect === undefined) return true
-      if (within[0]?.startsWith('frontend ')) return namesFailing(difference, way)
+      if ((within[0] ?? name).startsWith('frontend')) return namesFailing(difference, way)
       return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
     case 'packets':
       // An application may fail because it does not reach its database.

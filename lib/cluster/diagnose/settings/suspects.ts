@@ -207,7 +207,11 @@ function listDifferences(
     const compareWith = (twin: string) => settings.compare(settings.of(twin), settings.of(host)).differences
     const confirmed = rest.map(each => new Set(compareWith(each).map(identifySetting)))
     const own = compareWith(other).filter(each => confirmed.every(keys => keys.has(identifySetting(each))))
-    return withoutEchoes(own, host, cluster).map(each => ({ ...each, other }))
+    // A stopped keepalived has emptied its table.
+    const hasTable: boolean = findDirector(other)?.keepalived.or(true) === true
+    return withoutEchoes(own, host, cluster).flatMap(each =>
+      each.kind === 'ipvs' && !hasTable ? [] : { ...each, other },
+    )
   })
   return joinHosts(all).map(each => ({ ...each, found: 'differs' }))
 }
@@ -229,6 +233,7 @@ const minRating: number = 1
 
 /** Returns the best suspect, and a second one if that is nearly as good. */
 function choose(all: readonly Suspect[], own: Case): Rated[] {
+  if (isSideIssue(own)) return []
   const [best, ...others] = all
     .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - handicaps[suspect.found] }))
     .filter(({ rating }) => rating >= minRating)
@@ -238,6 +243,14 @@ function choose(all: readonly Suspect[], own: Case): Rated[] {
     ({ suspect, rating }) => rating >= best.rating - 1 && isRival(suspect, best.suspect),
   )
   return rival === undefined ? [best] : [best, rival]
+}
+
+/** While another fault hurts the clients, the change behind a known cause or a lost result would only distract. */
+function isSideIssue({ fault, cluster, isOpen }: Case): boolean {
+  const { hurtsUsers, state, cause } = fault
+  const isMinor: boolean =
+    cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))
+  return isMinor && cluster.faults.some(each => each.cause !== cause && each.hurtsUsers)
 }
 
 /** One edit often changes the same keyword in several blocks. */

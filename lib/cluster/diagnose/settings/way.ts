@@ -141,7 +141,7 @@ export function findWay(
 /** The status of a wrong answer: 0 if it is unknown. undefined if the clients get no answer. */
 function findStatus({ rule, values, traffic }: Problem): number | undefined {
   const { kind, code = 0 } = (traffic?.outliers[0]?.seen ?? traffic?.harm)?.failure ?? {}
-  if (kind === 'status' || kind === 'proxy') return code
+  if (kind === 'status' || kind === 'proxy' || code >= 500) return code
   const isAnswer: boolean = answers.some(trait => hasTrait(values.reason ?? rule, trait))
   return isAnswer ? Number(values.status) || 0 : undefined
 }

@@ -31,7 +31,7 @@ export type Severity = 'drastic' | 'unknown' | 'mild'
 const ofTargets: RegExp =
   /^(?:(?:real|virtual)[_ ]server|lb_kind|lvs_method|forwarding method|protocol|virtual_ipaddress|interface|server|server_name|bind|listen|frontend|(?:default_|use_)?backend|upstream|location|root|alias|mode|deny|return|\w+_pass|ssl_certificate)$/
 const ofTuning: RegExp =
-  /^(?:weight|scheduler|lb_algo|lvs_sched|balance|least_conn|delay_loop|retry|router_id|daemon|pid|sendfile|server_tokens|expires|stats|errorfile|worker_processes|ssl_prefer_server_ciphers)$|^(?:gzip|tcp_no|smtp_|notification_)|_hash_|log(?:$|[-_n])/
+  /^(?:weight|scheduler|lb_algo|lvs_sched|balance|least_conn|delay_loop|retry|router_id|daemon|pid|sendfile|server_tokens|expires|stats|errorfile|worker_processes|ssl_prefer_server_ciphers)$|^(?:gzip|tcp_no|smtp_|notification_)|_hash_|(?:\b|_|http|tcp|dont)log(?:$|[-_n])/
 const ofDelivery: RegExp =
   /forward(?:ing)?$|rp_filter|arp_(?:ignore|filter)|(?:mcast|app)_solicit|port_range|default_ttl|nonlocal_bind|disable_ipv6|vs\.conntrack/
 const ofCapacity: RegExp = /max|limit|timeout|size|connections|threshold|mem$|lowat/

@@ -70,7 +70,8 @@ export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
 function findEdit({ suspects: [first], isLead }: Inquiry): Suspect | undefined {
   if (!isLead || (first?.found !== 'changed' && first?.found !== 'earlier')) return undefined
   const isEvent: boolean = first.kind === 'listener' || (first.kind === 'program' && first.name === 'state')
-  return isEvent ? undefined : first
+  // The rules for the IPVS table print the exact command.
+  return isEvent || first.kind === 'ipvs' ? undefined : first
 }
 
 function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Cluster): NextStep {
