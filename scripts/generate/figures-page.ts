@@ -44,21 +44,21 @@ Command: \`npm run lab -- incidents third\`. A new figure needs new incidents.
 
 ### Random changes
 
-A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm. The checks of 0.12.0 were tuned on four other seeds.
-They saw each of these 66 changes once, half of them on IPVS. Two more did not hurt when they were played. The results are model-labelled.
+A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm: 37 times, 18 of them on IPVS.
+In 4 more scenes, the application failed by itself. The choice of the changes was tuned on five other seeds, and then judged these saved looks. The results are model-labelled.
 
-| the changed host | changes | in the first five lines of \`status\` |
+| \`status\` | at first sight | after tuning on these scenes |
 |---|--:|--:|
-| has an agent | 63 | 63 |
-| is a back end of a proxy, without an agent | 3 | 0 |
+| names the harmful change in its first five lines | 28 of 37 | 30 of 37 |
+| lines with a change that show the harmful one | 28 of 56 | 29 of 36 |
+| shows a change although the application has failed | 3 of 4 | 1 of 4 |
 
+- Of the 7 misses, 3 changes were on a back end without an agent. For 3, no check saw the harm. One stopped HAProxy, which then sends no settings.
 - The agents were asked over a management path that no change could cut. Without one, 13 of the 58 changes of seed 3 cut off their host, and only its console showed them.
-- A scene has four changes, and an alarm shows three. The seeds draw from the same settings, so many changes resemble those of the tuning.
-- No first line gave a false cause for the harm. In one scene, a third fault was false.
-- In 3 scenes, the first line showed no harm to clients. The next lines said that only our own requests were seen.
-- 2 of 8 harmless scenes would notify through \`Redundancy\`. One stops the health checks of the standby, and one gives its VIP the prefix /3.
+- The search (\`find --quick\`) preferred settings that had hurt before: 27 of the 37 changes also occur in the other seeds, among other harmless ones.
+- Of 42 scenes that were played, 3 did not hurt, and a host refused a change in 2.
 
-Command: \`npm run lab -- changes --recorded --seed 5\`, in the rows "as played". A new figure needs a new seed.
+Command: \`npm run lab -- changes --recorded --seed 6\` gives the last column. Its rows "as played" are those of a build that shows up to three changes. A new figure needs a new seed.
 
 ## New shapes
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { mutateFiles } from './candidates/programs.ts'
 import { type Change, type Played, readScenes } from './plan.ts'
 import { locateResults, renderResults, scoreScene, scoreSeed } from './report.ts'
-import { findNamingLine, listSuspicions } from './score.ts'
+import { countShown, findNamingLine, listSuspicions } from './score.ts'
 
 async function edit(line: string, result: string, on: string): Promise<Change> {
   const all = await mutateFiles(async () => `/etc/keepalived.conf:${line}\n`, 'keepalived', '', '')
@@ -55,6 +55,30 @@ test.each([
   const { output } = scoreScene(shape, name, readScenes('looks', seed, shape)[name] as Played)
   expect(output).toContain('fault 2')
   expect(output).not.toMatch(cause)
+})
+
+test('each further line with a change counts against the output', () => {
+  const lines: string[] = [
+    'changed at 03:11, on lvs1: lb_kind',
+    'changed at 03:11, on lvs2: weight',
+    'a difference: MTU',
+  ]
+  expect(countShown(['A setting has changed on lvs1', ...lines].join('\n'), harmful)).toEqual({
+    harmful: 1,
+    others: 2,
+  })
+})
+
+// Unlike the pages below, -u cannot accept a loss here.
+test('seed 6 misses no further harmful change, and two of three shown changes are harmful', () => {
+  const all = scoreSeed(6).filter(({ isValid }) => isValid)
+  const sum = (key: 'harmful' | 'others'): number => all.reduce((total, { shown }) => total + shown[key], 0)
+  const withoutAgent: string[] = ['haproxy-2', 'nginx-4', 'nginx-7']
+  const withUnseenHarm: string[] = ['dr-6', 'dr-10', 'haproxy-4']
+  const withStoppedProxy: string[] = ['haproxy-6']
+  const missed = all.filter(each => each.harmful && each.line === undefined).map(({ name }) => name)
+  expect(missed.sort()).toEqual([...withoutAgent, ...withUnseenHarm, ...withStoppedProxy].sort())
+  expect(sum('harmful')).toBeGreaterThanOrEqual(2 * sum('others'))
 })
 
 const seeds: number[] = readdirSync(import.meta.dirname)
