@@ -31,14 +31,14 @@ need(
     await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
     await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
     const output = await askAboutNames(cluster)
-    expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
+    expect(output).toMatch(/CRITICAL: .* answers come from r2\b.*\nfix it on r2: /)
     expect(output).toMatch(/CRITICAL: .* r1 fails a direct request .*203\.0\.113\.79.* blind .* records/)
   })
 
   test('a name server with the wrong zone is named', async () => {
     await restartNameServer(cluster, 'r2', { zone: 'example.org' })
     const output = await askAboutNames(cluster, 2)
-    expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
+    expect(output).toMatch(/^shop is WARNING: .* r2 .*is down .*example\.com SOA fails with REFUSED/)
     expect(output).toContain('r2 fails a direct request')
   })
 

@@ -29,11 +29,11 @@ export function fitMail(lines: readonly Line[]): string[] {
   const [first, second, step] = kept
   if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
   // The step may speak of "this change", but a sentence that continues the first line cannot move.
-  const continues: boolean = first.kind === 'cause' && isContinuation(first.text)
-  const isSwapped: boolean = second.kind === 'change' && first.kind !== 'change' && !continues
+  const isSwapped: boolean =
+    second.kind === 'change' && first.kind !== 'change' && !isContinuation(first.text)
   const [before, after] = isSwapped ? [second, first] : [first, second]
-  // Below the step, these would seem to belong to it.
-  return after.kind === 'effect' || after.kind === 'aside'
+  // Below the step, "As a result" would seem to follow from it.
+  return after.kind === 'effect'
     ? fitMail(lines.filter(each => each !== after))
     : listTexts([before, step, after])
 }
