@@ -11,22 +11,22 @@ type Match = 'failing' | 'unlikely' | 'others' | undefined
 
 export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, cluster: Cluster): Match {
   const { kind, name, within, before = '', after = before, hosts } = difference
-  const text: string = `${name} ${after}`
+  const setting: string = `${name} ${after}`
   const { services, endpoints } = way
   const isOnDirector: boolean = hosts.every(each => cluster.findDirector(each))
   // Any service may need DNS.
-  if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(text))
+  if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
-  if (/(?<!,)\budp[ _]/.test(text) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
+  if (/(?<!,)\budp[ _]/.test(setting) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
   const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
   // A real server may forward to its containers, and so may a director.
   if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
-  const isLoopback: boolean = (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(text)
+  const isLoopback: boolean = (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(setting)
   if (isLoopback && isOnDirector)
     return endpoints.some(({ host = '' }) => /^(?:127\.|::1$|localhost$)/.test(host)) ? 'failing' : 'unlikely'
   const matches: Match[] = [
-    matchPorts(text, isOnDirector, way),
-    matchAddress(name.startsWith('route ') ? name : text, isOnDirector, way, cluster),
+    matchPorts(setting, isOnDirector, way),
+    matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, cluster),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
 }
@@ -57,23 +57,23 @@ function matchPorts(
 }
 
 function matchAddress(
-  text: string,
+  setting: string,
   isOnDirector: boolean,
   way: Way,
   { directors, realServers }: Cluster,
 ): Match {
-  const named: string[] = text.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
+  const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
   if (named.length === 0) return undefined
   const spans = named.map(spanOf)
   const isNamed = (address: string = ''): boolean =>
     /^[\d.]+$/.test(address) && spans.some(each => contains(each, spanOf(address)))
   const { endpoints, defect, services, isOfElection } = way
   if (endpoints.some(({ host }) => isNamed(host)))
-    return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(text) ? 'failing' : 'unlikely'
+    return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'
   if (services.some(({ vip }) => isNamed(vip)) && defect === undefined) return 'failing'
   const hosts = [...directors, ...realServers].filter(({ addresses }) => addresses.some(isNamed))
   // The destination of an incoming packet is an address of this host, or that of VRRP.
-  const isForStranger: boolean = hosts.length === 0 && / input rule .*(?:-d|daddr) (?!224\.)/i.test(text)
+  const isForStranger: boolean = hosts.length === 0 && / input rule .*(?:-d|daddr) (?!224\.)/i.test(setting)
   if (isForStranger && isOnDirector) return 'others'
   if (endpoints.length === 0 || isOfElection) return undefined
   if (hosts.length > 0) return hosts.some(({ name }) => way.hosts.has(name)) ? undefined : 'unlikely'

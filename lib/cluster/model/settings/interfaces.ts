@@ -44,16 +44,16 @@ function mapNetworks({ addresses }: Interfaces): Map<string, string> {
 
 /** A checksum covers the old name, so a value with one of these names loses it. */
 export function renameInterfaces(all: readonly Setting[], names: ReadonlyMap<string, string>): Setting[] {
-  const rename = (text: string): string => {
+  const rename = (field: string): string => {
     let isNamed: boolean = false
     // The name of a sysctl has eth0/5 for the VLAN eth0.5.
-    const renamed: string = text.replace(/([\w-]+)([./]\d+)?/g, (word, parent: string, vlan: string = '') => {
+    const renamed: string = field.replace(/([\w-]+)([./]\d+)?/g, (word, parent: string, vlan: string = '') => {
       const whole: string | undefined = names.get(word.replace('/', '.'))
       isNamed ||= whole !== undefined || names.has(parent)
       if (whole === undefined) return (names.get(parent) ?? parent) + vlan
-      return text.startsWith('net.') ? whole.replace('.', '/') : whole
+      return field.startsWith('net.') ? whole.replace('.', '/') : whole
     })
-    return isNamed ? withoutChecksum(renamed) : text
+    return isNamed ? withoutChecksum(renamed) : field
   }
   return all.map(each => ({
     ...each,
