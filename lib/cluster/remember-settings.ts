@@ -10,7 +10,13 @@ import { listStops } from './model/settings/stops.ts'
 import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
-import { type HostPast, hostPastSchema, mostSections, type Section } from './wire/settings/schema.ts'
+import {
+  type HostPast,
+  hostPastSchema,
+  mostSections,
+  type Section,
+  updateName,
+} from './wire/settings/schema.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(
@@ -63,11 +69,6 @@ export function addOwnPast(look: Snapshot, sent: readonly string[]): Snapshot {
   return { ...look, past: { hosts: [past], onsets: [] } }
 }
 
-/** The present name of a section of 0.12.0. */
-function updateName(section: string): string {
-  return section.replace(/^configuration of /, 'config of ')
-}
-
 function markSeen(past: HostPast, seen: number): HostPast {
   return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
 }
@@ -99,7 +100,8 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   const oldest: number = until - storedFiles.settings.lifetime
   // A stopped program, or a user with fewer rights, must not make us forget a section.
   const unseen: Section[] = old.filter(
-    ({ name, seen = 0 }) => !find(present, name) && !find(present, updateName(name)) && seen > oldest,
+    ({ name, seen = 0 }) =>
+      !present.some(each => updateName(each.name) === updateName(name)) && seen > oldest,
   )
   const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(
     0,

@@ -1,8 +1,9 @@
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
+import { updateName } from '../../wire/settings/schema.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
-  return [section, ...within, name].join('\n')
+  return [updateName(section), ...within, name].join('\n')
 }
 
 /** What remains of the changes of one host. Two changes of a value are one, and one that was undone is gone. */

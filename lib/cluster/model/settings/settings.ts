@@ -6,7 +6,7 @@ import { markTime, type Setting, type SettingKind, wordOfSetting } from '../../.
 import type { Certificate } from '../../wire/certificate.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '../../wire/settings/pack.ts'
-import type { GoodLook, HostPast, Section } from '../../wire/settings/schema.ts'
+import { type GoodLook, type HostPast, type Section, updateName } from '../../wire/settings/schema.ts'
 import type { Sighting } from '../../wire/sightings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
@@ -37,6 +37,8 @@ export interface Journal {
 }
 
 const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
+
+const ofOlderAgent: string = 'version 0.12.0 has read it, which hides more words than later versions'
 
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly Section[]>
@@ -116,11 +118,18 @@ export class ClusterSettings {
         ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
         : new Map<string, string>()
     const keptNames = new Map(names.values().map(name => [name, name]))
-    const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
-    const all = [...kinds].map(([section, kind]): Comparison => {
+    const kinds = new Map(
+      [...before.sections, ...after.sections].map(({ name, kind }) => [updateName(name), kind]),
+    )
+    const all = [...kinds].map(([title, kind]): Comparison => {
       const [one, other] = [before, after].map(({ sections }) =>
-        sections.find(({ name }) => name === section),
+        sections.find(({ name }) => updateName(name) === title),
       )
+      const section: string = (other ?? one)?.name ?? title
+      if (one && other && one.name !== other.name) {
+        const { host } = one.name === title ? after : before
+        return { differences: [], compared: [], gaps: [{ host, section: title, reason: ofOlderAgent }] }
+      }
       const renames: boolean = names.size > 0 && withInterfaces.includes(kind)
       if (!renames && one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }

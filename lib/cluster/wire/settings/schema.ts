@@ -19,11 +19,18 @@ const section = z.object({
   loaded: time.optional(),
   /** With `pending`: the command for a reload, unless it is that of keepalived. */
   reload: name.optional(),
+  /** Its proxy does not run, so `used` is what a start would load. */
+  isStopped: z.boolean().optional(),
   /** Only for a section that the monitoring host remembers: when a look has last had it. */
   seen: time.optional(),
 })
 /** The settings from one source. */
 export type Section = TypeOf<typeof section>
+
+/** The present name of a section. Agents of 0.12.0 hide more words of a proxy, so its two sections cannot be compared. */
+export function updateName(section: string): string {
+  return section.replace(/^configuration of /, 'config of ')
+}
 
 export const mostSections: number = 60
 export const sectionsSchema = z.array(section).max(mostSections)
