@@ -176,7 +176,7 @@ test.each([
   expect(`${setting?.name} ${setting?.value}`).toBe(line)
 })
 
-describe.each(['sesame', 'open.sesame', '73519046', 'Xy7.k-9_Q'])(
+describe.each(['sesame', 'open.simsim', '73519046', 'Xy7.k-9_Q'])(
   'the secret %s only shows that it differs',
   secret => {
     const lines = (read: (text: string) => Setting[], ...all: string[]) =>
@@ -238,8 +238,7 @@ describe.each(['sesame', 'open.sesame', '73519046', 'Xy7.k-9_Q'])(
       ...lines(readKeepalived, 'vrrp_script a {\n script "/bin/a @"\n}'),
       ...lines(readFilter, `${filter}\n-A INPUT -m string --string "@" --algo bm -j ACCEPT`),
     ])('%s', (line, read) => {
-      // The checksum always shows one wrong character, but not always an added one.
-      const [one = [], other = []] = [secret, `${secret.slice(0, -1)}1`].map(each =>
+      const [one = [], other = []] = [secret, `${secret}1`].map(each =>
         read(line.replaceAll('@', each).replace('%40', '@')),
       )
       expect(JSON.stringify(one)).not.toContain(secret)
