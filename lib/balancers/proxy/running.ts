@@ -194,7 +194,7 @@ function areAbsolute(paths: readonly string[]): boolean {
   return paths.length > 0 && paths.every(each => each.startsWith('/'))
 }
 
-async function readConfig(
+export async function readConfig(
   reader: ProxyReader,
   paths: readonly string[],
   files: ProxyFiles,

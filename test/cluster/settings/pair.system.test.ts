@@ -8,7 +8,7 @@ import { need } from '../../support/need.ts'
 const { app1: first, app2: second } = backEnds
 
 need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () => {
-  test('a gateway that does not forward, a failover, a name that nginx has not loaded, and a host that is cut off', {
+  test('a gateway that does not forward, a failover, a name that nginx has not loaded, a line that stops it, and a host that is cut off', {
     timeout: 900_000,
   }, async () => {
     const onBoth = ({ hosts }: Pair, command: string) =>
@@ -50,9 +50,18 @@ need(...pairNeeds)('settings in a pair with nginx and the restricted agent', () 
     await onBoth(pair, /load it on d1 and d2: (.*)/.exec(stdout)?.[1] ?? 'false')
     await pair.untilServed()
 
+    const file: string = '/etc/nginx/conf.d/upstreams.conf'
+    await ask('status')
+    await d2.shell(`echo 'keepalive_timeout 5 6 7;' >>${file}; systemctl restart nginx || :`)
+    expect((await ask('status')).stdout).toContain('on d2: keepalive_timeout 5 6 7 was added')
+    await d2.shell(`sed -i '$d' ${file}; systemctl restart nginx`)
+    await pair.untilServed()
+    await ask('status')
+
     await d2.shell('iptables -I INPUT -p tcp --dport 22 -j REJECT')
-    expect((await ask('status -v')).stdout).toContain('On the console of d2, see what has changed there')
-    expect((await d2.run(['lvs-checks', 'status', '-t', '50'])).stdout).toContain(
+    const hint: RegExp = /On the console of d2, see what has changed there: sudo (.*)/
+    const [, command = 'false'] = hint.exec((await ask('status -v')).stdout) ?? []
+    expect((await d2.run([...command.split(' '), '-t', '50'])).stdout).toContain(
       'on d2: the rule "-p tcp --dport 22 -j REJECT"',
     )
   })

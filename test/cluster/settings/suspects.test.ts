@@ -4,10 +4,14 @@ import { type Change, packChanges } from '../../../lib/cluster/wire/settings/pac
 import { readScenes, shapes } from '../../gallery/changes/plan.ts'
 import { openLook } from '../../lab/status/look-files.ts'
 import { explainAll } from '../diagnose.ts'
+import { show } from '../support.ts'
 
 const scenes = new Map(shapes.flatMap(shape => Object.entries(readScenes('looks', 5, shape))))
 
 const faults = {
+  'silence of the clients': ['dr-5', 'lvs1'],
+  'silence, but on the standby': ['dr-5', 'lvs2'],
+  'usual traffic': ['dr-harmless-1', 'lvs1'],
   'silent back end of the API': ['nginx-17', 'lb1', 'lb2'],
   'loss of all back ends': ['nginx-2', 'lb1', 'lb2'],
   '404 of the blog': ['nginx-1', 'lb1', 'lb2'],
@@ -19,7 +23,7 @@ const faults = {
 
 type Edit = Pick<Change, 'kind' | 'name'> & Partial<Change>
 
-function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) {
+function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) {
   const [scene, ...hosts] = faults[fault]
   const look = openLook(scenes.get(scene)?.changed.look ?? '')
   const until: number = Math.floor(look.ended) - minutes * 60_000
@@ -37,7 +41,11 @@ function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) 
     since: 0,
     journal: hosts.some(each => each === host) ? journal : undefined,
   }))
-  const [first] = explainAll({ ...look, past: { hosts: pasts, onsets: look.past?.onsets ?? [] } })
+  return { ...look, past: { hosts: pasts, onsets: look.past?.onsets ?? [] } }
+}
+
+function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) {
+  const [first] = explainAll(addJournal(fault, minutes, edits))
   return { changes: first?.lines.filter(each => each.startsWith('changed ')), step: first?.steps[0] }
 }
 
@@ -86,4 +94,15 @@ test('an edited rule is one line, and the first step restores it', () => {
     'changed at TIME, on lb1 and lb2: the rule "ct state established,related accept" was removed (nft inet filter input)',
     'fix it on lb1 and lb2: Restore this rule. To see all changes: lvs-checks diff --site /etc/lvs-checks/shop.yaml --since TIME',
   ])
+})
+
+test.each<[keyof typeof faults, number, boolean, string]>([
+  ['silence of the clients', 0, true, '-d 203.0.113.0/24 -j DROP'],
+  ['silence of the clients', 5, false, '-d 203.0.113.0/24 -j DROP'],
+  ['silence of the clients', 0, false, '-d 203.0.113.0/24 -j ACCEPT'],
+  ['silence of the clients', 0, false, '-d 192.0.2.22/32 -j DROP'],
+  ['silence, but on the standby', 0, false, '-d 203.0.113.0/24 -j DROP'],
+  ['usual traffic', 0, false, '-d 203.0.113.0/24 -j DROP'],
+])('without an alarm, %s, %i minutes after a change, shows it: %s %s', (scene, minutes, isShown, added) => {
+  expect(show(addJournal(scene, minutes, [rule(added)])).includes(added)).toBe(isShown)
 })

@@ -49,7 +49,7 @@ async function askConsole(
   const host: string | undefined = findHarmful(scene)?.on.find(
     each => hasSent(good, each) && !hasSent(changed, each),
   )
-  const [, command = 'lvs-checks status'] = /has changed there: sudo (.*)/.exec(changed.output) ?? []
+  const [, command = 'lvs-checks status -v'] = /has changed there: sudo (.*)/.exec(changed.output) ?? []
   return host && stage.shell(host, `${command} -t 70 || :`)
 }
 

@@ -19,7 +19,7 @@ import type { Section } from '../../wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
 import { type Checked, factsOf } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
-import { findVersion, gatherProxy } from './proxies.ts'
+import { findVersion, gatherProxy, gatherStopped } from './proxies.ts'
 import type { Readings } from './readings.ts'
 import { addLoaded, makeSection, type OwnContext } from './section.ts'
 
@@ -44,6 +44,7 @@ export async function gatherSettings(
     gatherKeepalived(checked, context),
     gatherTable(checked, readings),
     ...ofProxies,
+    gatherStopped(proxies, context),
     gatherNetwork(readings, context),
     ...(await findServers(checked, proxies, context)).map(each => gatherProgram(each, context)),
     gatherKernel(context),

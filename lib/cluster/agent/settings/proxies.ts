@@ -1,9 +1,11 @@
 /** The files of HAProxy or nginx, and the addresses of the servers that they name. */
 
+import { balancers } from '../../../balancers/balancers.ts'
 import { findEdit, mostNeeds } from '../../../balancers/proxy/change.ts'
+import { ProxyFiles } from '../../../balancers/proxy/files.ts'
 import type { LocatedConfig } from '../../../balancers/proxy/proxy.ts'
 import { formatReload } from '../../../balancers/proxy/reload.ts'
-import type { FoundProxy } from '../../../balancers/proxy/running.ts'
+import { type FoundProxy, readConfig } from '../../../balancers/proxy/running.ts'
 import { splitAddress } from '../../../balancers/tree.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { limits } from '../../../core/limits.ts'
@@ -15,7 +17,6 @@ import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } f
 /** @param name tells it from the other proxies of this host */
 export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
   const { config, loaded: time } = proxy
-  // Agents of 0.12.0 hide more words, so their section "configuration of" cannot be compared with this one.
   const title: string = `config of ${name}`
   if (!config.ok) return [makeSection(title, 'proxy', config)]
   const edit = await findEdit(proxy, config.value, context.probes)
@@ -37,6 +38,35 @@ export async function gatherProxy(name: string, proxy: FoundProxy, context: OwnC
   if (addresses.length === 0) return sections
   const names: Section = makeSection(`named servers of ${name}`, 'name', addresses)
   return [...sections, config.value.followsDns ? names : await addLoaded(names, load, context)]
+}
+
+/** After that, the proxy may be out of use. */
+const maxStopMs: number = 3_600_000
+
+/** A stored path must not lead the agent to any other file. */
+const usualPath: RegExp = /^\/etc\/(haproxy|nginx)\/(?:\1\.(?:cfg|conf)|conf\.d\/?)$/
+
+/** A wrong line may keep a proxy from starting. So the agent remembers the files of each proxy, and still reads them then. */
+export async function gatherStopped(running: readonly FoundProxy[], context: OwnContext): Promise<Section[]> {
+  const all = balancers.map(async ({ name, proxy }): Promise<Section[]> => {
+    if (proxy === undefined) return []
+    const file = openOwnSettings(`files of ${name}`, context)
+    const own: FoundProxy[] = running.filter(each => each.name === name)
+    if (own.length > 0) {
+      const [only] = own.length === 1 ? own.filter(({ isGenuine, config }) => isGenuine && config.ok) : []
+      await file.save(only?.paths.join('\n') ?? 'none')
+      return []
+    }
+    const paths: string[] = (await file.load())?.split('\n') ?? []
+    const isRecent: boolean = context.deadline.today() - Number(file.savedAt) < maxStopMs
+    if (!isRecent || !paths.every(each => usualPath.test(each))) return []
+    const config = await readConfig(await proxy.loadReader(), paths, new ProxyFiles(context.probes))
+    if (!config.ok) return []
+    return [
+      { ...makeSection(`config of ${name}`, 'proxy', config.value.listSettings?.() ?? []), isStopped: true },
+    ]
+  })
+  return (await Promise.all(all)).flat()
 }
 
 /** The agent opens no certificate, because its file may contain the key. */

@@ -9,6 +9,8 @@ import type { Way } from './way.ts'
 /** undefined if the setting names no packets, or if the failing ones are unknown. */
 type Match = 'failing' | 'unlikely' | 'others' | undefined
 
+const loopback: RegExp = /^(?:127\.|::1$|localhost$)/
+
 export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, cluster: Cluster): Match {
   const { kind, name, within, before = '', after = before, hosts } = difference
   const setting: string = `${name} ${after}`
@@ -21,11 +23,12 @@ export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, c
   const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
   // A real server may forward to its containers, and so may a director.
   if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
-  const isLoopback: boolean = (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(setting)
+  const isLoopback: boolean =
+    (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(setting)
   if (isLoopback && isOnDirector)
-    return endpoints.some(({ host = '' }) => /^(?:127\.|::1$|localhost$)/.test(host)) ? 'failing' : 'unlikely'
+    return endpoints.some(({ host = '' }) => loopback.test(host)) ? 'failing' : 'unlikely'
   const matches: Match[] = [
-    matchPorts(setting, isOnDirector, way),
+    matchPorts(setting, isOnDirector, way, cluster),
     matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, cluster),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
@@ -35,6 +38,7 @@ function matchPorts(
   rule: string,
   isOnDirector: boolean,
   { services, endpoints, defect, isOfElection }: Way,
+  { directors }: Cluster,
 ): Match {
   const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
   if (list === undefined) return undefined
@@ -45,7 +49,14 @@ function matchPorts(
   if (isOutgoing && !isOnDirector) return undefined
   // A proxy only accepts connections on the ports of its services.
   const isIncoming: boolean = !isOutgoing && / (?:input|output|prerouting|postrouting) /i.test(rule)
-  if (isIncoming && isOnDirector && defect === 'way') return 'unlikely'
+  const hasLocalTarget: boolean = endpoints.some(
+    ({ host = '' }) =>
+      loopback.test(host) ||
+      directors.some(({ name, addresses }) => name === host || addresses.includes(host)),
+  )
+  // A range may contain the ports at which the answers of the back ends arrive.
+  if (isIncoming && isOnDirector && defect === 'way' && !hasLocalTarget)
+    return /[:-]/.test(list) ? undefined : 'others'
   const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
   const isHit: boolean = list.split(',').some(range => {
     const [from = 0, to = from] = range.split(/[:-]/).map(Number)

@@ -27,6 +27,14 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
   const { fault, way, cluster, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
+  // The first line already names the stopped unit.
+  if (
+    fault.cause.values.unit !== undefined &&
+    !own.isWeak &&
+    kind === 'program' &&
+    difference.after === 'stopped'
+  )
+    return 0
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(way.hosts) || isBeside(difference, way) || !canCause(difference, own))) return 0
   const isOnDirector: boolean = hosts.some(each => cluster.findDirector(each))
@@ -66,6 +74,7 @@ export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, i
   if (isWeak || !hosts.some(each => (kind === 'certificate' ? way.hosts : way.failing).has(each)))
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
+  if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
   if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
   if (kind === 'program') return difference.after === 'stopped' && way.blamed.includes('listener')
   if ((kind === 'proxy' || kind === 'filter') && findSeverity(difference) === 'mild') return false
@@ -80,6 +89,12 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
   if (values.ending === 'stopped')
     return findSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
   if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
+  if (
+    values.unit !== undefined &&
+    kind === 'proxy' &&
+    !hosts.some(each => runsProxy(each, difference, own.cluster))
+  )
+    return true
   if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => way.failing.has(each)))
     return false
   if (way.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
@@ -120,6 +135,10 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: C
   }
 }
 
+function runsProxy(host: string, { section }: SectionDifference, { settings }: Cluster): boolean {
+  return settings.of(host).sections.some(({ name, isStopped }) => name === section && !isStopped)
+}
+
 /** A program only meets these sysctls when it opens its ports. */
 export function isReadAtStart({ kind, name }: SectionDifference): boolean {
   return kind === 'sysctl' && /nonlocal_bind|bindv6only|disable_ipv6|unprivileged_port|somaxconn/.test(name)
@@ -130,13 +149,12 @@ export function outranksCause(
   change: OnHosts<SectionDifference>,
   fault: Fault,
   way: Way,
-  { settings }: Cluster,
+  cluster: Cluster,
 ): boolean {
   const { kind, name, before = '', hosts } = change
   const { rule, check, values, host } = fault.cause
   if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
-  // A proxy that does not run sends no section.
-  if (!settings.of(host).sections.some(each => each.name === change.section)) return false
+  if (!runsProxy(host, change, cluster)) return false
   if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (

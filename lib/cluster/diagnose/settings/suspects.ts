@@ -10,6 +10,7 @@ import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
 import type { GoodLook } from '../../wire/settings/schema.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { type Case, isBlamed, isReadAtStart, outranksCause, points, rate } from './rate.ts'
+import { findUnprovenHarm } from './unproven.ts'
 import { findWay, listWords, namesFailing, type Way } from './way.ts'
 import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
@@ -126,6 +127,9 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): bool
   if (until <= good.time - incubation) return false
   // A rule may see the wrong setting before the clients feel it.
   if (isBlamed(change, own)) return until > (cluster.settings.findGoodLook(fault.alike)?.time ?? 0)
+  // If the harm has begun with a failover, the former director has worked with this change.
+  if (way.successors.length > 0 && hosts.some(each => good.active.includes(each) && !way.hosts.has(each)))
+    return false
   if (!isOpen || kind === 'certificate' || kind === 'listener') return false
   // A closed port is nearly a proof. Only a new target may have waited for its health check.
   if (way.defect === 'port')
@@ -245,12 +249,16 @@ function choose(all: readonly Suspect[], own: Case): Rated[] {
   return rival === undefined ? [best] : [best, rival]
 }
 
-/** While another fault hurts the clients, the change behind a known cause or a lost result would only distract. */
+/** While something else may hurt the clients, the change behind a known cause or a lost result would only distract. */
 function isSideIssue({ fault, cluster, isOpen }: Case): boolean {
   const { hurtsUsers, state, cause } = fault
   const isMinor: boolean =
     cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))
-  return isMinor && cluster.faults.some(each => each.cause !== cause && each.hurtsUsers)
+  return (
+    isMinor &&
+    (cluster.faults.some(each => each.cause !== cause && each.hurtsUsers) ||
+      findUnprovenHarm(cluster) !== undefined)
+  )
 }
 
 /** One edit often changes the same keyword in several blocks. */

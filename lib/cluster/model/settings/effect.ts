@@ -54,6 +54,7 @@ export function findSeverity(difference: SectionDifference): Severity {
       return within[0] === 'lo' || /^(?:txqueuelen|multicast)$/.test(name) ? 'mild' : 'unknown'
     case 'sysctl':
       if (/\.lo\.|igmp|cipso|redirects|log_|ratelimit|ratemask/.test(name)) return 'mild'
+      if (after === '1' && /ipv4.*forward(?:ing)?$|nonlocal_bind/.test(name)) return 'mild'
       if (ofDelivery.test(name)) return 'drastic'
       return ofCapacity.test(name) ? ofAmount : 'unknown'
     case 'program':
@@ -71,6 +72,8 @@ export function findSeverity(difference: SectionDifference): Severity {
       if (after?.startsWith(`${before} `)) return 'unknown'
       if (ofTargets.test(name) || (name === 'weight' && after === '0')) return 'drastic'
       if (ofTuning.test(name)) return 'mild'
+      // For these, 0 removes the limit.
+      if (after === '0' && /^(?:client_max_body_size|maxconn|max_conns|uthreshold)$/.test(name)) return 'mild'
       return ofCapacity.test(name) ? ofAmount : 'unknown'
   }
 }

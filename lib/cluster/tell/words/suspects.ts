@@ -6,6 +6,7 @@ import { formatTime } from '../../../core/days.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import { incubation, listChanges } from '../../diagnose/settings/past.ts'
 import type { Inquiry, Suspect } from '../../diagnose/settings/suspects.ts'
+import { findUnprovenHarm, type UnprovenHarm } from '../../diagnose/settings/unproven.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeChange, describeDifference, describePending, findChain } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
@@ -118,7 +119,7 @@ export function adviseOnConsole(
   const call: string[] =
     nat && !findDirector(host) ? ['--call', `check_lvs_realserver --method NAT -p ${nat.port}`] : []
   const text: string = `On the console of ${joinWords(hosts, 3)}, see what has changed there`
-  return [makeStep('also', look(text, `sudo ${writeCommandLine('status', call)}`), false)]
+  return [makeStep('also', look(text, `sudo ${writeCommandLine('status', ['-v', ...call])}`), false)]
 }
 
 const recently: string = `${incubation / 60_000}m`
@@ -127,6 +128,17 @@ const recently: string = `${incubation / 60_000}m`
 export function adviseOnMore(inquiry: Inquiry, cluster: Cluster): NextStep[] {
   if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
   return [makeStep('also', look('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
+}
+
+const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {
+  silence: 'clients have stopped coming',
+  failures: 'some requests have failed',
+  rejections: 'some requests were rejected',
+}
+
+export function describeUnprovenHarm(cluster: Cluster): string[] {
+  const harm: UnprovenHarm | undefined = findUnprovenHarm(cluster)
+  return harm ? [`${describeChange(harm.change, cluster.ended)}. This may be why ${signs[harm.sign]}`] : []
 }
 
 const mostRecent: number = 3

@@ -4,7 +4,7 @@ import { describeProblem } from '../../../cluster/model/names.ts'
 import { fitLines, type Line, makeLines } from '../../../cluster/tell/words/budget.ts'
 import { listRateLines } from '../../../cluster/tell/words/rates.ts'
 import { listStepLines } from '../../../cluster/tell/words/steps.ts'
-import { describeRecent } from '../../../cluster/tell/words/suspects.ts'
+import { describeRecent, describeUnprovenHarm } from '../../../cluster/tell/words/suspects.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { isContinuation, longestFirstLine, separateBrackets } from '../../../core/fold.ts'
 import { paint } from '../../../core/render.ts'
@@ -98,10 +98,12 @@ function renderAll(status: Status, style: TextStyle): string[][] {
   const { cluster, causes, notes } = status
   const renderFault = (fault: Fault | undefined): string[] => {
     const manual: string | undefined = findManual(fault, status)
-    const details: string[] =
-      fault === undefined
-        ? describeRecent(cluster).map(indent)
-        : ['the checks report:', ...listEvidence(fault, status).map(indent)]
+    // A host does not see that a change has cut it off, even if it has another fault.
+    const showsRecent: boolean = fault === undefined || (cluster.isOneHost && fault === causes[0])
+    const details: string[] = [
+      ...(showsRecent ? describeRecent(cluster).map(indent) : []),
+      ...(fault ? ['the checks report:', ...listEvidence(fault, status).map(indent)] : []),
+    ]
     return [
       renderHeadline(fault, status, style),
       ...listLines(fault, status, true).map(renderLine),
@@ -121,8 +123,15 @@ function renderHeadline(fault: Fault | undefined, status: Status, style: TextSty
 }
 
 /** The lines below a headline. `-v` lists the consequences in full instead. */
-function listLines(fault: Fault | undefined, { causes, basis, explain }: Status, isVerbose = false): Line[] {
-  const traffic: Line[] = makeLines('evidence', fault === causes[0] ? basis.map(indent) : [])
+function listLines(fault: Fault | undefined, status: Status, isVerbose = false): Line[] {
+  const { cluster, causes, basis, explain } = status
+  const traffic: Line[] =
+    fault === causes[0]
+      ? [
+          ...makeLines('change', describeUnprovenHarm(cluster).map(indent)),
+          ...makeLines('evidence', basis.map(indent)),
+        ]
+      : []
   if (fault === undefined) return traffic
   const { body, steps, follows } = explain(fault)
   const rest: number = follows.length - most.follows

@@ -1,0 +1,72 @@
+/** Our own requests come from one place, and only ask some pages. So a change may hurt clients although no check proves it. */
+import {
+  fewestFailures,
+  shareOf,
+  sumPresent,
+  type Traffic,
+  usualLimit,
+} from '../../../balancers/traffic/traffic.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { wordOfSetting } from '../../../core/setting.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { measureSilence } from '../../model/evidence/clients.ts'
+import type { OnHosts } from '../../model/settings/changes.ts'
+import { type Area, findArea, findSeverity } from '../../model/settings/effect.ts'
+import { listActiveTrees, listSeen } from '../../model/traffic.ts'
+import type { Change } from '../../wire/settings/pack.ts'
+import { listChanges } from './past.ts'
+
+/** An UnprovenHarm is a sign in the traffic that raises no alarm, with a new change that can explain it. */
+export interface UnprovenHarm {
+  readonly sign: 'silence' | 'failures' | 'rejections'
+  readonly change: OnHosts<Change>
+}
+
+/** The traffic only shows the last minute, so an older change would be a coincidence. */
+const maxAgeMs: number = 120_000
+
+export function findUnprovenHarm(cluster: Cluster): UnprovenHarm | undefined {
+  const { faults, settings, findDirector, ended } = cluster
+  const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(cluster)
+  if (sign === undefined) return undefined
+  const changes = listChanges(settings.listHosts(), ended - maxAgeMs, cluster).filter(
+    each =>
+      each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, cluster),
+  )
+  const likelyArea: Area = sign === 'silence' ? 'packets' : 'requests'
+  const rate = (each: Change): number =>
+    2 * Number(findArea(each) === likelyArea) + Number(findSeverity(each) === 'drastic')
+  const [change] = changes.sort((one, other) => rate(other) - rate(one))
+  return change && { sign, change }
+}
+
+function findSign(cluster: Cluster): UnprovenHarm['sign'] | undefined {
+  // After a failover, only the former director has seen the clients.
+  if (measureSilence(cluster.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
+  const all: Traffic[] = listActiveTrees(cluster)
+    .flatMap(listSeen)
+    .map(({ traffic }) => traffic)
+  const present = all.map(each => sumPresent(each))
+  if (present.some(each => each.failed >= fewestFailures && shareOf(each) >= usualLimit)) return 'failures'
+  return all.some(({ rejected }) => Number(rejected?.share) >= usualLimit) ? 'rejections' : undefined
+}
+
+function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], cluster: Cluster): boolean {
+  const [area, severity] = [findArea(change), findSeverity(change)]
+  if (area === 'requests') return severity === 'drastic'
+  if (area !== 'packets' || sign === 'rejections' || severity === 'mild') return false
+  return sign === 'failures' ? severity === 'drastic' : canHitOnlyClients(change, cluster)
+}
+
+/** Our own requests still pass, so the setting must tell remote clients from the hosts of the cluster. */
+function canHitOnlyClients(
+  { kind, name, before, after }: Change,
+  { directors, realServers }: Cluster,
+): boolean {
+  if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
+  if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
+  const own: string[] = ['127.0.0.1', ...[...directors, ...realServers].flatMap(({ addresses }) => addresses)]
+  const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []
+  const address: string | undefined = words.find(each => parseAddress(each))
+  return address !== undefined && !own.includes(address)
+}
