@@ -243,6 +243,14 @@ function choose(all: readonly Suspect[], own: Case): Rated[] {
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
   if (best === undefined) return []
+  // Two directors differ because only one has loaded their common edit.
+  const unloaded: Rated | undefined = others.find(
+    ({ suspect }) =>
+      suspect.found === 'not loaded' &&
+      suspect.after === best.suspect.after &&
+      identifySetting(suspect) === identifySetting(best.suspect),
+  )
+  if (unloaded !== undefined && own.fault.cause.peer !== undefined && !own.fault.hurtsUsers) return [unloaded]
   const rival: Rated | undefined = others.find(
     ({ suspect, rating }) => rating >= best.rating - 1 && isRival(suspect, best.suspect),
   )
