@@ -74,7 +74,7 @@ test('seed 6 misses no further harmful change, and two of three shown changes ar
   const all = scoreSeed(6).filter(({ isValid }) => isValid)
   const sum = (key: 'harmful' | 'others'): number => all.reduce((total, { shown }) => total + shown[key], 0)
   const withoutAgent: string[] = ['haproxy-2', 'nginx-4', 'nginx-7']
-  const withUnseenHarm: string[] = ['dr-6', 'dr-10', 'haproxy-4']
+  const withUnseenHarm: string[] = ['haproxy-4']
   const withStoppedProxy: string[] = ['haproxy-6']
   const missed = all.filter(each => each.harmful && each.line === undefined).map(({ name }) => name)
   expect(missed.sort()).toEqual([...withoutAgent, ...withUnseenHarm, ...withStoppedProxy].sort())
