@@ -52,22 +52,25 @@ async function advise(check: string, code: number): Promise<{ text: string; requ
 }
 
 test.each([
-  ['/get', 405, '405 to its OPTIONS /get, but 200 to GET /get'],
-  ['GET /named', 400, 'without Host, but 200 to GET /named with Host shop.example.com'],
+  ['/get', 405, '405 to its OPTIONS /get HTTP/1.0 without Host, but 200 to GET /get HTTP/1.1'],
+  ['GET /named', 400, 'without Host, but 200 to GET /named HTTP/1.1 with Host shop.example.com'],
   ['GET /named HTTP/1.1\\r\\nHost:\\ old', 400, 'its GET /named with Host old, but'],
-  ['\nhttp-check send meth GET uri /named hdr Host old', 400, 'its GET /named with Host old, but'],
+  ['\nhttp-check send meth GET uri /named hdr Host old', 400, 'its GET /named HTTP/1.0 with Host old, but'],
   ['GET /modern', 426, 'but 200 to GET /modern HTTP/1.1'],
   ['GET /gone?token=secret', 404, 'restore its page. web1 answers 404 to its GET /gone?…, but 200 to GET /'],
   ['GET /empty', 204, 'allow status 204'],
   ['GET /\ndefault-server port 81', 0, 'Correct port 81'],
   ['GET /', 403, 'Read the log'],
 ])('the health check %j gets %i: %s', async (check, code, expected) => {
-  expect((await advise(check, code)).text).toContain(expected)
+  const { text, requests } = await advise(check, code)
+  expect(text).toContain(expected)
+  expect(requests).toBeLessThanOrEqual(2)
 })
 
 test.each([
   ['the server reports a fault', 'GET /health', 503],
   ['the health check asks for a role', 'GET /primary', 404],
+  ['the status is good, but unexpected', 'GET /empty', 204],
   ['it may change something', 'POST /health', 404],
   ['it has a login', '\nhttp-check send uri /health hdr Authorization secret', 401],
   ['the server is a database', 'GET /\nmode tcp\ndefault-server port 9200', 0],

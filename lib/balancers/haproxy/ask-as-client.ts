@@ -1,5 +1,6 @@
 /** Finds out whether a server that fails its health check would serve a client, and in what the two requests differ. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { admitUrl } from '../../parsers/foreign/admit.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
@@ -7,7 +8,7 @@ import type { Probes } from '../../probe/probes.ts'
 import type { Contrast } from '../defect.ts'
 import type { CheckRequest, ConfiguredPool, ListedServer, WatchRequest } from '../proxy/proxy.ts'
 
-const maxPools: number = 8
+const maxPools: number = 3
 const maxSeconds: number = 2
 
 /** Asks one server of each pool, because the others have the same health check. */
@@ -45,6 +46,7 @@ function mayBeMisjudged({ defect, link }: ListedServer): boolean {
   return kind === 'status' && (code < 500 || code === 501 || code === 505)
 }
 
+/** Sends at most two requests, because the server may be in trouble already. */
 async function findContrast(
   { address, defect, link }: ListedServer,
   check: CheckRequest,
@@ -61,45 +63,30 @@ async function findContrast(
     const reply = await probes.http({ ...request, target, headers, readBody: false, maxBody: 0 }, deadline)
     return reply.ok ? reply.value.status : 0
   }
-  const first: number = await ask(check)
+  const code: number = defect?.code ?? 0
+  if (isGood(code)) return { of: 'status', check: '', client: '', status: code }
+  const client: CheckRequest = { ...check, method: 'GET', version: '1.1', host: website ?? address }
+  const status: number = await ask(client)
   if (link.isCheckedElsewhere)
-    return isGood(first)
-      ? { of: 'port', check: `${check.port}`, client: `${port}`, status: first }
-      : undefined
-  // Another status shows that our request differs in a way that we do not know.
-  if (first !== defect?.code) return undefined
-  if (isGood(first)) return { of: 'status', check: '', client: '', status: first }
-  for (const trial of listTrials(check, website ?? address)) {
-    const status: number = await ask(trial)
-    if (isGood(status))
-      return {
-        of: trial.path === check.path ? 'request' : 'path',
-        check: describeDifference(check, trial),
-        client: describeDifference(trial, check),
-        status,
-      }
+    return isGood(status) ? { of: 'port', check: `${check.port}`, client: `${port}`, status } : undefined
+  if (isGood(status)) {
+    // The server may have just recovered, or it may dislike something else about HAProxy.
+    if (isDeepStrictEqual(client, check) || (await ask(check)) !== code) return undefined
+    return { of: 'request', ...describeBoth(check, client), status }
   }
-  return undefined
+  if (status !== code || check.path === '/') return undefined
+  const ofStart: number = await ask({ ...client, path: '/' })
+  return isGood(ofStart)
+    ? { of: 'path', ...describeBoth(check, { ...check, method: 'GET', path: '/' }), status: ofStart }
+    : undefined
 }
 
 function isGood(status: number): boolean {
   return status >= 200 && status < 300
 }
 
-/** Another path comes last, because the health page knows more than the start page. */
-function listTrials(check: CheckRequest, host: string): CheckRequest[] {
-  const modern = { version: '1.1', host } as const
-  const changes: Partial<CheckRequest>[] = [
-    {},
-    { method: 'GET' },
-    { host },
-    modern,
-    { ...modern, method: 'GET' },
-    { path: '/' },
-    { ...modern, method: 'GET', path: '/' },
-  ]
-  const all: CheckRequest[] = changes.map(change => ({ ...check, ...change }))
-  return [...new Map(all.map(each => [JSON.stringify(each), each])).values()].slice(1)
+function describeBoth(check: CheckRequest, client: CheckRequest): Pick<Contrast, 'check' | 'client'> {
+  return { check: describeDifference(check, client), client: describeDifference(client, check) }
 }
 
 /** `GET /health without Host` */

@@ -55,7 +55,7 @@ function adviseOnCheck(
 ): Action {
   const answers: string = `${name} answers ${code} to its ${check}, but ${status} to ${client}`
   const texts: Record<Contrast['of'], string> = {
-    request: `Correct the health check (option httpchk, http-check send). ${answers}`,
+    request: `Correct the health check. ${answers}`,
     path: `Correct the health check (option httpchk), or restore its page. ${answers}`,
     port: `Correct port ${check} of the health check, or open it. ${name} answers ${status} on port ${client}`,
     status: `If ${name} should get clients, allow status ${status} in http-check expect`,
