@@ -1,13 +1,12 @@
-/**
- * The snapshots are from `status --save`, with the real HAProxy and IPVS. The pair has five websites. The back ends of api and
- * wiki are in a second subnet, and shop shares a host with www. `blog` means that its service is stopped.
- */
+/** record-shared-causes.ts has saved these snapshots, and describes their pair. In `blog`, its back end refuses connections. */
 
 import { describe, expect, it } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { openLook, readTexts } from '../lab/status/look-files.ts'
+import { findRecording } from './laws/support/recordings.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 
@@ -24,19 +23,14 @@ describe('pools that fail together', () => {
   it.each([
     [
       'filter',
-      'all 5 websites. d1 and d2 reach none of their back ends since their packet filter changed',
+      'all 6 websites. d1 and d2 reach none of their back ends since their packet filter changed',
       'Restore this rule',
     ],
-    [
-      'ipvs',
-      'd1 and d2 reach none of their real servers since their packet filter changed',
-      'Restore this rule',
-    ],
+    ['port', 'reach no back end on port 8080', 'blocks port 8080'],
     ['subnet', 'reach no back end in 198.51.100.0/24 since their packet filter changed', 'Remove this rule'],
-    ['route', 'reach no back end in 198.51.100.0/24 since their routes changed', 'Undo this change'],
-    ['switch', 'reach no back end in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.23'],
-    ['host', 'cannot reach back ends shop1 and www2 on 192.0.2.22', 'ping -c 3 192.0.2.22'],
-    ['resolver', 'cannot resolve the names of 3 back ends', 'Check the name servers'],
+    ['route', 'reach no back end in 203.0.113.0/24 since their routes changed', 'Undo this change'],
+    ['switch', 'reach no back end in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
+    ['host', 'cannot reach back ends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
   ])('have one cause and one step: %s', (name, cause, step) => {
     const { line, rest, mail } = ask(open(name), '--about', 'clients')
     expect(line).toContain(cause)
@@ -44,9 +38,34 @@ describe('pools that fail together', () => {
     expect(mail).not.toContain('[CRITICAL]')
   })
 
+  it('are one fault with IPVS too, together with the lost pings', () => {
+    const snapshot: Snapshot = openLook(findRecording('gallery/changes/5-dr-looks', 'dr-3/changed/look'))
+    expect(listKinds(snapshot)).toEqual(['all'])
+    expect(ask(snapshot, '--about', 'clients').line).toContain(
+      'none of their real servers since their packet filter',
+    )
+  })
+
+  it('are one fault if their certificate has expired on two VIPs', () => {
+    const { faults } = makeCluster(open('certificate'))
+    expect(faults.map(({ harms }) => new Set(harms.map(({ target }) => target)).size)).toEqual([2])
+  })
+
   it('are one fault of the standby', () => {
     expect(ask(open('standby'), '--about', 'clients').state).toBe('OK')
     expect(ask(open('standby'), '--about', 'redundancy').line).toContain('d2 reaches none of its back ends')
+  })
+
+  it('mark the directors in the picture, but only if these have changed', () => {
+    const listMarks = (name: string) =>
+      makeStatus(open(name)).picture?.directors.map(({ mark }) => mark?.isCause)
+    expect(listMarks('filter')).toEqual([true, true])
+    expect(listMarks('switch')).toEqual([undefined, undefined])
+  })
+
+  it('share the resolver', () => {
+    const { mail } = ask(withoutPast(open('resolver')), '--about', 'clients')
+    expect(mail).toMatch(/cannot resolve the names of 3 back ends\n.*Check the name servers/)
   })
 
   it('blame no change without a past', () => {
@@ -54,7 +73,7 @@ describe('pools that fail together', () => {
     expect(line).toContain('none of their back ends: connection timed out')
   })
 
-  it('stay apart if they share nothing, or fail in different ways', () => {
+  it('stay apart if only two hosts die, although that empties a subnet, or if they fail in different ways', () => {
     expect(listKinds(open('two-hosts'))).toEqual([undefined, undefined])
     expect(listKinds(open('subnet-and-blog'))).toEqual(['subnet', undefined])
   })
@@ -97,7 +116,7 @@ describe('the mails about a shared cause', () => {
   })
 
   it('report a stopped service that the cause has hidden', () => {
-    expect(play('filter', 'blog')).toEqual(['PROBLEM 1 all 5 websites', 'PROBLEM 2 blog.example.com'])
+    expect(play('filter', 'blog')).toEqual(['PROBLEM 1 all 6 websites', 'PROBLEM 2 blog.example.com'])
   })
 
   it('report a pool that stays silent after the repair, but not at once', () => {
@@ -112,7 +131,9 @@ describe('the mails about a shared cause', () => {
   })
 
   it('do not come again with the memory of 0.12.0, which had a fault for each pool', () => {
-    const keys: string[] = ['www', 'shop', 'api', 'wiki', 'blog'].map(each => ` for part ${each}.example.com`)
+    const keys: string[] = ['www', 'shop', 'api', 'wiki', 'blog', 'docs'].map(
+      each => ` for part ${each}.example.com`,
+    )
     const seen = new Map(
       ['', ' for all', ...keys].map(each => [`TCP 192.0.2.10:443${each}`, 'CRITICAL' as const]),
     )

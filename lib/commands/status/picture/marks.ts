@@ -27,7 +27,10 @@ export function placeMarks({ causes }: Summary): Marks {
         marks.getOrInsert(key, { state: problem.state, fault, isCause })
   }
   // A director must not look better than the outage that it causes.
-  for (const [at, { cause, alike, state }] of causes.entries())
+  for (const [at, { cause, alike, state, shared }] of causes.entries()) {
+    // The problems name only the back ends that a change on these directors has cut off.
+    for (const host of shared?.cut ? shared.directors : [])
+      marks.getOrInsert(`host ${host}`, { state, fault: at + 1, isCause: true })
     add(
       alike.map(each =>
         each.place === 'director' && each.state === cause.state ? { ...each, state } : each,
@@ -35,6 +38,7 @@ export function placeMarks({ causes }: Summary): Marks {
       at + 1,
       true,
     )
+  }
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
   // A service must not look better than in the alarm about clients.
   for (const [at, { harms }] of causes.entries()) {

@@ -11,8 +11,8 @@ export interface Recording {
 const fixtures = new URL('../../../fixtures/', import.meta.url)
 
 /** Loads each snapshot that the lab, the gallery and the virtual machines have saved. */
-export function loadRecordings(): Recording[] {
-  const paths: string[] = globSync('{status,gallery,vm}/**/*.zst', { cwd: fixtures })
+export function loadRecordings(pattern: string = '{status,gallery,vm}/**/*.zst'): Recording[] {
+  const paths: string[] = globSync(pattern, { cwd: fixtures })
   return paths.toSorted().flatMap(path => {
     const file = new URL(path, fixtures)
     const content: unknown = path.endsWith('.txt.zst')
@@ -20,6 +20,10 @@ export function loadRecordings(): Recording[] {
       : JSON.parse(zstdDecompressSync(readFileSync(file)).toString())
     return findSnapshots(path.replace(/\..*/, ''), content)
   })
+}
+
+export function findRecording(file: string, keys: string): string {
+  return loadRecordings(`${file}.*.zst`).find(({ name }) => name === `${file}/${keys}`)?.text ?? ''
 }
 
 function findSnapshots(name: string, value: unknown): Recording[] {

@@ -34,16 +34,17 @@ export function indexCuts({ settings }: Context): FindCut {
   }
 }
 
-function spellChange({ kind, within, name, before, after = before }: Change): string {
+/** A line of another program, such as a rule of iptables. */
+function readSetting({ kind, within, name, before, after = before }: Change): string {
   return kind === 'route' ? name : `${within} ${name} ${after}`
 }
 
 function mayCause(change: Change, { manner, servers }: Loss): boolean {
-  const text: string = spellChange(change)
-  const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(text))
+  const setting: string = readSetting(change)
+  const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(setting))
   // Health checks are not forwarded, and nearly all use TCP.
-  const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(text)
-  return fits && !isAside && servers.every(each => concerns(text, splitAddress(each.address)))
+  const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
+  return fits && !isAside && servers.every(each => concerns(setting, splitAddress(each.address)))
 }
 
 /** True unless a setting names only other addresses or ports. */
@@ -71,9 +72,9 @@ function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
 
 /** The change that cuts off the servers may also block clients, adverts and ping. */
 export function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: Context): boolean {
-  const text: string = spellChange(cut)
+  const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
-  const isGeneral: boolean = concerns(text, { host: address })
+  const isGeneral: boolean = concerns(setting, { host: address })
   const fits: boolean = fault.alike.every(({ check, rule, host, place, values }) => {
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =

@@ -62,7 +62,8 @@ function splitByTime(losses: readonly Loss[]): NonEmpty<Loss>[] {
 
 /** The first scope that fits decides. But one edit of the directors may block the servers of several scopes. */
 function splitByPart(together: NonEmpty<Loss>, findCut: FindCut, context: Context): Group[] {
-  const findPart = indexParts(together, context)
+  // Two hosts may well die on their own, unless a change explains both.
+  const findPart = indexParts(together, findCut(together) ? 2 : 3, context)
   const identify = ({ kind, name }: SharedPart): string => `${kind} ${name}`
   const groups: Group[] = groupAlike(together, each => identify(findPart(each))).map(losses => ({
     losses,

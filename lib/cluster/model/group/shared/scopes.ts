@@ -11,8 +11,6 @@ import type { Context, Loss } from './losses.ts'
 /** A Scope returns the part of its kind that a loss lies in. */
 type Scope = (loss: Loss) => SharedPart | undefined
 
-/** Two hosts with the same port may well die on their own. */
-const minHostsOfPort: number = 3
 const maxNamed: number = 10
 const maxNetworks: number = 50
 
@@ -22,18 +20,19 @@ const findPort = ({ address }: Server): string => `${splitAddress(address).port}
 /**
  * Returns the search for the widest part that a loss may share with the others.
  * @param losses they have the same directors and the same manner, and have begun together
+ * @param minHosts fewer lost hosts do not show that a network or a port is at fault
  */
-export function indexParts(losses: NonEmpty<Loss>, context: Context): (loss: Loss) => SharedPart {
+export function indexParts(
+  losses: NonEmpty<Loss>,
+  minHosts: number,
+  context: Context,
+): (loss: Loss) => SharedPart {
   const [{ manner, directors }] = losses
   if (manner === 'name') return () => ({ kind: 'resolver' })
   if (manner !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
   const lost = new Set(losses.flatMap(({ servers }) => servers))
   const others: Server[] = listReachable(directors, context).filter(each => !lost.has(each))
-  const makeScope = (
-    kind: SharedPart['kind'],
-    findName: (server: Server) => string | undefined,
-    minHosts: number = 2,
-  ): Scope => {
+  const makeScope = (kind: SharedPart['kind'], findName: (server: Server) => string | undefined): Scope => {
     const working = new Set(others.map(findName))
     const failing = Map.groupBy(lost, findName)
     return ({ servers }) => {
@@ -44,7 +43,7 @@ export function indexParts(losses: NonEmpty<Loss>, context: Context): (loss: Los
   }
   const inAll: Scope = makeScope('all', () => '')
   const inSubnet: Scope = makeScope('subnet', indexSubnets(directors, context))
-  const onPort: Scope = makeScope('port', findPort, minHostsOfPort)
+  const onPort: Scope = makeScope('port', findPort)
   const onHosts = indexServers(losses, findHost)
   return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onDirector(loss) ?? onHosts(loss)
 }
