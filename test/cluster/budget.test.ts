@@ -98,17 +98,32 @@ describe('each recording', () => {
 })
 
 test('-v and JSON keep what a mail and status omit', () => {
-  const look: Snapshot = recorded('auth-pass-differs')
+  const look: Snapshot = recorded('no-master')
   const askClients = (...words: string[]): string => ask(look, '--about', 'clients', ...words).mail
 
-  expect(askClients()).not.toContain('both answer')
-  expect(askClients('-v')).toContain('both answer')
-  expect(askClients('--output', 'json')).toContain('both answer')
+  expect(askClients()).not.toContain('Find out why it ended')
+  expect(askClients('-v')).toContain('Find out why it ended')
+  expect(askClients('--output', 'json')).toContain('Find out why it ended')
   expect(show(look)).toMatch(/^more: use -v/m)
   expect(show(look)).not.toContain('not checked: the next failover')
   expect(renderStatus(makeStatus(look), { colour: false, isVerbose: true })).toContain(
     'not checked: the next failover',
   )
+})
+
+test.each([
+  [
+    'status/lab/brace-lost-in-virtual-server',
+    'redundancy',
+    /line 83\. Then: Load .*: systemctl reload keepalived/,
+  ],
+  ['status/pairs/notify-did-not-start-proxy', 'clients', /cannot load certificate/],
+  ['status/pairs/default-zone-blocks-adverts', 'clients', /^d1 and d2 both answer/m],
+  ['gallery/changes/4-nginx-looks/nginx-1/changed/look', 'clients', /ARP of eth0 from on to off/],
+  ['gallery/changes/6-nat-looks/nat-fault-with-changes/changed/look', 'clients', /so clients get 502/],
+])('the mail keeps what the repair needs: %s', (scene, about, expected) => {
+  const { text = '' } = recordings.find(({ name }) => name === scene) ?? {}
+  expect(ask(openLook(text), '--about', about).mail).toMatch(expected)
 })
 
 test('a healthy status counts the gaps that it has no room for', () => {

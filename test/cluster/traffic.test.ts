@@ -375,3 +375,19 @@ test('a website only has the traffic of a pool that no other one uses', () => {
     { source: 'health check', result: 'works', covers: { director: 'd2' } },
   ])
 })
+
+test.each([
+  ['proxy', true],
+  ['status', false],
+] as const)('413 from the %s: the step raises the limit of nginx: %s', (kind, expected) => {
+  const rejected = seen(200, 100, { failure: { kind, code: 413 } })
+  const text: string = JSON.stringify(lookWith([pool('shop', [{}], rejected)]))
+  const output: string = show(JSON.parse(text.replaceAll('"HAProxy"', '"nginx"'))) ?? ''
+  expect(output).toContain('413 (request too large)')
+  expect(output.includes('fix it: On d1, raise client_max_body_size')).toBe(expected)
+})
+
+test('the picture shows a share below one percent', () => {
+  const status = makeStatus(lookWith([pool('shop', [seen(1000, 1)])]))
+  expect(renderStatus(status, { colour: false, isVerbose: false })).toContain('<1 % failed')
+})

@@ -101,7 +101,7 @@ async function setUpWithoutArping(cluster: StockCluster): Promise<string[]> {
     /^lvs2:$.*^Note: arping is not installed\. Without this, /ms,
   )
   expect(await monitor.shell('runuser -u nagios -- lvs-checks status')).toMatch(
-    /^shop is OK.*not checked: other holders of the VIPs for lvs2/,
+    /^shop is OK.*not checked: other holders of the VIPs for lvs2/s,
   )
   await directors[1]?.shell(`rm ${failingInstaller}`)
   return beforeSetup

@@ -52,6 +52,8 @@ export interface Problem
   readonly isDoubted?: true
   /** Its first action ends it, so nobody needs to search for its cause. */
   readonly hasOwnFix?: true
+  /** The action with which a person ends its alarm, because no visitor shows a repair. */
+  readonly confirmation?: Action | undefined
   /** From weigh(): the state of the service Clients if they feel it, and for which targets. */
   readonly harm?: { readonly state: 'CRITICAL' | 'WARNING'; readonly targets: readonly (Service | string)[] }
   /** The requests of real clients that show it. */

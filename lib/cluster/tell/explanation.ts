@@ -95,17 +95,19 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   const reason: NonEmpty<string> = inquiry?.isWeak
     ? [result && isNews(result) ? result.text : describeLead(inquiry)]
     : ofRule
-  const effects: string[] = [
-    ...(result && isNews(result) ? [`As a result, ${result.text}`] : []),
+  const effects: Line[] = [
+    ...(result && isNews(result)
+      ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
+      : []),
     ...(guess && (isNews(guess) || !fault.isUnproven)
-      ? [`This may ${result ? 'also ' : ''}be why ${guess.text}`]
+      ? makeLines('effect', [`This may ${result ? 'also ' : ''}be why ${guess.text}`])
       : []),
   ]
   const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
   // "As a result" must not seem to follow from a change.
   const nearest: Line[] = inquiry?.isWeak
     ? [...makeLines('change', suspects), ...makeLines('effect', describeWeak(inquiry, ofRule[0]))]
-    : [...makeLines('effect', effects), ...makeLines('change', suspects)]
+    : [...effects, ...makeLines('change', suspects)]
   const further: Line[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster)),
     ...makeLines('reason', describeFullDisks(fault, cluster)),

@@ -12,7 +12,7 @@ import { followClients } from '../predict/way/follow.ts'
 import { type Explanation, explainFault, findDetails } from './explanation.ts'
 import { type Line, listTexts, makeLines } from './words/budget.ts'
 import { claimsOwnRequests, describeBrief, describeServed, noLastingFault } from './words/clients.ts'
-import { describeUnchecked, describeUnknown, describeUnreadProxies } from './words/gaps.ts'
+import { describeUnchecked, describeUnknown, describeUnreadProxies, mentionUnchecked } from './words/gaps.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeUntested } from './words/local-services.ts'
 import { describeOutlook } from './words/outlook.ts'
@@ -26,6 +26,8 @@ export interface Summary {
   readonly state: State
   /** The first cause, or a description of the healthy cluster. */
   readonly sentence: string
+  /** The same without the gaps, for a reader who sees the notes too. */
+  readonly headline: string
   /** The traffic on which good news about clients rests. Empty if they are hurt. */
   readonly basis: readonly string[]
   readonly causes: readonly Fault[]
@@ -83,10 +85,12 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
       causes.every(({ cause }) => isUnexplained(cause)) ? describeUnreadProxies(cluster) : [],
     ),
   ]
+  const headline: string = first ? explain(first).sentence : calm()
   return {
     cluster,
     state: worst(['OK', ...causes.map(({ state }) => state)]),
-    sentence: first ? explain(first).sentence : calm(),
+    sentence: first || brief ? headline : headline + mentionUnchecked(cluster),
+    headline,
     basis: isHurt ? [] : describeBasis(cluster, first !== undefined && claimsOwnRequests(cluster)),
     causes,
     planned,

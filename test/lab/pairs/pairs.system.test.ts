@@ -50,10 +50,7 @@ need(...pairNeeds)('status in a pair with a proxy', async () => {
     expect(falseStatements, output).toEqual([])
     const gaps = (untestable[scene.name] ?? []).map(each => expect.stringContaining(each))
     // The nginx of these scenes writes no access log, and status rightly says so.
-    const rest = output.replace(
-      / \(not checked: the access log of nginx on d\d\)|^not checked: the access log of nginx .*/gm,
-      '',
-    )
+    const rest = output.replace(/^not checked: the access log of nginx .*/gm, '')
     if (scene.cause === undefined) expect(rest.match(/.*not (?:checked.*|tested$)/gm) ?? []).toEqual(gaps)
   })
 })

@@ -30,14 +30,12 @@ export function addProxyFix(problem: Problem, parts: Parts): Problem {
   const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
   const others: string[] = service.branches.flatMap(({ director }) => (director === host ? [] : director))
   const repeat = others.length === 0 ? [] : [elsewhere(fix(`Check the same on ${joinWords(others, 3)}`))]
-  // Without visitors, the alarm stays until a person confirms the repair.
-  const confirm = problem.actions.filter(({ command }) => command?.endsWith('--confirm-repair'))
   // The other rules quote the log themselves.
   const lacksQuote: boolean = rule === 'website-failed' || rule === 'back-end-down'
   return {
     ...problem,
     text: lacksQuote ? say`${problem.text}. ${program.name} has logged: ${logged}` : problem.text,
-    actions: [step, ...confirm, ...repeat].slice(0, 2),
+    actions: problem.confirmation ? [step, problem.confirmation] : [step, ...repeat],
     hasOwnFix: true,
   }
 }

@@ -47,12 +47,15 @@ export function renameInterfaces(all: readonly Setting[], names: ReadonlyMap<str
   const rename = (field: string): string => {
     let isNamed: boolean = false
     // The name of a sysctl has eth0/5 for the VLAN eth0.5.
-    const renamed: string = field.replace(/([\w-]+)([./]\d+)?/g, (word, parent: string, vlan: string = '') => {
-      const whole: string | undefined = names.get(word.replace('/', '.'))
-      isNamed ||= whole !== undefined || names.has(parent)
-      if (whole === undefined) return (names.get(parent) ?? parent) + vlan
-      return field.startsWith('net.') ? whole.replace('.', '/') : whole
-    })
+    const renamed: string = field.replace(
+      /([\w-]+)([./]\d+)?/g,
+      (word, parent: string, vlan: string = '') => {
+        const whole: string | undefined = names.get(word.replace('/', '.'))
+        isNamed ||= whole !== undefined || names.has(parent)
+        if (whole === undefined) return (names.get(parent) ?? parent) + vlan
+        return field.startsWith('net.') ? whole.replace('.', '/') : whole
+      },
+    )
     return isNamed ? withoutChecksum(renamed) : field
   }
   return all.map(each => ({

@@ -15,7 +15,7 @@ import type { Summary } from '../summary.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from '../words/budget.ts'
 import { claimsOwnRequests, describeBrief, listTargets, noLastingFault } from '../words/clients.ts'
 import { usualRoom, writeFirstLine } from '../words/first-line.ts'
-import { listStepLines, makeStep, type NextStep } from '../words/steps.ts'
+import { makeStep, type NextStep } from '../words/steps.ts'
 import { describeBasis } from '../words/traffic.ts'
 import {
   type Cause,
@@ -28,7 +28,7 @@ import {
   selectKeys,
 } from './causes.ts'
 import { holdAlarm, holdState } from './hold.ts'
-import { fitMail, makeRobust, writeLabelledStep, writeStep } from './mail.ts'
+import { fitMail, makeRobust, writeStep, writeStepLines } from './mail.ts'
 import { findNews, listNotified, type News } from './news.ts'
 import { askAboutClients, describeMove, listHarms, listLevels, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
@@ -143,17 +143,21 @@ function reportAlarms(
     const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
     const isNew = ({ label, text }: NextStep): boolean =>
       label !== words.steps[0]?.label || text !== words.steps[0].text
-    const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew).slice(0, 1)
+    const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew)
     const finding: Finding = report(other, writer.stateOf(levels), text)
-    return writer.isMail
-      ? { ...finding, explanation: steps.map(each => writeLabelledStep(each, writer.status)) }
-      : { ...finding, actions: listHints(steps, writer) }
+    if (!writer.isMail) return { ...finding, actions: listHints(steps.slice(0, 1), writer) }
+    // Its step may speak of "this change".
+    const lead = own.background.find(({ kind }) => kind === 'change' && own.details.inquiry?.isLead)
+    const isShown: boolean = lead?.text === words.background.find(({ kind }) => kind === 'change')?.text
+    const change: string[] = lead === undefined || isShown ? [] : [makeRobust(lead.text)]
+    const lines: Line[] = writeStepLines(change.length > 0 ? own.steps : steps, writer.status)
+    return { ...finding, explanation: [...change, ...listTexts(lines.slice(0, 1))] }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
   const reason: NonEmpty<string> = writeReason(cause, words, writer)
   const { line, rest } = writeFirstLine(starts, reason, ends)
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
-  const stepLines: Line[] = listStepLines(steps, each => writeLabelledStep(each, writer.status))
+  const stepLines: Line[] = writeStepLines(steps, writer.status)
   const step: string | undefined = stepLines[0]?.text
   // The usual mail of Nagios has only the first line.
   const whole: string | undefined =

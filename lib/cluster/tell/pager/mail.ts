@@ -1,9 +1,9 @@
 import { type Action, spellAction } from '../../../core/action.ts'
 import { isContinuation } from '../../../core/fold.ts'
 import { numberCommands } from '../../../core/show-command.ts'
-import { fitLines, type Line, listTexts } from '../words/budget.ts'
+import { fitLines, type Line, listTexts, makeLines } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
-import type { NextStep } from '../words/steps.ts'
+import { listStepLines, type NextStep } from '../words/steps.ts'
 
 /** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
 const fragile = /[`~$&|'"<>;\\\u2026]/
@@ -33,9 +33,13 @@ export function fitMail(lines: readonly Line[]): string[] {
     second.kind === 'change' && first.kind !== 'change' && !isContinuation(first.text)
   const [before, after] = isSwapped ? [second, first] : [first, second]
   // Below the step, "As a result" would seem to follow from it.
-  return after.kind === 'effect'
-    ? fitMail(lines.filter(each => each !== after))
-    : listTexts([before, step, after])
+  if (after.kind !== 'effect') return listTexts([before, step, after])
+  const moved: Line[] = makeLines('evidence', after.standalone ? [makeRobust(after.standalone)] : [])
+  return fitMail([...lines.filter(each => each !== after), ...moved])
+}
+
+export function writeStepLines(steps: readonly NextStep[], status: string): Line[] {
+  return listStepLines(steps, each => writeLabelledStep(each, status))
 }
 
 /**
@@ -50,7 +54,7 @@ export function writeStep({ command, ...action }: Action, status: string): strin
 }
 
 /** The same with the label that `status` prints. */
-export function writeLabelledStep({ label, lead, command, action }: NextStep, status: string): string {
+function writeLabelledStep({ label, lead, command, action }: NextStep, status: string): string {
   const step: string | undefined = joinRobustly(lead, command)
   if (step !== undefined) return `${removeFragile(label)}: ${step}`
   const words: string | undefined = joinRobustly(

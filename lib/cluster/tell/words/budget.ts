@@ -13,6 +13,8 @@ const priorities = [
   'notice',
   // The part of the cause that the first line has no room for.
   'cause',
+  // A command without which the fix is only half done, such as the start after a stop.
+  'sequel',
   'change',
   // Why a failover would not be safe.
   'weakness',
@@ -53,6 +55,8 @@ export interface Line {
   readonly text: string
   /** The end of the text, if the reader can paste it. */
   readonly command?: string
+  /** A wording that does not refer to the line above it. */
+  readonly standalone?: string
 }
 
 export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] {

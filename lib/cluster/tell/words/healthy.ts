@@ -6,17 +6,15 @@ import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
 import { type Claim, findClaim } from '../../model/weigh/claim.ts'
 import { describeUnconfirmed, listTargets } from './clients.ts'
-import { mentionUnchecked } from './gaps.ts'
 import { describeReservation } from './local-services.ts'
 import { describeLack } from './unchecked-services.ts'
 import { countAnswering } from './websites.ts'
 
 /** The sentence for a cluster without a fault. It counts only what was checked. */
 export function describeHealthy(cluster: Cluster): string {
-  const sentence = cluster.isOnlyConfiguration
+  return cluster.isOnlyConfiguration
     ? describeAgreement(cluster)
     : describeRunning(cluster) + (describeLack(cluster) ?? describeReservation(cluster))
-  return sentence + mentionUnchecked(cluster)
 }
 
 /** For `--configuration`. */

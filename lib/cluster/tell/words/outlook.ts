@@ -14,7 +14,7 @@ const mostShown = 3
 
 export function describeOutlook(
   outlook: RestingOutlook | undefined,
-  { naming, faults, gaps }: Cluster,
+  { naming, faults, gaps, directors }: Cluster,
 ): Line[] {
   if (outlook === undefined) return []
   const { weaknesses, unseen } = outlook
@@ -28,7 +28,9 @@ export function describeOutlook(
   const isNews = ({ actions }: Gap): boolean => {
     // Without an action, the reason is a fault or planned work, which the reader has just seen.
     if (actions.length === 0) return faults.length === 0
-    const isListed: boolean = gaps.some(each => spellHint(each.actions) === spellHint(actions))
+    const isListed: boolean =
+      gaps.some(each => spellHint(each.actions) === spellHint(actions)) ||
+      directors.some(({ filterGrant }) => filterGrant && filterGrant === actions[0]?.command)
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }
   return [

@@ -101,9 +101,10 @@ export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undef
 }
 
 /** The parts of the whole text of a cause that describeTersely() omits, but that the repair needs. */
-function listAdditions({ rule }: Problem, whole: string): string[] {
+function listAdditions({ rule, values }: Problem, whole: string): string[] {
   const [first = '', ...later] = splitSentences(whole)
   if (rule === 'service-not-on-vip' || rule === 'not-accepted' || rule === 'gateway') return [first, ...later]
+  if (values.unit && values.error) return [`Its last error: ${values.error}`, ...later]
   if (rule !== 'no-real-server' && rule !== 'sorry-server-active') return later
   return [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`, ...later]
 }

@@ -28,6 +28,8 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly lead: string
   /** The same as an action of check_lvs_cluster. */
   readonly action: Action
+  /** It loads the file that an earlier step has changed. */
+  readonly isLoading?: boolean
 }
 
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
@@ -87,7 +89,7 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
     fitToDirectors(
       same.map(({ name, manager }) => ({ host: name, manager })),
       names => fix(`Load the change on ${names}`, isRunning ? daemon.reload : daemon.start),
-    ).map(action => makeStep('then', action, false)),
+    ).map(action => ({ ...makeStep('then', action, false), isLoading: true })),
   )
 }
 
@@ -143,14 +145,23 @@ export function listStepLines(
   steps: readonly NextStep[],
   write = ({ label, text }: NextStep): string => `${label}: ${text}`,
 ): Line[] {
-  return steps.map((step, at) => {
+  const lines: Line[] = steps.map((step, at) => {
     const isNeeded: boolean = step.kind === 'fix' && !step.action.isAlternative
+    const isSequel: boolean = steps[0]?.kind === 'fix' && step.command !== undefined && !step.action.isLasting
+    const later: Line['kind'] = isSequel ? 'sequel' : 'repair'
     return {
-      kind: at === 0 ? 'step' : isNeeded ? 'repair' : 'option',
+      kind: at === 0 ? 'step' : isNeeded ? later : 'option',
       text: write(step),
       command: step.command,
     }
   })
+  // An edit shares its line with the reload, so that no budget keeps one without the other.
+  const at: number = steps.findIndex(({ isLoading }) => isLoading)
+  const [edit, load] = [lines[0], lines[at]]
+  if (edit === undefined || load === undefined || at === 0 || edit.command !== undefined) return lines
+  const stop: string = edit.text.at(-1) === '?' ? '' : '.'
+  const text: string = `${edit.text}${stop} ${load.text.charAt(0).toUpperCase()}${load.text.slice(1)}`
+  return lines.toSpliced(at, 1).with(0, { ...load, kind: 'step', text })
 }
 
 /** The check has found the problem on the host itself, not from outside. */

@@ -116,9 +116,9 @@ function renderAll(status: Status, style: TextStyle): string[][] {
 }
 
 function renderHeadline(fault: Fault | undefined, status: Status, style: TextStyle): string {
-  const { cluster, state, sentence, causes, explain } = status
+  const { cluster, state, headline, causes, explain } = status
   return fault === undefined || fault === causes[0]
-    ? `${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`
+    ? `${clean(cluster.name)} is ${paint(state, style)}: ${clean(headline)}`
     : `fault ${causes.indexOf(fault) + 1} is ${paint(fault.state, style)}: ${clean(explain(fault).sentence)}`
 }
 

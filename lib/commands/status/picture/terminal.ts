@@ -47,7 +47,9 @@ function withMark(text: (columns: number) => string, mark: FaultMark | undefined
 
 /** Other characters may take two columns. Names of hosts and addresses do not have them. */
 function cut(text: string, columns: number): string {
-  return shorten(clean(text).replace(/[^ -~\u2588\u2591\u2026]/gu, '?'), columns)
+  // clean() has replaced the first character of `<1 % failed`.
+  const narrow = (character: string): string => (character === '‹' ? '<' : '?')
+  return shorten(clean(text).replace(/[^ -~\u2588\u2591\u2026]/gu, narrow), columns)
 }
 
 /** Numbers never cut the rest of a line. */

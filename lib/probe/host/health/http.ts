@@ -56,7 +56,8 @@ async function judgePage(
   if (status === undefined) return wrongAnswer(`${path} has no valid HTTP answer`)
   const code = Number(status)
   if (!page.status.some(([first, last]) => first <= code && code <= last)) {
-    return { ...wrongAnswer(`${path} answers ${code}`, describeStatus(page.status)), status: code }
+    const answer: string = code < 100 || code > 999 ? `the invalid status ${code}` : `${code}`
+    return { ...wrongAnswer(`${path} answers ${answer}`, describeStatus(page.status)), status: code }
   }
   // keepalived reads until the server closes the connection.
   if (ended === 'silent') {

@@ -25,9 +25,11 @@ export function judgeTraffic(facts: Facts): Problem[] {
     )
     .slice(0, maxFindings)
   return findings.flatMap((traffic, at) => {
-    const actions: Action[] = addConfirmation(adviseOnTraffic(traffic, findings, facts), traffic, facts)
+    const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
+    const confirmation: Action | undefined = adviseConfirmation(traffic, facts)
+    const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
     // The variant lets a cause name this harm, and no other.
-    const harm: Problem = { ...reportHarm(traffic, facts), variant: `${at}`, actions, traffic }
+    const harm: Problem = { ...reportHarm(traffic, facts), variant: `${at}`, actions, confirmation, traffic }
     if (traffic.harm.lastSeen > maxUnprovenSeconds)
       return [
         {
@@ -42,17 +44,10 @@ export function judgeTraffic(facts: Facts): Problem[] {
 }
 
 /** Without visitors, only a person can tell that a fault is fixed. */
-function addConfirmation(
-  actions: Action[],
-  { harm, sighting }: TrafficFinding,
-  { snapshot }: Facts,
-): Action[] {
-  if (sighting === undefined || harm.lastSeen < courseSeconds) return actions
+function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Facts): Action | undefined {
+  if (sighting === undefined || harm.lastSeen < courseSeconds) return undefined
   const command: string = `${writeCommandLine('status', snapshot.naming ?? [])} --confirm-repair`
-  const confirm: Action = elsewhere(
-    fix('If you have fixed and tested it, run on the monitoring host', command),
-  )
-  return [confirm, ...actions.slice(0, 1)]
+  return elsewhere(fix('If you have fixed and tested it, run on the monitoring host', command))
 }
 
 function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actions'> {

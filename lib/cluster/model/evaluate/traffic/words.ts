@@ -124,7 +124,7 @@ function describeAnswers(finding: TrafficFinding): string {
   const [one, several] = verbs[failure]
   if (failure === 'status')
     return `${subject(one, several)} ${answer}${isChecked && !(Number(code) < 500) ? passes : ''}`
-  return `${subject(one, several)}${code === undefined ? (isChecked ? passes : '') : `, so ${tree.balancer.name} answers ${code}`}`
+  return `${subject(one, several)}${code === undefined ? (isChecked ? passes : '') : `, so ${tree.balancer.proxy ? `${tree.balancer.name} answers` : 'clients get'} ${code}`}`
 }
 
 function describeStatus(code: number | undefined, isOfOutlier: boolean): string {
