@@ -61,6 +61,8 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
       severity === 'drastic' ? -2 : -4,
     ],
     [isOfBackEnd && fault.alike.some(({ host }) => cluster.findDirector(host) && !hosts.includes(host)), -4],
+    // Another real server fails in the same way without this setting.
+    [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -5],
     // Other real servers work with this setting, or behind this director.
     [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
   ]

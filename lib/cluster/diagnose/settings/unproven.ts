@@ -1,15 +1,9 @@
 /** Our own requests come from one place, and only ask some pages. So a change may hurt clients although no check proves it. */
-import {
-  fewestFailures,
-  shareOf,
-  sumPresent,
-  type Traffic,
-  usualLimit,
-} from '../../../balancers/traffic/traffic.ts'
+import { sumPresent, type Traffic, usualLimit } from '../../../balancers/traffic/traffic.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { wordOfSetting } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { measureSilence } from '../../model/evidence/clients.ts'
+import { isFailing, measureSilence } from '../../model/evidence/clients.ts'
 import type { OnHosts } from '../../model/settings/changes.ts'
 import { type Area, findArea, findSeverity } from '../../model/settings/effect.ts'
 import { listActiveTrees, listSeen } from '../../model/traffic.ts'
@@ -46,8 +40,7 @@ function findSign(cluster: Cluster): UnprovenHarm['sign'] | undefined {
   const all: Traffic[] = listActiveTrees(cluster)
     .flatMap(listSeen)
     .map(({ traffic }) => traffic)
-  const present = all.map(each => sumPresent(each))
-  if (present.some(each => each.failed >= fewestFailures && shareOf(each) >= usualLimit)) return 'failures'
+  if (all.some(each => isFailing(sumPresent(each)))) return 'failures'
   return all.some(({ rejected }) => Number(rejected?.share) >= usualLimit) ? 'rejections' : undefined
 }
 

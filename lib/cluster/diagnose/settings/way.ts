@@ -1,10 +1,12 @@
 /** The way of the clients that a fault hurts, or would hurt. */
 import { locateDefect } from '../../../balancers/defect.ts'
-import { type Pool, splitAddress } from '../../../balancers/tree.ts'
+import { sumPresent } from '../../../balancers/traffic/traffic.ts'
+import { type Pool, type Server, splitAddress } from '../../../balancers/tree.ts'
 import type { Part } from '../../../core/part.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../core/setting.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { isFailing } from '../../model/evidence/clients.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Service } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
@@ -18,6 +20,8 @@ export interface Way {
   readonly failing: ReadonlySet<string>
   /** These, and the others that the clients pass. */
   readonly hosts: ReadonlySet<string>
+  /** The real servers that a check names, or whose own traffic fails. */
+  readonly failingServers: readonly string[]
   /** The real servers of the same services that no check names. */
   readonly siblings: ReadonlySet<string>
   /** The directors that have taken over since the last good snapshot. */
@@ -114,6 +118,11 @@ export function findWay(
       ),
       ...(servers.size > 0 ? [] : behind),
     ]),
+    failingServers: [...behind].filter(
+      each =>
+        servers.has(each) ||
+        members.some(server => (server.host ?? server.name) === each && hasFailures(server)),
+    ),
     siblings: servers.size > 0 ? behind.difference(servers) : new Set(),
     successors,
     isAnswered: statuses.length > 0,
@@ -136,6 +145,10 @@ export function findWay(
       each.includes(':'),
     ),
   }
+}
+
+function hasFailures({ traffic = [] }: Server): boolean {
+  return traffic.some(each => each.source === 'log' && isFailing(sumPresent(each)))
 }
 
 /** The status of a wrong answer: 0 if it is unknown. undefined if the clients get no answer. */

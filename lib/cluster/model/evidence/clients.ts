@@ -79,7 +79,7 @@ function rateTraffic(
   return age > (context.loadAge ?? age) ? { result: 'unknown', reason: 'expired' } : { result: 'works' }
 }
 
-function isFailing(stretch: Stretch): boolean {
+export function isFailing(stretch: Stretch): boolean {
   return stretch.failed >= fewestFailures && shareOf(stretch) >= usualLimit
 }
 

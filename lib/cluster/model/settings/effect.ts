@@ -68,8 +68,10 @@ export function findSeverity(difference: SectionDifference): Severity {
     case 'certificate':
       return 'unknown'
     default:
-      // A further option keeps the target.
+      // A further option or another prefix length keeps the target.
       if (after?.startsWith(`${before} `)) return 'unknown'
+      if (name === 'virtual_ipaddress' && before?.replace(/\/\d+/, '') === after?.replace(/\/\d+/, ''))
+        return 'unknown'
       if (ofTargets.test(name) || (name === 'weight' && after === '0')) return 'drastic'
       if (ofTuning.test(name)) return 'mild'
       // For these, 0 removes the limit.
