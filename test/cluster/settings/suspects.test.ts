@@ -103,6 +103,11 @@ test.each<[keyof typeof faults, number, boolean, string]>([
   ['silence of the clients', 0, false, '-d 192.0.2.22/32 -j DROP'],
   ['silence, but on the standby', 0, false, '-d 203.0.113.0/24 -j DROP'],
   ['usual traffic', 0, false, '-d 203.0.113.0/24 -j DROP'],
-])('without an alarm, %s, %i minutes after a change, shows it: %s %s', (scene, minutes, isShown, added) => {
-  expect(show(addJournal(scene, minutes, [rule(added)])).includes(added)).toBe(isShown)
-})
+])(
+  'without an alarm, %s, %i minutes after a change, points to it: %s %s',
+  (scene, minutes, isShown, added) => {
+    expect(show(addJournal(scene, minutes, [rule(added)])).includes('may be why clients have stopped')).toBe(
+      isShown,
+    )
+  },
+)

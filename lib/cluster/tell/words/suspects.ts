@@ -136,9 +136,14 @@ const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {
   rejections: 'some requests were rejected',
 }
 
-export function describeUnprovenHarm(cluster: Cluster): string[] {
+/** @param isBrief an OK lists no change, so it only leads to `-v` */
+export function describeUnprovenHarm(cluster: Cluster, isBrief: boolean): string[] {
   const harm: UnprovenHarm | undefined = findUnprovenHarm(cluster)
-  return harm ? [`${describeChange(harm.change, cluster.ended)}. This may be why ${signs[harm.sign]}`] : []
+  if (harm === undefined) return []
+  const { change, sign } = harm
+  return isBrief
+    ? [`A new setting on ${joinWords(change.hosts, 3)} may be why ${signs[sign]}: use -v`]
+    : [`${describeChange(change, cluster.ended)}. This may be why ${signs[sign]}`]
 }
 
 const mostRecent: number = 3

@@ -128,7 +128,10 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   const traffic: Line[] =
     fault === causes[0]
       ? [
-          ...makeLines('change', describeUnprovenHarm(cluster).map(indent)),
+          ...makeLines(
+            'change',
+            describeUnprovenHarm(cluster, status.state === 'OK' && !isVerbose).map(indent),
+          ),
           ...makeLines('evidence', basis.map(indent)),
         ]
       : []
