@@ -110,6 +110,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await Promise.all([edit('d2', 'bind *', `bind ${vip}`), pair.killProxy('d1')])
     const [whole, bare] = await Promise.all([askByNrpe(), ask('m', ...directors.map(addressOf), '--ssh')])
     expect(whole).toMatch(/^shop is CRITICAL: (?:.*\n {2})?.*on d1, nothing listens on port 80 /i)
-    expect(bare).toMatch(/^lvs is CRITICAL: (?:.*\n {2})?.*on \S+, nothing listens on ports 80 and 443 /i)
+    expect(bare).toMatch(/^lvs is CRITICAL: .*haproxy\.service is not running on 192\.0\.2\.2/)
+    expect(bare).toContain('listens on ports 80 and 443, but 192.0.2.2 has the VIP and does not')
   }, 300_000)
 })
