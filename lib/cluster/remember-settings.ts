@@ -9,14 +9,9 @@ import { type Cluster, keepCluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
 import { readStored } from './wire/fields.ts'
 import type { Snapshot } from './wire/look.ts'
+import { updateName } from './wire/settings/names.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
-import {
-  type HostPast,
-  hostPastSchema,
-  mostSections,
-  type Section,
-  updateName,
-} from './wire/settings/schema.ts'
+import { type HostPast, hostPastSchema, mostSections, type Section } from './wire/settings/schema.ts'
 
 /** Adds the past to a look at a whole cluster, and stores this look for the next one. */
 export async function rememberSettings(

@@ -1,6 +1,6 @@
 import { groupAlike } from '../../../core/group-alike.ts'
+import { updateName } from '../../wire/settings/names.ts'
 import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
-import { updateName } from '../../wire/settings/schema.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
   return [updateName(section), ...within, name].join('\n')

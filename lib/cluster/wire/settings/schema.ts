@@ -27,11 +27,6 @@ const section = z.object({
 /** The settings from one source. */
 export type Section = TypeOf<typeof section>
 
-/** The present name of a section. Agents of 0.12.0 hide more words of a proxy, so its two sections cannot be compared. */
-export function updateName(section: string): string {
-  return section.replace(/^configuration of /, 'config of ')
-}
-
 export const mostSections: number = 60
 export const sectionsSchema = z.array(section).max(mostSections)
 
