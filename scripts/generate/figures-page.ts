@@ -44,21 +44,22 @@ Command: \`npm run lab -- incidents third\`. A new figure needs new incidents.
 
 ### Random changes
 
-A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm: 37 times, 18 of them on IPVS.
-In 4 more scenes, the application failed by itself. The choice of the changes was tuned on five other seeds, and then judged these saved looks. The results are model-labelled.
+A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm: 41 times, 20 of them on IPVS.
+In 12 more scenes, the application failed by itself, 8 times beside harmless changes. \`status\` was tuned on six other seeds. The results are model-labelled.
 
 | \`status\` | at first sight | after tuning on these scenes |
 |---|--:|--:|
-| names the harmful change in its first five lines | 28 of 37 | 30 of 37 |
-| lines with a change that show the harmful one | 28 of 56 | 29 of 36 |
-| shows a change although the application has failed | 3 of 4 | 1 of 4 |
+| names the harmful change in its first five lines | 34 of 41 | 36 of 41 |
+| lines with a change that show the harmful one | 33 of 47 | 34 of 44 |
+| shows a harmless change although the application has failed | 5 of 8 | 2 of 8 |
 
-- Of the 7 misses, 3 changes were on a back end without an agent. For 3, no check saw the harm. One stopped HAProxy, which then sends no settings.
+- Of the 7 misses, 4 changes were on back ends of a proxy, which have no agent. In 2, a harmless change came first.
+- One raised no alarm, and an OK only points to \`-v\`. It counts as a miss, although the recorded build printed the change.
 - The agents were asked over a management path that no change could cut. Without one, 13 of the 58 changes of seed 3 cut off their host, and only its console showed them.
-- The search (\`find --quick\`) preferred settings that had hurt before: 27 of the 37 changes also occur in the other seeds, among other harmless ones.
-- Of 42 scenes that were played, 3 did not hurt, and a host refused a change in 2.
+- The search (\`find --quick\`) prefers settings that have hurt before. All 41 settings also occur in the other seeds, 29 with the same command. So the figure says little about other settings.
+- Of 44 planned changes, 1 did not hurt, and a host refused 2.
 
-Command: \`npm run lab -- changes --recorded --seed 6\` gives the last column. Its rows "as played" are those of a build that shows up to three changes. A new figure needs a new seed.
+Command: \`npm run lab -- changes --recorded --seed 7\` gives the last column. Its rows "as played" include that scene. A new figure needs a new seed.
 
 ## New shapes
 
