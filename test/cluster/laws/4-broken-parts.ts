@@ -10,7 +10,12 @@ import { addProblem, findReport, listHolders, makeProblem, replaceKey } from './
 
 export const brokenParts: Law = {
   title: '4: what-if relies on no broken part',
-  needs: ['"rule":"standby-unready"', '"rule":"vip-not-bound"'],
+  needs: [
+    '"rule":"standby-unready"',
+    '"rule":"vip-not-bound"',
+    'gallery/dr-handbook/vip-off/looks/nrpe',
+    'gallery/dr-handbook/vip-off/looks/ssh',
+  ],
   minTrials: { director: [2, 100], server: [2, 100], 'health check': [1, 100], tracker: [1, 100] },
   async *tryOn(output, { dice }) {
     yield* tryPredictions(output)
