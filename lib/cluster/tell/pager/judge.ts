@@ -150,7 +150,10 @@ function reportAlarms(
     const lead = own.background.find(({ kind }) => kind === 'change' && own.details.inquiry?.isLead)
     const isShown: boolean = lead?.text === words.background.find(({ kind }) => kind === 'change')?.text
     const change: string[] = lead === undefined || isShown ? [] : [makeRobust(lead.text)]
-    const lines: Line[] = writeStepLines(change.length > 0 ? own.steps : steps, writer.status)
+    const isRepeated = ({ isUndo }: NextStep): boolean => Boolean(isUndo && words.steps[0]?.isUndo)
+    const needed: readonly NextStep[] =
+      change.length > 0 ? own.steps : steps.filter(each => !isRepeated(each))
+    const lines: Line[] = writeStepLines(needed, writer.status)
     return { ...finding, explanation: [...change, ...listTexts(lines.slice(0, 1))] }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))

@@ -30,6 +30,8 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
   /** It loads the file that an earlier step has changed. */
   readonly isLoading?: boolean
+  /** It undoes the first change that the alarm shows. */
+  readonly isUndo?: boolean
 }
 
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {

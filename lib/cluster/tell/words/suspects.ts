@@ -62,7 +62,7 @@ export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
     (each, at) => isLead && each.found === 'not loaded' && (at === 0 || each.kind === 'name'),
   )
   return [
-    ...(edit ? [adviseUndo(edit, inquiry, cluster)] : []),
+    ...(edit ? [{ ...adviseUndo(edit, inquiry, cluster), isUndo: true }] : []),
     ...(pending ? adviseReload(pending, cluster) : []),
   ]
 }
