@@ -12,12 +12,14 @@ import { presentSeconds, type Stretch, shareOf, sumStretches, type Traffic } fro
 import { type EarlierVisits, loadVisits } from '../traffic/visitors/visits.ts'
 import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
-import type { Traffics } from './traffic.ts'
 
 /** The counters must have so many requests that have succeeded, to show that a filtered log has them too. */
 export const fewestServed: number = 20
 
 export const logName: string = 'the log of HAProxy'
+
+/** By the names of pools, and by keyOfServer(). */
+export type Traffics = ReadonlyMap<string, Traffic>
 
 /** That of a pool, then those of its servers. */
 export type Keys = readonly [pool: string, ...servers: string[]]

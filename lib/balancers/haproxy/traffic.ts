@@ -23,11 +23,17 @@ import {
   type Traffic,
 } from '../traffic/traffic.ts'
 import { measureStretch } from './counts.ts'
-import { agrees, fewestServed, followLog, type Keys, type Log, logName, readRequests } from './requests.ts'
+import {
+  agrees,
+  fewestServed,
+  followLog,
+  type Keys,
+  type Log,
+  logName,
+  readRequests,
+  type Traffics,
+} from './requests.ts'
 import type { HaproxyState } from './state.ts'
-
-/** By the names of pools, and by keyOfServer(). */
-export type Traffics = ReadonlyMap<string, Traffic>
 
 /** A smaller share of failures is not worth more of the log. */
 const suspiciousShare: number = 0.01
