@@ -16,6 +16,7 @@ import type { Evidence } from './evidence/evidence.ts'
 import type { Facts } from './facts.ts'
 import { type Grouped, groupByCause } from './group/group.ts'
 import { joinSharedCauses } from './group/shared/join.ts'
+import { joinSymptoms } from './group/shared/symptoms.ts'
 import { normalize } from './normalize/normalize.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Problem } from './problem.ts'
@@ -108,7 +109,7 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
 
 /** The last step of grouping needs the changes of the settings, which a run only knows after it has saved them. */
 function withSharedCauses(cluster: Cluster): Cluster {
-  return { ...cluster, faults: joinSharedCauses(cluster.faults, cluster) }
+  return { ...cluster, faults: joinSymptoms(joinSharedCauses(cluster.faults, cluster), cluster) }
 }
 
 function hasSameFacts(one: Snapshot, other: Snapshot): boolean {

@@ -3,11 +3,12 @@ import type { NonEmpty } from '../../core/group-alike.ts'
 import { findCutOff } from '../diagnose/cut-off.ts'
 import type { Details } from '../diagnose/details.ts'
 import { findDisagreement } from '../diagnose/health-checks.ts'
-import { inquire, listCutOff } from '../diagnose/settings/suspects.ts'
+import { type Inquiry, inquire, listCutOff } from '../diagnose/settings/suspects.ts'
 import { findStay } from '../diagnose/stay/stay.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
-import type { Problem } from '../model/problem.ts'
+import { isUnexplained } from '../model/group/group-faults.ts'
+import { isOfWebsite, type Problem } from '../model/problem.ts'
 import { lowerFirst } from '../predict/words.ts'
 import { isMistakeInFile } from '../rules/rule-index.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
@@ -85,12 +86,14 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
         ? !fault.hurting.includes(each)
         : !(fault.shared && each.shows === 'pool' && harms.length > 0),
     )
+  const isVisit = (each: Problem): boolean => isOfWebsite(each) && !isMeasured(each)
   const [who] = describeHarms(harms)
   const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen || fault.shared)).flatMap(
     ({ text }) => (text === who?.text ? [] : text),
   )
   const ofRule: NonEmpty<string> =
     describeShared(fault, inquiry) ??
+    describeClearLead(fault, inquiry) ??
     describeCause(inquiry?.isWeak ? { ...fault, isUnproven: false } : fault, cluster, stay)
   const reason: NonEmpty<string> = inquiry?.isWeak
     ? [result && isNews(result) ? result.text : describeLead(inquiry)]
@@ -156,7 +159,9 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     headline: result ?? guess,
     follows: [
       ...certain
-        .filter(each => each !== result && (!each.isHeadline || isNews(each)))
+        .filter(
+          each => each !== result && (isNews(each) || !(each.isHeadline || each.problems.every(isVisit))),
+        )
         .map(({ text }) => text),
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
@@ -168,6 +173,14 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }
+}
+
+/** A clear change replaces "the cause is unknown". */
+function describeClearLead({ cause }: Fault, inquiry: Inquiry | undefined): NonEmpty<string> | undefined {
+  const isBare: boolean = cause.servers === undefined && cause.values.comparison === undefined
+  return inquiry?.isClear && cause.place === 'service' && isUnexplained(cause) && isBare
+    ? [describeLead(inquiry)]
+    : undefined
 }
 
 /** The undoing of a change comes first. But a known fix replaces it if it is only a guess. */

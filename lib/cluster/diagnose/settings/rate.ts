@@ -63,6 +63,8 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     [isOfBackEnd && fault.alike.some(({ host }) => cluster.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
     [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -5],
+    // Another director reaches the back ends with this setting.
+    [isOfBackEnd && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // Other real servers work with this setting, or behind this director.
     [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
   ]

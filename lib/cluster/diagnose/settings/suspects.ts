@@ -109,6 +109,9 @@ function seesWholeWay({ way, cluster }: Case): boolean {
 /** @param lacksFix no rule names a setting to fix */
 function hasLead([best]: readonly Rated[], lacksFix: boolean, own: Case): boolean {
   if (best === undefined) return false
+  // After an edit of the proxy, clients may get the certificate of another website.
+  if (own.fault.cause.rule === 'website-failed' && best.suspect.kind === 'proxy' && isStrong(best))
+    return true
   if (!lacksFix) return best.suspect.kind === 'certificate' && best.suspect.found === 'not loaded'
   // A host without an agent may have changed too, so a suspect elsewhere must be a better one.
   return own.isWeak || best.rating >= (seesWholeWay(own) ? points.unknown : points.drastic - 1)

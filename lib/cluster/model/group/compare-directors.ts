@@ -56,9 +56,10 @@ function compareDirectors(
   if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
-  const isBehind: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
-  const guess: string = isBehind && !hasOwnFix ? ', so the cause probably lies behind them' : ''
-  if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${guess}`
+  const isOfAnswer: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
+  const outlook: string = isOfAnswer && !hasOwnFix ? ', so a failover would not help' : ''
+  if (alike.length > 0)
+    return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
   const unready = problems.filter(
     each => each.values.role === 'standby' && !isOfWebsite(each) && each.services?.has(service),
   )

@@ -89,7 +89,9 @@ function describeSharedHarms(harms: NonEmpty<Harm>): Who {
   const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
   const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
   const plain: Harm | undefined = harms.find(({ problem }) => !isMeasured(problem))
-  const effect: string = parts.length === 0 && plain ? describeEffect(plain) : 'Clients get errors from'
+  const isUniform: boolean = new Set(harms.map(describeEffect)).size === 1
+  const effect: string =
+    (parts.length === 0 || isUniform) && plain ? describeEffect(plain) : 'Clients get errors from'
   const write = (ofParts: readonly string[], ofTargets: () => string): string =>
     `${effect} ${joinWords([...(parts.length > 0 ? ofParts : []), ...(targets.length > 0 ? [ofTargets()] : [])])}`
   return {

@@ -14,6 +14,7 @@ export const vrrpRules = {
     basis: 'lint',
     isFatal: true,
     breaks: ['instance', 'keepalived', 'adverts'],
+    explains: ['vip-bound-without-keepalived'],
     leavesBlock: true,
     when: 'a vrrp_instance lacks what VRRP needs, or has unicast peers in strict mode (before 2.2.5, and since 2.4.0), so that the VRRP process ends and keepalived binds no VIP',
   },

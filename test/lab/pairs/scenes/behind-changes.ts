@@ -41,7 +41,7 @@ import {
 const checkHttp = '/usr/lib/nagios/plugins/check_http'
 const saysRefused = /connection refused|refuses? connections|nothing listens/i
 const saysShopFails = /192\.0\.2\.10:(80|443) (has no back|fails?\b)/
-const saysCauseIsBehind = /d2 fails in the same way|lies behind them/
+const saysCauseIsBehind = /d2 fails in the same way|failover would not help/
 const whileServed = [...blamesDirectors, saysCritical, saysNoBackEnd]
 const whileAppsWork = [
   ...blamesDirectors,
@@ -306,7 +306,7 @@ export const scenes: readonly Scene[] = [
       ...whileServed,
       saysDown(backEnds.app1),
       saysRefused,
-      /(down|unreachable) (on|from) (d1|both|all directors)|\bd1 cannot reach|lies behind them/,
+      /(down|unreachable) (on|from) (d1|both|all directors)|\bd1 cannot reach|failover would not help/,
     ],
   },
   {

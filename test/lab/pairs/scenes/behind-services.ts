@@ -99,7 +99,7 @@ export const scenes: readonly Scene[] = [
       await pair.untilPrinted('d2', client(addressOf('d2'), 'select 6 * 7'), /^42$/m)
     },
     cause: { host: 'd1', words: [tooManyClients] },
-    untrue: [...whileTurnedAway, /d2 fails in the same way|lies behind them/],
+    untrue: [...whileTurnedAway, /d2 fails in the same way|failover would not help/],
   },
   {
     name: 'postfix-rejects-directors',

@@ -18,8 +18,7 @@ import {
 const refused = /status=DOWN .*L4CON/
 const whileServed = [...blamesDirectors, saysCritical, saysNoBackEnd]
 const inOutage = [...blamesDirectors, saysAllIsWell]
-const saysDownOnBoth =
-  /(down|unreachable) (on|from) (d1 and d2|both|all directors)|(probably )?lies behind them/i
+const saysDownOnBoth = /(down|unreachable) (on|from) (d1 and d2|both|all directors)|failover would not help/i
 
 export const scenes: readonly Scene[] = [
   {

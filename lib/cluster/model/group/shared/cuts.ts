@@ -25,12 +25,12 @@ export function indexCuts({ settings }: Context): FindCut {
       .filter(each => ofNetwork.includes(each.kind) && findSeverity(each) === 'drastic')
       .slice(-maxCuts)
   return losses => {
-    const [first, ...others] = losses[0].directors.map(host =>
+    const [first = [], ...others] = losses[0].directors.map(host =>
       known
         .getOrInsertComputed(host, listCuts)
-        .findLast(each => losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss))),
+        .filter(each => losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss))),
     )
-    return others.every(each => each?.kind === first?.kind) ? first : undefined
+    return first.findLast(({ kind }) => others.every(own => own.some(each => each.kind === kind)))
   }
 }
 
@@ -76,6 +76,8 @@ export function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, con
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
   const isGeneral: boolean = concerns(setting, { host: address })
   const fits: boolean = fault.alike.every(({ check, rule, host, place, values }) => {
+    // Another director reports that nobody answers ARP.
+    if (rule === 'vip-unanswered') return cut.kind === 'link'
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =
         hasTrait(rule, 'silent host') || (values.reason === 'no-answer' && !values.isConnected)

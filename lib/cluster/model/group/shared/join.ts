@@ -1,12 +1,11 @@
 /** Pools that fail together and in the same way are one fault, if they share something that the working ones do not. */
 
-import { worstImpact } from '../../../../core/finding.ts'
 import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
-import { worst } from '../../../../core/state.ts'
 import type { Change } from '../../../wire/settings/pack.ts'
-import type { Fault, Harm, SharedPart } from '../../fault.ts'
+import type { Fault, SharedPart } from '../../fault.ts'
 import { type FindCut, indexCuts, isSideEffect } from './cuts.ts'
 import { type Context, doCoincide, findManner, findStrike, type Loss, listLosses } from './losses.ts'
+import { mergeFaults } from './merge.ts'
 import { indexParts } from './scopes.ts'
 
 interface Group {
@@ -81,39 +80,15 @@ function splitByPart(together: NonEmpty<Loss>, findCut: FindCut, context: Contex
   )
 }
 
-/** A harm that a check only expects adds nothing to an outage that a request has shown. */
-function joinHarms(members: readonly Fault[], { trees }: Context): Harm[] {
-  const allWebsites = new Set(
-    trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),
-  )
-  const harms: Harm[] = members.flatMap(each => each.harms)
-  const seen = new Set(
-    harms.flatMap(({ isSeen, state, target }) => (isSeen && state === 'CRITICAL' ? target : [])),
-  )
-  return harms
-    .filter(({ isSeen, part, target }) => isSeen || part !== undefined || !seen.has(target))
-    .map(each => ({ ...each, allWebsites }))
-}
-
-/** Each member keeps its problems and its harms, so the pager keeps its keys. */
 function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: Context): Fault {
-  const [{ fault: first, manner, directors }] = losses
-  const members: Fault[] = [...losses.map(({ fault }) => fault), ...effects]
-  const felt: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
+  const [{ fault: first, manner, directors }, ...others] = losses
+  const whole: Fault = mergeFaults([first, ...others.map(({ fault }) => fault), ...effects], context)
   const servers = groupAlike(
     losses.flatMap(each => each.servers),
     ({ name }) => name,
   ).map(([server]) => server)
   return {
-    ...first,
+    ...whole,
     shared: { ...part, manner, directors, servers, cut },
-    alike: members.flatMap(({ alike }) => alike),
-    consequences: members.flatMap(({ consequences }) => consequences),
-    state: worst(members.map(({ state }) => state)),
-    clients: worstImpact(felt) ?? first.clients,
-    hurting: [...new Set(members.flatMap(({ hurting }) => hurting))],
-    hurtsUsers: felt.length > 0,
-    isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
-    harms: joinHarms(members, context),
   }
 }

@@ -1,0 +1,38 @@
+import { worstImpact } from '../../../../core/finding.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
+import { worst } from '../../../../core/state.ts'
+import type { Fault, Harm } from '../../fault.ts'
+import type { Context } from './losses.ts'
+
+/** The first member gives the cause. Each keeps its problems and its harms, so the pager keeps its keys. */
+export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
+  const [first] = members
+  const felt: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
+  return {
+    ...first,
+    alike: members.flatMap(({ alike }) => alike),
+    consequences: members.flatMap(({ consequences }) => consequences),
+    state: worst(members.map(({ state }) => state)),
+    clients: worstImpact(felt) ?? first.clients,
+    hurting: [...new Set(members.flatMap(({ hurting }) => hurting))],
+    hurtsUsers: felt.length > 0,
+    isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
+    harms: joinHarms(
+      members.flatMap(({ harms }) => harms),
+      context,
+    ),
+  }
+}
+
+/** A harm that a check only expects adds nothing to an outage that a request has shown. */
+function joinHarms(harms: readonly Harm[], { trees }: Context): Harm[] {
+  const allWebsites = new Set(
+    trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),
+  )
+  const seen = new Set(
+    harms.flatMap(({ isSeen, state, target }) => (isSeen && state === 'CRITICAL' ? target : [])),
+  )
+  return harms
+    .filter(({ isSeen, part, target }) => isSeen || part !== undefined || !seen.has(target))
+    .map(each => ({ ...each, allWebsites }))
+}

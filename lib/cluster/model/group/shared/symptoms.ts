@@ -1,0 +1,119 @@
+/** Requests that fail together and in the same way are one fault, if they share their service or their servers. */
+
+import { hasTrait } from '../../../rules/rule-index.ts'
+import type { Fault } from '../../fault.ts'
+import type { Problem } from '../../problem.ts'
+import { type Context, findOnset, type Period } from './losses.ts'
+import { mergeFaults } from './merge.ts'
+
+/** A Symptom is what our own requests or those of real clients get. */
+interface Symptom {
+  readonly problem: Problem
+  readonly answer: number | 'none' | 'slow'
+  /** The servers that it blames. Empty if it does not know them. */
+  readonly servers: ReadonlySet<string>
+}
+
+interface Candidate {
+  readonly fault: Fault
+  readonly symptoms: readonly Symptom[]
+  readonly onset: Period
+  /** A rule knows more about it than what the clients get. */
+  readonly hasCause: boolean
+}
+
+/** Each fault is compared with each other one. */
+const maxFaults: number = 50
+/** The proof from real clients may need so much longer than our own request. */
+const trafficLagMs: number = 60_000
+
+/** A fault without a known cause becomes a consequence of the first fault that shows the same. */
+export function joinSymptoms(faults: readonly Fault[], context: Context): readonly Fault[] {
+  const felt: Fault[] = faults.filter(each => each.hurtsUsers && !each.isUnproven && !each.cause.isDoubted)
+  if (felt.length < 2) return faults
+  const candidates: Candidate[] = felt
+    .slice(0, maxFaults)
+    .map(each => describeFault(each, context))
+    .sort((one, other) => rank(other) - rank(one))
+  const groups = new Map<Candidate, Fault[]>()
+  for (const each of candidates) {
+    const leader: Candidate | undefined = groups.keys().find(other => follows(each, other))
+    if (leader === undefined) groups.set(each, [])
+    else groups.get(leader)?.push(each.fault)
+  }
+  const joined = new Map<Fault, Fault>()
+  for (const [{ fault }, followers] of groups) {
+    if (followers.length === 0) continue
+    const effects: Problem[] = followers.flatMap(({ alike, consequences }) => [...alike, ...consequences])
+    const whole: Fault = {
+      ...mergeFaults([fault, ...followers], context),
+      alike: fault.alike,
+      consequences: [...fault.consequences, ...effects],
+    }
+    for (const each of [fault, ...followers]) joined.set(each, whole)
+  }
+  return [...new Set(faults.map(each => joined.get(each) ?? each))]
+}
+
+/** A known cause has the best step. Real clients show more about the servers than one request. */
+function rank({ hasCause, fault: { cause } }: Candidate): number {
+  return hasCause ? 2 : Number(cause.traffic !== undefined)
+}
+
+function describeFault(fault: Fault, context: Context): Candidate {
+  const { cause, hurting } = fault
+  const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
+  const symptoms: Symptom[] = seen.flatMap(problem => {
+    const answer = findAnswer(problem)
+    return answer === undefined ? [] : { problem, answer, servers: listBlamed(problem) }
+  })
+  const { from, until } = findOnset(fault, context)
+  const isSymptom: boolean = cause.place === 'service' || cause.traffic !== undefined
+  return {
+    fault,
+    symptoms,
+    onset: { from: cause.traffic ? from - trafficLagMs : from, until },
+    hasCause: !isSymptom || symptoms.length === 0 || symptoms.length < seen.length,
+  }
+}
+
+/** undefined if the problem says more, as about a certificate or a database. */
+function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | undefined {
+  if (values.namesCause || traffic?.held) return undefined
+  if (clients === 'slow') return 'slow'
+  if (traffic !== undefined) {
+    const { kind, code } = traffic.harm.failure ?? {}
+    return kind === 'timeout' ? 'none' : code
+  }
+  if (values.reason === 'status') return Number(values.status) || undefined
+  return values.reason === 'no-answer' || hasTrait(values.reason, 'no answer') ? 'none' : undefined
+}
+
+function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
+  if (traffic === undefined) return new Set(servers)
+  const { outliers, pool, tree } = traffic
+  const ofPool = tree.balancer.proxy ? [] : (pool?.servers ?? [])
+  const blamed = outliers.length > 0 ? outliers.map(({ server }) => server) : ofPool
+  return new Set(blamed.map(({ name, host = name }) => host))
+}
+
+function follows(own: Candidate, leader: Candidate): boolean {
+  const isTogether: boolean = own.onset.from < leader.onset.until && leader.onset.from < own.onset.until
+  const { servers, about } = leader.fault.cause
+  // A dead back end does not explain the errors of a website that has other ones.
+  const isOfPart: boolean = leader.hasCause && (servers ?? about.pools ?? about.websites) !== undefined
+  return !own.hasCause && isTogether && own.symptoms.every(each => isCovered(each, leader.symptoms, isOfPart))
+}
+
+/** Whether some of the others have the same answer, and the same servers, websites or services. */
+function isCovered(
+  { answer, servers, problem }: Symptom,
+  all: readonly Symptom[],
+  isOfPart: boolean,
+): boolean {
+  const others: Symptom[] = all.filter(each => each.answer === answer)
+  if (servers.size > 0) return others.some(each => servers.symmetricDifference(each.servers).size === 0)
+  const key = isOfPart || others.some(each => each.servers.size > 0) ? 'websites' : 'services'
+  const own = new Set(problem.about[key])
+  return own.size > 0 && own.isSubsetOf(new Set(others.flatMap(each => each.problem.about[key] ?? [])))
+}
