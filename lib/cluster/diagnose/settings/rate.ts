@@ -52,6 +52,9 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     [packets === 'others' || packets === 'unlikely', -5],
     [kind === 'proxy' && !isNamed && listWords(difference).some(each => way.working.has(each)), -4],
     [kind === 'proxy' && way.isAnswered && way.defect === undefined, 1],
+    [takesAddress(difference, cluster), 4],
+    // A mark only acts through another setting.
+    [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
     // Most sysctls only tune, and a listener usually follows from another change.
     [kind === 'sysctl' || kind === 'listener', -1],
     [severity === 'mild' && fault.clients === 'slow' && findArea(difference) === 'balancing', 2],
@@ -65,10 +68,21 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -5],
     // Another director reaches the back ends with this setting.
     [isOfBackEnd && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
+    // A proxy treats all servers of a pool alike, unless a setting names one.
+    [fault.cause.rule === 'server-outlier' && isOnDirector && kind === 'proxy' && !isNamed, -4],
     // Other real servers work with this setting, or behind this director.
     [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
   ]
   return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), points[severity])
+}
+
+/** A real server has got an address of the directors, on an interface that answers ARP. */
+function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, cluster: Cluster): boolean {
+  const [address = ''] = after.split('/')
+  const { index, directors, findDirector } = cluster
+  if (kind !== 'address' || / on (?:lo|tunl|dummy)/.test(after) || hosts.some(each => findDirector(each)))
+    return false
+  return index.isVip(address) || directors.some(({ addresses }) => addresses.includes(address))
 }
 
 /** The rule of the cause finds fault with such a setting of this host. */

@@ -235,6 +235,11 @@ const handicaps: Readonly<Record<Suspect['found'], number>> = {
   differs: 2,
 }
 
+/** The earlier change of a standby only meets clients after its takeover, so it is nearly as good as a new one. */
+function findHandicap({ found, hosts }: Suspect, { successors }: Way): number {
+  return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : handicaps[found]
+}
+
 /** An unknown sysctl on a failing host just reaches this as a mere difference. */
 const minRating: number = 1
 
@@ -242,7 +247,7 @@ const minRating: number = 1
 function choose(all: readonly Suspect[], own: Case): Rated[] {
   if (isSideIssue(own)) return []
   const [best, ...others] = all
-    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - handicaps[suspect.found] }))
+    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findHandicap(suspect, own.way) }))
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
   if (best === undefined) return []

@@ -50,11 +50,13 @@ export function findSeverity(difference: SectionDifference): Severity {
       return after === undefined ? 'drastic' : 'unknown'
     case 'link':
       if (after === 'down' || (name === 'ARP' && after === 'off')) return 'drastic'
+      if (name === 'qdisc' && /\brate \d+K?bit|\bloss\b|blackhole/.test(after ?? '')) return 'drastic'
       if (name === 'interface') return after === undefined ? 'drastic' : 'mild'
       return within[0] === 'lo' || /^(?:txqueuelen|multicast)$/.test(name) ? 'mild' : 'unknown'
     case 'sysctl':
       if (/\.lo\.|igmp|cipso|redirects|log_|ratelimit|ratemask/.test(name)) return 'mild'
       if (after === '1' && /ipv4.*forward(?:ing)?$|nonlocal_bind/.test(name)) return 'mild'
+      if (ratio > 1 && /mcast_solicit$|default_ttl$/.test(name)) return 'mild'
       if (ofDelivery.test(name)) return 'drastic'
       return ofCapacity.test(name) ? ofAmount : 'unknown'
     case 'program':
@@ -69,7 +71,11 @@ export function findSeverity(difference: SectionDifference): Severity {
       return 'unknown'
     default:
       // A further option or another prefix length keeps the target.
-      if (after?.startsWith(`${before} `)) return 'unknown'
+      if (
+        after?.startsWith(`${before} `) ||
+        (name === 'return' && after === '200' && before?.startsWith('200 '))
+      )
+        return 'unknown'
       if (name === 'virtual_ipaddress' && before?.replace(/\/\d+/, '') === after?.replace(/\/\d+/, ''))
         return 'unknown'
       if (ofTargets.test(name) || (name === 'weight' && after === '0')) return 'drastic'
