@@ -136,6 +136,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: C
       return defect === undefined && (!isAnswered || /server|persist/.test(name))
     case 'requests':
       if (defect === undefined) return true
+      if (name === 'server_name') return false
       if ((within[0] ?? name).startsWith('frontend')) return namesFailing(difference, way)
       return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
     case 'packets':

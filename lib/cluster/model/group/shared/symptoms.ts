@@ -1,5 +1,6 @@
 /** Requests that fail together and in the same way are one fault, if they share their service or their servers. */
 
+import { nameWebsites } from '../../../../balancers/tree.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
@@ -71,10 +72,23 @@ function describeFault(fault: Fault, context: Context): Candidate {
   const isSymptom: boolean = cause.place === 'service' || cause.traffic !== undefined
   return {
     fault,
-    symptoms,
+    symptoms: [...symptoms, ...expectSilence(cause, context)],
     onset: { from: cause.traffic ? from - trafficLagMs : from, until },
     hasCause: !isSymptom || symptoms.length === 0 || symptoms.length < seen.length,
   }
+}
+
+/** A silent back end that still gets clients lets some requests of its websites wait. */
+function expectSilence(cause: Problem, { trees }: Context): Symptom[] {
+  const { rule, clients, values, host, servers } = cause
+  if (rule !== 'back-end-down' || clients !== 'some fail' || values.defect !== 'timeout') return []
+  const websites: string[] = trees
+    .filter(({ director }) => director === host)
+    .flatMap(tree => {
+      const pools = tree.pools.filter(pool => pool.servers.some(({ name }) => servers?.has(name)))
+      return pools.flatMap(({ name }) => nameWebsites(tree.websites, new Set([name])))
+    })
+  return [{ problem: { ...cause, about: { websites } }, answer: 'none', servers: new Set() }]
 }
 
 /** undefined if the problem says more, as about a certificate or a database. */
@@ -98,6 +112,8 @@ function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
 }
 
 function follows(own: Candidate, leader: Candidate): boolean {
+  // The user may have lowered the state of one rule.
+  if (!leader.hasCause && own.fault.state === 'CRITICAL' && leader.fault.state !== 'CRITICAL') return false
   const isTogether: boolean = own.onset.from < leader.onset.until && leader.onset.from < own.onset.until
   const { servers, about } = leader.fault.cause
   // A dead back end does not explain the errors of a website that has other ones.
