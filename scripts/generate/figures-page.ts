@@ -44,22 +44,22 @@ Command: \`npm run lab -- incidents third\`. A new figure needs new incidents.
 
 ### Random changes
 
-A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm: 41 times, 20 of them on IPVS.
-In 12 more scenes, the application failed by itself, 8 times beside harmless changes. \`status\` was tuned on six other seeds. The results are model-labelled.
+A program [changed one setting](../dev/gallery.md#random-changes) among three harmless ones, and real clients proved the harm: 47 times, 24 of them on IPVS.
+In 12 more scenes, the application failed by itself, 8 times beside harmless changes. \`status\` was tuned on eight other seeds. The results are model-labelled.
 
-| \`status\` | at first sight | after tuning on these scenes |
-|---|--:|--:|
-| names the harmful change in its first five lines | 34 of 41 | 36 of 41 |
-| lines with a change that show the harmful one | 33 of 47 | 34 of 44 |
-| shows a harmless change although the application has failed | 5 of 8 | 2 of 8 |
+| \`status\` | at first sight |
+|---|--:|
+| names the harmful change in its first five lines | 41 of 47 |
+| … if the changed host has an agent | 41 of 41 |
+| lines with a change that show the harmful one | 38 of 56 |
+| shows a change although the application has failed | 5 of 12 |
 
-- Of the 7 misses, 4 changes were on back ends of a proxy, which have no agent. In 2, a harmless change came first.
-- One raised no alarm, and an OK only points to \`-v\`. It counts as a miss, although the recorded build printed the change.
+- All 6 misses were on back ends of a proxy, which have no agent.
 - The agents were asked over a management path that no change could cut. Without one, 13 of the 58 changes of seed 3 cut off their host, and only its console showed them.
-- The search (\`find --quick\`) prefers settings that have hurt before. All 41 settings also occur in the other seeds, 29 with the same command. So the figure says little about other settings.
-- Of 44 planned changes, 1 did not hurt, and a host refused 2.
+- The search (\`find --quick\`) prefers settings that have hurt in the other seeds. So the figure says little about other settings.
+- Of 48 planned changes, a host refused one.
 
-Command: \`npm run lab -- changes --recorded --seed 7\` gives the last column. Its rows "as played" include that scene. A new figure needs a new seed.
+Command: \`npm run lab -- changes --recorded --seed 9\` judges these scenes with today's code. A new figure needs a new seed.
 
 ## New shapes
 
@@ -117,6 +117,16 @@ Each outage notified. Each system sent its administrator 111 mails about a probl
 The other four were second mails about one incident. The checks have learnt from them.
 
 Command: \`NIGHT_EVENTS=100 TEST_SEED=20271 npm run test:slow -- night/night\`. The night has no real boot, and imitates an overload with SIGSTOP.
+
+## Real traffic
+
+Eight public access logs were replayed under a simulated clock, up to the mail, at their own rate and at ten times that. The rules were tuned on these logs, and the results are model-labelled.
+
+- As they are, their 46 days sent no mail.
+- With a fault of eight hours, **624 of 640 trials** sent one PROBLEM in time, at most one more, and one RECOVERY. The other 16 sent no mail, and 15 of them hurt at most six visitors.
+- Each log was one pool of two servers. In the middle of a fault, dense logs had two runs in ten minutes.
+
+The logs are not part of the project. \`npm run test:slow -- replay/long\` plays the same faults with generated traffic.
 
 ## Cost
 
