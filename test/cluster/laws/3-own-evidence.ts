@@ -122,6 +122,12 @@ function listDemands(alarm: Alarm, { status, clients, redundancy, views }: Outpu
 function tryState(snapshot: Snapshot, rule: string, state: 'OK' | 'WARNING' | 'CRITICAL'): Trial {
   const { problems } = new Output({ ...snapshot, states: [...(snapshot.states ?? []), { rule, state }] })
   const own = problems.filter(each => each.rule === rule)
-  const isObeyed: boolean = own.every(each => each.state === state) && (state === 'OK' || own.length > 0)
+  // The failures of real clients replace our own failed request if they are worse.
+  const isReplaced: boolean =
+    rule === 'status' &&
+    state === 'WARNING' &&
+    problems.some(each => each.rule === 'requests-failing' && each.state === 'CRITICAL')
+  const isObeyed: boolean =
+    own.every(each => each.state === state) && (state === 'OK' || own.length > 0 || isReplaced)
   return { kind: '--state', subject: `${rule}=${state}`, demands: { 'the rule has that state': isObeyed } }
 }
