@@ -133,7 +133,7 @@ test('a healthy status counts the gaps that it has no room for', () => {
   )
 })
 
-test('a weakness of UDP is no news if a missing protocol has caused it', () => {
+test('status omits a weakness of UDP if a missing protocol has caused it', () => {
   const { text = '' } =
     recordings.find(({ name }) => name === 'gallery/changes/2-nat-looks/nat-3/changed/look') ?? {}
   const listRemarks = (saved: string): string => makeStatus(openLook(saved)).remarks.join()

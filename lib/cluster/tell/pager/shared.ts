@@ -1,4 +1,4 @@
-/** The pools of a shared cause fall and recover one by one. That is no news, but a fault that stays after the repair is. */
+/** The pools of a shared cause fall and recover one by one. That sends no mail, but a fault that stays after the repair does. */
 
 import type { Fault } from '../../model/fault.ts'
 import { findManner } from '../../model/group/shared/losses.ts'
