@@ -8,9 +8,9 @@ import type { NonEmpty } from '../../../core/group-alike.ts'
 import type { SettingKind } from '../../../core/setting.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Inquiry } from '../../diagnose/settings/suspects.ts'
 import type { Fault, SharedCause } from '../../model/fault.ts'
 import { blamesDirector } from '../../model/group/shared/losses.ts'
+import type { Inquiry } from '../../model/group/suspects/suspects.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 const nouns: Partial<Record<SettingKind, string>> = {

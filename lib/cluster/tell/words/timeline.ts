@@ -1,7 +1,7 @@
 import { describeAge, formatTime } from '../../../core/days.ts'
 import { count, joinWords } from '../../../core/text.ts'
-import { listAllChanges } from '../../diagnose/settings/past.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { listAllChanges } from '../../model/group/suspects/past.ts'
 import type { Director } from '../../model/parts.ts'
 import { describeEdit } from '../../model/settings/words.ts'
 import type { LogEvent } from '../../wire/answer.ts'

@@ -1,9 +1,9 @@
 /** Follows each fault through the periods of a history. */
 
 import { isAftermath } from '../../../cluster/diagnose/aftermath.ts'
-import { listAllChanges } from '../../../cluster/diagnose/settings/past.ts'
 import { makeCluster } from '../../../cluster/model/cluster.ts'
 import type { Fault } from '../../../cluster/model/fault.ts'
+import { listAllChanges } from '../../../cluster/model/group/suspects/past.ts'
 import { aboutOf, hostsOf } from '../../../cluster/model/problem.ts'
 import type { OnHosts } from '../../../cluster/model/settings/changes.ts'
 import { hasTrait } from '../../../cluster/rules/rule-index.ts'

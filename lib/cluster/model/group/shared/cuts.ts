@@ -10,7 +10,8 @@ import type { Change } from '../../../wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'
-import { type Context, doCoincide, findOnset, findStrike, type Loss } from './losses.ts'
+import type { Context } from '../context.ts'
+import { doCoincide, findOnset, findStrike, type Loss } from './losses.ts'
 
 const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
 const maxCuts: number = 50

@@ -3,8 +3,9 @@
 import { groupAlike, type NonEmpty } from '../../../../core/group-alike.ts'
 import type { Change } from '../../../wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
+import type { Context } from '../context.ts'
 import { type FindCut, indexCuts, isSideEffect } from './cuts.ts'
-import { type Context, doCoincide, findManner, findStrike, type Loss, listLosses } from './losses.ts'
+import { doCoincide, findManner, findStrike, type Loss, listLosses } from './losses.ts'
 import { mergeFaults } from './merge.ts'
 import { indexParts } from './scopes.ts'
 

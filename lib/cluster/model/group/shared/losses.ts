@@ -3,20 +3,10 @@
 import { locateDefect } from '../../../../balancers/defect.ts'
 import { isPaused, type Pool, type Server } from '../../../../balancers/tree.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
-import type { Sighting } from '../../../wire/sightings.ts'
 import type { Fault, Manner } from '../../fault.ts'
-import type { Parts } from '../../parts.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
-import type { ClusterSettings } from '../../settings/settings.ts'
 import { identifyProblem } from '../../sightings/troubles.ts'
-
-/** The parts of a cluster, with their past. */
-export interface Context extends Parts {
-  readonly began: number
-  readonly ended: number
-  readonly sightings: readonly Sighting[]
-  readonly settings: ClusterSettings
-}
+import type { Context } from '../context.ts'
 
 /** A Period contains the moment in which something has begun. */
 export interface Period {

@@ -2,7 +2,7 @@ import { worstImpact } from '../../../../core/finding.ts'
 import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { worst } from '../../../../core/state.ts'
 import type { Fault, Harm } from '../../fault.ts'
-import type { Context } from './losses.ts'
+import type { Context } from '../context.ts'
 
 /** The first member gives the cause. Each keeps its problems and its harms, so the pager keeps its keys. */
 export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {

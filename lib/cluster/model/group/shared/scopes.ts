@@ -6,7 +6,8 @@ import { parseAddress } from '../../../../core/address.ts'
 import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { isInSubnet, networkOf } from '../../../../core/subnet.ts'
 import type { SharedPart } from '../../fault.ts'
-import type { Context, Loss } from './losses.ts'
+import type { Context } from '../context.ts'
+import type { Loss } from './losses.ts'
 
 /** A Scope returns the part of its kind that a loss lies in. */
 type Scope = (loss: Loss) => SharedPart | undefined

@@ -4,7 +4,8 @@ import { nameWebsites } from '../../../../balancers/tree.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
-import { type Context, findOnset, type Period } from './losses.ts'
+import type { Context } from '../context.ts'
+import { findOnset, type Period } from './losses.ts'
 import { mergeFaults } from './merge.ts'
 
 /** A Symptom is what our own requests or those of real clients get. */

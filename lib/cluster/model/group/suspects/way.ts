@@ -1,18 +1,18 @@
 /** The way of the clients that a fault hurts, or would hurt. */
-import { locateDefect } from '../../../balancers/defect.ts'
-import { sumPresent } from '../../../balancers/traffic/traffic.ts'
-import { type Pool, type Server, splitAddress } from '../../../balancers/tree.ts'
-import type { Part } from '../../../core/part.ts'
-import { shortenKey } from '../../../core/service.ts'
-import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../core/setting.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { isFailing } from '../../model/evidence/clients.ts'
-import type { Fault } from '../../model/fault.ts'
-import type { Service } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
-import { findRule, hasTrait } from '../../rules/rule-index.ts'
-import type { SectionDifference } from '../../wire/settings/pack.ts'
-import type { GoodLook } from '../../wire/settings/schema.ts'
+import { locateDefect } from '../../../../balancers/defect.ts'
+import { sumPresent } from '../../../../balancers/traffic/traffic.ts'
+import { type Pool, type Server, splitAddress } from '../../../../balancers/tree.ts'
+import type { Part } from '../../../../core/part.ts'
+import { shortenKey } from '../../../../core/service.ts'
+import { type SettingKind, withoutChecksum, wordOfSetting } from '../../../../core/setting.ts'
+import { findRule, hasTrait } from '../../../rules/rule-index.ts'
+import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { isFailing } from '../../evidence/clients.ts'
+import type { Fault } from '../../fault.ts'
+import type { Service } from '../../parts.ts'
+import type { Problem } from '../../problem.ts'
+import type { Context } from '../context.ts'
 import { hasTakenOver } from './past.ts'
 
 export interface Way {
@@ -64,9 +64,9 @@ const ofElection: readonly Part[] = [
 export function findWay(
   { cause, alike, consequences, hurting }: Fault,
   good: GoodLook | undefined,
-  cluster: Cluster,
+  context: Context,
 ): Way {
-  const { index, findVip } = cluster
+  const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
   const all: Problem[] = [...alike, ...consequences, ...hurting]
   const services: Service[] = [...new Set(all.flatMap(each => [...(each.services ?? [])]))]
@@ -81,10 +81,10 @@ export function findWay(
       (place === 'director' || place === 'real server') && rule !== 'server-outlier' && shows !== 'answers',
   )
   const failing = servers.union(new Set(reporters.flatMap(({ host, peer }) => [host, peer ?? host])))
-  const successors = cluster.directors.flatMap(({ name }) =>
-    good && hasTakenOver(name, good, cluster) ? name : [],
+  const successors = context.directors.flatMap(({ name }) =>
+    good && hasTakenOver(name, good, context) ? name : [],
   )
-  const { pools, names, otherNames } = splitTrees(all, services, cluster)
+  const { pools, names, otherNames } = splitTrees(all, services, context)
   const backEnds = servers.union(new Set(all.flatMap(({ about }) => about.backEnds ?? [])))
   const members = pools.flatMap(pool => pool.servers)
   const down = members.filter(({ name, host = name }) => backEnds.has(name) || backEnds.has(host))
@@ -93,7 +93,7 @@ export function findWay(
     ...vips,
     ...names,
     `${cause.values.address ?? ''}`,
-    ...cluster.realServers.flatMap(({ name, addresses }) => (servers.has(name) ? addresses : [])),
+    ...context.realServers.flatMap(({ name, addresses }) => (servers.has(name) ? addresses : [])),
     ...down.map(({ address }) => address),
   ]
   const words = new Set(
@@ -103,7 +103,7 @@ export function findWay(
       .match(wordOfSetting),
   )
   const others: Service[] =
-    services.length === 0 ? [] : [...new Set(cluster.services).difference(new Set(services))]
+    services.length === 0 ? [] : [...new Set(context.services).difference(new Set(services))]
   const statuses: number[] = all.flatMap(each => findStatus(each) ?? [])
   const parts: Part[] = all.flatMap(({ shows = [], breaks = [] }) => [shows, breaks].flat())
   return {
@@ -114,7 +114,7 @@ export function findWay(
       ...alike.flatMap(({ place, host }) => (place === 'director' ? host : [])),
       // Without a holder, each director may be at fault.
       ...vips.flatMap(each =>
-        findVip(each).holders.length > 0 ? findVip(each).holders : cluster.directors.map(({ name }) => name),
+        findVip(each).holders.length > 0 ? findVip(each).holders : context.directors.map(({ name }) => name),
       ),
       ...(servers.size > 0 ? [] : behind),
     ]),
@@ -128,7 +128,7 @@ export function findWay(
     isAnswered: statuses.length > 0,
     isGatewayError: statuses.some(status => [0, 502, 503, 504].includes(status)),
     isOfElection: parts.some(each => ofElection.includes(each)),
-    reachesOthers: cluster.trees.some(
+    reachesOthers: context.trees.some(
       ({ director, pools }) =>
         failing.has(director) && pools.some(pool => pool.servers.some(({ alive }) => alive === 'yes')),
     ),
@@ -141,7 +141,7 @@ export function findWay(
       ? ['certificate']
       : (findRule(cause.check, cause.rule === 'standby-unready' ? `${cause.values.reason}` : cause.rule)
           ?.blames ?? []),
-    usesIpv6: (vips.length > 0 ? vips : cluster.vips.map(({ address }) => address)).some(each =>
+    usesIpv6: (vips.length > 0 ? vips : context.vips.map(({ address }) => address)).some(each =>
       each.includes(':'),
     ),
   }
@@ -163,7 +163,7 @@ function findStatus({ rule, values, traffic }: Problem): number | undefined {
 function splitTrees(
   all: readonly Problem[],
   services: readonly Service[],
-  { trees }: Cluster,
+  { trees }: Context,
 ): { pools: Pool[]; names: string[]; otherNames: string[] } {
   const list = (key: 'pools' | 'websites' | 'backEnds'): Set<string | undefined> =>
     new Set(all.flatMap(({ about }) => about[key] ?? []))

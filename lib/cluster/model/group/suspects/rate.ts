@@ -1,11 +1,11 @@
 /** Whether a setting can explain a fault, and how well. This only selects facts, and proves nothing. */
 
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import type { OnHosts } from '../../model/settings/changes.ts'
-import { findArea, findSeverity, type Severity } from '../../model/settings/effect.ts'
-import { findRule, hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
-import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { findRule, hasTrait, isMistakeInFile } from '../../../rules/rule-index.ts'
+import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import type { Fault } from '../../fault.ts'
+import type { OnHosts } from '../../settings/changes.ts'
+import { findArea, findSeverity, type Severity } from '../../settings/effect.ts'
+import type { Context } from '../context.ts'
 import { matchPackets } from './packets.ts'
 import { isBeside, listWords, namesFailing, type Way } from './way.ts'
 
@@ -13,7 +13,7 @@ import { isBeside, listWords, namesFailing, type Way } from './way.ts'
 export interface Case {
   readonly fault: Fault
   readonly way: Way
-  readonly cluster: Cluster
+  readonly context: Context
   /** No rule has proven a cause. */
   readonly isOpen: boolean
   /** The setting that the rule blames has worked. */
@@ -24,7 +24,7 @@ export const points: Readonly<Record<Severity, number>> = { drastic: 6, unknown:
 
 /** A higher number is a better suspect. 0 or less: the setting cannot explain the fault. */
 export function rate(difference: OnHosts<SectionDifference>, own: Case): number {
-  const { fault, way, cluster, isOpen } = own
+  const { fault, way, context, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
   // The first line already names the stopped unit.
@@ -37,8 +37,8 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     return 0
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(way.hosts) || isBeside(difference, way) || !canCause(difference, own))) return 0
-  const isOnDirector: boolean = hosts.some(each => cluster.findDirector(each))
-  const packets = matchPackets(difference, way, cluster)
+  const isOnDirector: boolean = hosts.some(each => context.findDirector(each))
+  const packets = matchPackets(difference, way, context)
   if (packets === 'others' && !blamed) return 0
   const isNamed: boolean = namesFailing(difference, way)
   const severity: Severity = findSeverity(difference)
@@ -52,7 +52,7 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     [packets === 'others' || packets === 'unlikely', -5],
     [kind === 'proxy' && !isNamed && listWords(difference).some(each => way.working.has(each)), -4],
     [kind === 'proxy' && way.isAnswered && way.defect === undefined, 1],
-    [takesAddress(difference, cluster), 4],
+    [takesAddress(difference, context), 4],
     // A mark only acts through another setting.
     [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
     // Most sysctls only tune, and a listener usually follows from another change.
@@ -63,7 +63,7 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
       isOfBackEnd && way.reachesOthers && !isAimed && findArea(difference) === 'packets' && kind !== 'link',
       severity === 'drastic' ? -2 : -4,
     ],
-    [isOfBackEnd && fault.alike.some(({ host }) => cluster.findDirector(host) && !hosts.includes(host)), -4],
+    [isOfBackEnd && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
     [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -5],
     // Another director reaches the back ends with this setting.
@@ -77,9 +77,9 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
 }
 
 /** A real server has got an address of the directors, on an interface that answers ARP. */
-function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, cluster: Cluster): boolean {
+function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, context: Context): boolean {
   const [address = ''] = after.split('/')
-  const { index, directors, findDirector } = cluster
+  const { index, directors, findDirector } = context
   if (kind !== 'address' || / on (?:lo|tunl|dummy)/.test(after) || hosts.some(each => findDirector(each)))
     return false
   return index.isVip(address) || directors.some(({ addresses }) => addresses.includes(address))
@@ -110,7 +110,7 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
   if (
     values.unit !== undefined &&
     kind === 'proxy' &&
-    !hosts.some(each => runsProxy(each, difference, own.cluster))
+    !hosts.some(each => runsProxy(each, difference, own.context))
   )
     return true
   if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => way.failing.has(each)))
@@ -123,11 +123,11 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
 }
 
 /** Compares what a setting controls with the way in which the clients fail. */
-function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: Case): boolean {
+function fitsSymptom(difference: OnHosts<SectionDifference>, { way, context }: Case): boolean {
   const { kind, name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = way
   const isDrastic: boolean = findSeverity(difference) === 'drastic'
-  const isOnDirector: boolean = hosts.every(each => cluster.findDirector(each))
+  const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
   switch (findArea(difference)) {
     case 'election':
@@ -154,7 +154,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { way, cluster }: C
   }
 }
 
-function runsProxy(host: string, { section }: SectionDifference, { settings }: Cluster): boolean {
+function runsProxy(host: string, { section }: SectionDifference, { settings }: Context): boolean {
   return settings.of(host).sections.some(({ name, isStopped }) => name === section && !isStopped)
 }
 
@@ -168,12 +168,12 @@ export function outranksCause(
   change: OnHosts<SectionDifference>,
   fault: Fault,
   way: Way,
-  cluster: Cluster,
+  context: Context,
 ): boolean {
   const { kind, name, before = '', hosts } = change
   const { rule, check, values, host } = fault.cause
   if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, way)) return false
-  if (!runsProxy(host, change, cluster)) return false
+  if (!runsProxy(host, change, context)) return false
   if (isMistakeInFile(check, rule)) return fault.isUnproven && way.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (

@@ -1,13 +1,13 @@
 /** Asks for each fault what has changed since it worked, and how the failing host differs from one that works. */
 
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import { hostsOf, type Problem } from '../../model/problem.ts'
-import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
-import { findSeverity } from '../../model/settings/effect.ts'
-import { hasTrait } from '../../rules/rule-index.ts'
-import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
-import type { GoodLook } from '../../wire/settings/schema.ts'
+import { hasTrait } from '../../../rules/rule-index.ts'
+import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
+import type { GoodLook } from '../../../wire/settings/schema.ts'
+import type { Fault } from '../../fault.ts'
+import { hostsOf, type Problem } from '../../problem.ts'
+import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
+import { findSeverity } from '../../settings/effect.ts'
+import type { Context } from '../context.ts'
 import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
 import { type Case, isBlamed, isReadAtStart, outranksCause, points, rate } from './rate.ts'
 import { findUnprovenHarm } from './unproven.ts'
@@ -39,44 +39,44 @@ export interface Inquiry {
 }
 
 /** undefined for planned work, for a door, and if no host has sent its settings. */
-export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
+export function inquire(fault: Fault, context: Context): Inquiry | undefined {
   const { alike, hurting, hurtsUsers } = fault
-  const known: string[] = cluster.settings.listHosts()
+  const known: string[] = context.settings.listHosts()
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
   const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
-  const good = cluster.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
-  const way: Way = findWay(fault, good, cluster)
+  const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
+  const way: Way = findWay(fault, good, context)
   const hosts: string[] = known.filter(each => way.hosts.has(each))
   const isOnWay = (suspect: Suspect): boolean => suspect.hosts.some(each => way.hosts.has(each))
-  const changes = listChanges(known, good?.time ?? cluster.ended - incubation, cluster)
-  const earlier = good === undefined ? [] : listEarlier(known, good, cluster).filter(isOnWay)
+  const changes = listChanges(known, good?.time ?? context.ended - incubation, context)
+  const earlier = good === undefined ? [] : listEarlier(known, good, context).filter(isOnWay)
   const recent: Suspect[] = [
     ...changes,
     ...earlier.filter(
       each =>
         good !== undefined &&
-        (each.until > good.time - incubation || each.hosts.some(host => hasTakenOver(host, good, cluster))),
+        (each.until > good.time - incubation || each.hosts.some(host => hasTakenOver(host, good, context))),
     ),
   ]
-  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, cluster))
+  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, way, context))
   const workingHost: string | undefined = findWorkingSibling(fault, way)
   const isWeak: boolean =
     isProxyLikelier ||
     workingHost !== undefined ||
-    hasWorkedWithSameSettings(fault, way, good, recent, cluster)
+    hasWorkedWithSameSettings(fault, way, good, recent, context)
   // After the removal of a rule that accepts, a check blames the next rule that drops.
   const lacksRule: boolean = fault.shared?.cut?.kind === 'filter' && fault.shared.cut.after === undefined
   const isOpen: boolean = isWeak || lacksRule || (way.blamed.length === 0 && showsOnlySymptom(fault))
-  const own: Case = { fault, way, cluster, isOpen: isOpen || fault.isUnproven, isWeak }
+  const own: Case = { fault, way, context, isOpen: isOpen || fault.isUnproven, isWeak }
   const rated: Rated[] = choose(
     [
       ...changes,
       // Without a reload, an edit has no effect. But the rules read keepalived.conf, and an old address or certificate may fail.
-      ...listPending(known, cluster).filter(
+      ...listPending(known, context).filter(
         each => each.kind !== 'proxy' || namesFailing(each, way) || isBlamed(each, own),
       ),
       ...earlier.filter(each => good !== undefined && hasLateEffect(each, good, own)),
-      ...listDifferences(hosts, way, good, cluster).filter(each => own.isOpen || isBlamed(each, own)),
+      ...listDifferences(hosts, way, good, context).filter(each => own.isOpen || isBlamed(each, own)),
     ],
     own,
   )
@@ -87,7 +87,7 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     isOpen && (isLead || way.defect !== 'port') && changes.some(each => isOnWay(each) && each !== suspects[0])
   const firstTime: number = changes.reduce(
     (time, { until, loaded = until }) => Math.min(time, loaded),
-    cluster.ended,
+    context.ended,
   )
   return {
     good,
@@ -95,15 +95,15 @@ export function inquire(fault: Fault, cluster: Cluster): Inquiry | undefined {
     isLead,
     isClear: isLead && good !== undefined && rated.length === 1 && rated.every(isStrong),
     moreSince: hasMore ? firstTime : undefined,
-    unchanged: isCalm ? hosts.filter(host => isCovered(host, good, cluster)) : [],
+    unchanged: isCalm ? hosts.filter(host => isCovered(host, good, context)) : [],
     isWeak,
     workingHost,
     isProxyLikelier,
   }
 }
 
-function seesWholeWay({ way, cluster }: Case): boolean {
-  return way.defect === undefined && [...way.hosts].every(each => cluster.settings.hasSent(each))
+function seesWholeWay({ way, context }: Case): boolean {
+  return way.defect === undefined && [...way.hosts].every(each => context.settings.hasSent(each))
 }
 
 /** @param lacksFix no rule names a setting to fix */
@@ -123,13 +123,13 @@ function isStrong({ suspect, rating }: Rated): boolean {
 
 /** The cluster has worked with this change. So it only counts if it has just come into effect, or if its harm may be delayed. */
 function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): boolean {
-  const { fault, way, cluster, isOpen } = own
+  const { fault, way, context, isOpen } = own
   const { hosts, kind, until } = change
-  if (hosts.every(host => hasTakenOver(host, good, cluster))) return true
-  if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, cluster))) return true
+  if (hosts.every(host => hasTakenOver(host, good, context))) return true
+  if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
   if (until <= good.time - incubation) return false
   // A rule may see the wrong setting before the clients feel it.
-  if (isBlamed(change, own)) return until > (cluster.settings.findGoodLook(fault.alike)?.time ?? 0)
+  if (isBlamed(change, own)) return until > (context.settings.findGoodLook(fault.alike)?.time ?? 0)
   // If the harm has begun with a failover, the former director has worked with this change.
   if (way.successors.length > 0 && hosts.some(each => good.active.includes(each) && !way.hosts.has(each)))
     return false
@@ -140,7 +140,7 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodLook, own: Case): bool
   return namesFailing(change, way) || !listWords(change).some(each => way.working.has(each))
 }
 
-function hasRestarted(host: string, { time }: GoodLook, { settings }: Cluster): boolean {
+function hasRestarted(host: string, { time }: GoodLook, { settings }: Context): boolean {
   const { changes = [] } = settings.readJournal(host) ?? {}
   return changes.some(
     ({ kind, name, until, loaded }) =>
@@ -150,7 +150,7 @@ function hasRestarted(host: string, { time }: GoodLook, { settings }: Cluster): 
 }
 
 /** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */
-export function listCutOff({ alike }: Fault, { settings }: Cluster): string[] {
+export function listCutOff({ alike }: Fault, { settings }: Context): string[] {
   const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
   return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
 }
@@ -166,15 +166,15 @@ function showsOnlySymptom(fault: Fault): boolean {
 function listEarlier(
   hosts: readonly string[],
   good: GoodLook,
-  cluster: Cluster,
+  context: Context,
 ): (OnHosts<Change> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
     // Over the whole journal, the repair of an older change is not a change.
-    const changes = sumChanges(cluster.settings.readJournal(host)?.changes ?? [])
+    const changes = sumChanges(context.settings.readJournal(host)?.changes ?? [])
     return withoutEchoes(
       changes.filter(({ until }) => until <= good.time),
       host,
-      cluster,
+      context,
     )
   })
   return joinHosts(all)
@@ -182,9 +182,9 @@ function listEarlier(
     .map(each => ({ ...each, found: 'earlier' }))
 }
 
-function listPending(hosts: readonly string[], cluster: Cluster): Suspect[] {
+function listPending(hosts: readonly string[], context: Context): Suspect[] {
   const all = hosts.flatMap(host =>
-    withoutEchoes(cluster.settings.comparePending(host).differences, host, cluster),
+    withoutEchoes(context.settings.comparePending(host).differences, host, context),
   )
   return joinHosts(all).map(each => ({ ...each, found: 'not loaded' }))
 }
@@ -196,12 +196,12 @@ function listDifferences(
   hosts: readonly string[],
   way: Way,
   good: GoodLook | undefined,
-  cluster: Cluster,
+  context: Context,
 ): Suspect[] {
-  const { settings, directors, findDirector } = cluster
+  const { settings, directors, findDirector } = context
   // A difference with which a host has worked explains nothing, and a newer one is among the changes.
   const unproven = hosts.filter(
-    host => !good || !isCovered(host, good, cluster) || hasTakenOver(host, good, cluster),
+    host => !good || !isCovered(host, good, context) || hasTakenOver(host, good, context),
   )
   const all = unproven.slice(0, mostCompared).flatMap(host => {
     const twins: string[] = findDirector(host) ? directors.map(({ name }) => name) : [...way.siblings]
@@ -216,7 +216,7 @@ function listDifferences(
     const own = compareWith(other).filter(each => confirmed.every(keys => keys.has(identifySetting(each))))
     // A stopped keepalived has emptied its table.
     const hasTable: boolean = findDirector(other)?.keepalived.or(true) === true
-    return withoutEchoes(own, host, cluster).flatMap(each =>
+    return withoutEchoes(own, host, context).flatMap(each =>
       each.kind === 'ipvs' && !hasTable ? [] : { ...each, other },
     )
   })
@@ -266,14 +266,14 @@ function choose(all: readonly Suspect[], own: Case): Rated[] {
 }
 
 /** While something else may hurt the clients, the change behind a known cause or a lost result would only distract. */
-function isSideIssue({ fault, cluster, isOpen }: Case): boolean {
+function isSideIssue({ fault, context, isOpen }: Case): boolean {
   const { hurtsUsers, state, cause } = fault
   const isMinor: boolean =
     cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))
   return (
     isMinor &&
-    (cluster.faults.some(each => each.cause !== cause && each.hurtsUsers) ||
-      findUnprovenHarm(cluster) !== undefined)
+    (context.faults.some(each => each.cause !== cause && each.hurtsUsers) ||
+      findUnprovenHarm(context) !== undefined)
   )
 }
 

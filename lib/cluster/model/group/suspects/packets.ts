@@ -1,9 +1,9 @@
 /** Which packets a rule, a route or an address is about. */
-import { contains, spanOf } from '../../../parsers/firewall/span.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import type { OnHosts } from '../../model/settings/changes.ts'
-import { findArea } from '../../model/settings/effect.ts'
-import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
+import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import type { OnHosts } from '../../settings/changes.ts'
+import { findArea } from '../../settings/effect.ts'
+import type { Context } from '../context.ts'
 import type { Way } from './way.ts'
 
 /** undefined if the setting names no packets, or if the failing ones are unknown. */
@@ -11,11 +11,11 @@ type Match = 'failing' | 'unlikely' | 'others' | undefined
 
 const loopback: RegExp = /^(?:127\.|::1$|localhost$)/
 
-export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, cluster: Cluster): Match {
+export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, context: Context): Match {
   const { kind, name, within, before = '', after = before, hosts } = difference
   const setting: string = `${name} ${after}`
   const { services, endpoints } = way
-  const isOnDirector: boolean = hosts.every(each => cluster.findDirector(each))
+  const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   // Any service may need DNS.
   if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
@@ -28,8 +28,8 @@ export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, c
   if (isLoopback && isOnDirector)
     return endpoints.some(({ host = '' }) => loopback.test(host)) ? 'failing' : 'unlikely'
   const matches: Match[] = [
-    matchPorts(setting, isOnDirector, way, cluster),
-    matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, cluster),
+    matchPorts(setting, isOnDirector, way, context),
+    matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, context),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
 }
@@ -38,7 +38,7 @@ function matchPorts(
   rule: string,
   isOnDirector: boolean,
   { services, endpoints, defect, isOfElection }: Way,
-  { directors }: Cluster,
+  { directors }: Context,
 ): Match {
   const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
   if (list === undefined) return undefined
@@ -71,7 +71,7 @@ function matchAddress(
   setting: string,
   isOnDirector: boolean,
   way: Way,
-  { directors, realServers }: Cluster,
+  { directors, realServers }: Context,
 ): Match {
   const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
   if (named.length === 0) return undefined

@@ -1,17 +1,17 @@
 /** The changes in the journals of a look that somebody has made. */
-import { ofHealth } from '../../../balancers/ipvs/settings.ts'
-import { groupAlike } from '../../../core/group-alike.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { joinHosts, type OnHosts, sumChanges } from '../../model/settings/changes.ts'
-import { findRule } from '../../rules/rule-index.ts'
-import type { Change, SectionDifference } from '../../wire/settings/pack.ts'
-import type { GoodLook } from '../../wire/settings/schema.ts'
+import { ofHealth } from '../../../../balancers/ipvs/settings.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
+import { findRule } from '../../../rules/rule-index.ts'
+import type { Change, SectionDifference } from '../../../wire/settings/pack.ts'
+import type { GoodLook } from '../../../wire/settings/schema.ts'
+import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
+import type { Context } from '../context.ts'
 
 /** Milliseconds. Health checks, caches and timeouts may hide a harmful change from some looks. */
 export const incubation: number = 15 * 60_000
 
 /** The journal of this host has all changes since that look. */
-export function isCovered(host: string, good: GoodLook | undefined, { settings }: Cluster): boolean {
+export function isCovered(host: string, good: GoodLook | undefined, { settings }: Context): boolean {
   return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
 }
 
@@ -19,21 +19,21 @@ export function isCovered(host: string, good: GoodLook | undefined, { settings }
 export function listChanges(
   hosts: readonly string[],
   since: number,
-  cluster: Cluster,
+  context: Context,
 ): (OnHosts<Change> & { found: 'changed' })[] {
   const all = hosts.flatMap(host => {
-    const changes = cluster.settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
-    return withoutEchoes(sumChanges(changes), host, cluster)
+    const changes = context.settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
+    return withoutEchoes(sumChanges(changes), host, context)
   })
   return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
 }
 
 /** Also those that were undone: one list for each look that has found some, the oldest first. */
-export function listAllChanges(since: number, cluster: Cluster): OnHosts<Change>[][] {
-  const { settings, directors } = cluster
+export function listAllChanges(since: number, context: Context): OnHosts<Change>[][] {
+  const { settings, directors } = context
   const all = [...new Set([...directors.map(({ name }) => name), ...settings.listHosts()])].flatMap(host => {
     const changes = settings.readJournal(host)?.changes.filter(({ until }) => until > since) ?? []
-    return groupAlike(changes, ({ until }) => until).flatMap(own => withoutEchoes(own, host, cluster))
+    return groupAlike(changes, ({ until }) => until).flatMap(own => withoutEchoes(own, host, context))
   })
   return groupAlike(
     all.sort((one, other) => one.until - other.until),
@@ -41,7 +41,7 @@ export function listAllChanges(since: number, cluster: Cluster): OnHosts<Change>
   ).map(joinHosts)
 }
 
-export function hasTakenOver(host: string, { active }: GoodLook, { findDirector }: Cluster): boolean {
+export function hasTakenOver(host: string, { active }: GoodLook, { findDirector }: Context): boolean {
   return findDirector(host)?.isActive === true && !active.includes(host)
 }
 
@@ -49,7 +49,7 @@ export function hasTakenOver(host: string, { active }: GoodLook, { findDirector 
 export function withoutEchoes<Own extends SectionDifference>(
   all: readonly Own[],
   host: string,
-  { problems, findDirector }: Cluster,
+  { problems, findDirector }: Context,
 ): OnHosts<Own>[] {
   const isByHand: boolean =
     all.some(({ kind }) => kind === 'ipvs') &&

@@ -1,13 +1,13 @@
 /** Our own requests come from one place, and only ask some pages. So a change may hurt clients although no check proves it. */
-import { sumPresent, type Traffic, usualLimit } from '../../../balancers/traffic/traffic.ts'
-import { parseAddress } from '../../../core/address.ts'
-import { wordOfSetting } from '../../../core/setting.ts'
-import type { Cluster } from '../../model/cluster.ts'
-import { isFailing, measureSilence } from '../../model/evidence/clients.ts'
-import type { OnHosts } from '../../model/settings/changes.ts'
-import { type Area, findArea, findSeverity } from '../../model/settings/effect.ts'
-import { listActiveTrees, listSeen } from '../../model/traffic.ts'
-import type { Change } from '../../wire/settings/pack.ts'
+import { sumPresent, type Traffic, usualLimit } from '../../../../balancers/traffic/traffic.ts'
+import { parseAddress } from '../../../../core/address.ts'
+import { wordOfSetting } from '../../../../core/setting.ts'
+import type { Change } from '../../../wire/settings/pack.ts'
+import { isFailing, measureSilence } from '../../evidence/clients.ts'
+import type { OnHosts } from '../../settings/changes.ts'
+import { type Area, findArea, findSeverity } from '../../settings/effect.ts'
+import { listActiveTrees, listSeen } from '../../traffic.ts'
+import type { Context } from '../context.ts'
 import { listChanges } from './past.ts'
 
 /** An UnprovenHarm is a sign in the traffic that raises no alarm, with a new change that can explain it. */
@@ -19,13 +19,13 @@ export interface UnprovenHarm {
 /** The traffic only shows the last minute, so an older change would be a coincidence. */
 const maxAgeMs: number = 120_000
 
-export function findUnprovenHarm(cluster: Cluster): UnprovenHarm | undefined {
-  const { faults, settings, findDirector, ended } = cluster
-  const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(cluster)
+export function findUnprovenHarm(context: Context): UnprovenHarm | undefined {
+  const { faults, settings, findDirector, ended } = context
+  const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(context)
   if (sign === undefined) return undefined
-  const changes = listChanges(settings.listHosts(), ended - maxAgeMs, cluster).filter(
+  const changes = listChanges(settings.listHosts(), ended - maxAgeMs, context).filter(
     each =>
-      each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, cluster),
+      each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, context),
   )
   const likelyArea: Area = sign === 'silence' ? 'packets' : 'requests'
   const rate = (each: Change): number =>
@@ -34,27 +34,27 @@ export function findUnprovenHarm(cluster: Cluster): UnprovenHarm | undefined {
   return change && { sign, change }
 }
 
-function findSign(cluster: Cluster): UnprovenHarm['sign'] | undefined {
+function findSign(context: Context): UnprovenHarm['sign'] | undefined {
   // After a failover, only the former director has seen the clients.
-  if (measureSilence(cluster.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
-  const all: Traffic[] = listActiveTrees(cluster)
+  if (measureSilence(context.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
+  const all: Traffic[] = listActiveTrees(context)
     .flatMap(listSeen)
     .map(({ traffic }) => traffic)
   if (all.some(each => isFailing(sumPresent(each)))) return 'failures'
   return all.some(({ rejected }) => Number(rejected?.share) >= usualLimit) ? 'rejections' : undefined
 }
 
-function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], cluster: Cluster): boolean {
+function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context: Context): boolean {
   const [area, severity] = [findArea(change), findSeverity(change)]
   if (area === 'requests') return severity === 'drastic'
   if (area !== 'packets' || sign === 'rejections' || severity === 'mild') return false
-  return sign === 'failures' ? severity === 'drastic' : canHitOnlyClients(change, cluster)
+  return sign === 'failures' ? severity === 'drastic' : canHitOnlyClients(change, context)
 }
 
 /** Our own requests still pass, so the setting must tell remote clients from the hosts of the cluster. */
 function canHitOnlyClients(
   { kind, name, before, after }: Change,
-  { directors, realServers }: Cluster,
+  { directors, realServers }: Context,
 ): boolean {
   if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true

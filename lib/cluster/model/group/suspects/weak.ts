@@ -1,12 +1,12 @@
 /** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
 
-import type { Cluster } from '../../model/cluster.ts'
-import type { Fault } from '../../model/fault.ts'
-import type { Problem } from '../../model/problem.ts'
-import type { OnHosts } from '../../model/settings/changes.ts'
-import { findRule } from '../../rules/rule-index.ts'
-import type { SectionDifference } from '../../wire/settings/pack.ts'
-import type { GoodLook } from '../../wire/settings/schema.ts'
+import { findRule } from '../../../rules/rule-index.ts'
+import type { SectionDifference } from '../../../wire/settings/pack.ts'
+import type { GoodLook } from '../../../wire/settings/schema.ts'
+import type { Fault } from '../../fault.ts'
+import type { Problem } from '../../problem.ts'
+import type { OnHosts } from '../../settings/changes.ts'
+import type { Context } from '../context.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
 import { isBeside, namesFailing, type Way } from './way.ts'
 
@@ -31,18 +31,18 @@ export function hasWorkedWithSameSettings(
   way: Way,
   good: GoodLook | undefined,
   changes: readonly OnHosts<SectionDifference>[],
-  cluster: Cluster,
+  context: Context,
 ): boolean {
   const { alike } = fault
   if (good === undefined || !canCompare(way)) return false
   // A failover brings other settings into play.
-  if (cluster.directors.some(({ name }) => hasTakenOver(name, good, cluster))) return false
+  if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return false
   const isSame = ({ host, check, rule }: Problem): boolean => {
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
       way.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
     return (
-      isCovered(host, good, cluster) &&
-      !cluster.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
+      isCovered(host, good, context) &&
+      !context.settings.listUncovered(host, good.time).some(({ kind }) => way.blamed.includes(kind)) &&
       !changes.some(each => each.hosts.includes(host) && isBlamed(each))
     )
   }
@@ -55,6 +55,6 @@ export function hasWorkedWithSameSettings(
       (namesFailing(each, way) || way.words.size === 0) &&
       !isBeside(each, way),
   )
-  const isOlder: boolean = (cluster.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
+  const isOlder: boolean = (context.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
   return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
 }

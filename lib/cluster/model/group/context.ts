@@ -1,0 +1,12 @@
+import type { Sighting } from '../../wire/sightings.ts'
+import type { Parts } from '../parts.ts'
+import type { ClusterSettings } from '../settings/settings.ts'
+import type { Grouped } from './group.ts'
+
+/** A Context is the parts of a cluster, with their faults and their past. */
+export interface Context extends Parts, Grouped {
+  readonly began: number
+  readonly ended: number
+  readonly sightings: readonly Sighting[]
+  readonly settings: ClusterSettings
+}
