@@ -43,6 +43,12 @@ export function keepFilterRule(action: Action): Action {
   return untilReboot(action, fix('Change the saved rules too, because a reload or the next boot undoes this'))
 }
 
+/** Four times a tiny limit would be reached again at once. */
+export function raiseFileLimit(pid: number | string, limit: number): string {
+  const raised: number = Math.max(4 * limit, 4096)
+  return `prlimit --pid ${pid} --nofile=${raised}:${raised}`
+}
+
 /** At a boot, these settings only exist if their module is loaded first. */
 const moduleSettings = { ip_vs: 'net.ipv4.vs.', nf_conntrack: 'net.netfilter.nf_conntrack_' } as const
 

@@ -15,6 +15,7 @@ import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { Facts } from './facts.ts'
 import { type Grouped, groupByCause } from './group/group.ts'
+import { joinByChange } from './group/shared/changes.ts'
 import { joinSharedCauses } from './group/shared/join.ts'
 import { joinSymptoms } from './group/shared/symptoms.ts'
 import { normalize } from './normalize/normalize.ts'
@@ -109,7 +110,10 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
 
 /** The last step of grouping needs the changes of the settings, which a run only knows after it has saved them. */
 function withSharedCauses(cluster: Cluster): Cluster {
-  return { ...cluster, faults: joinSymptoms(joinSharedCauses(cluster.faults, cluster), cluster) }
+  let joined: Cluster = cluster
+  for (const join of [joinSharedCauses, joinSymptoms, joinByChange])
+    joined = { ...joined, faults: join(joined) }
+  return joined
 }
 
 function hasSameFacts(one: Snapshot, other: Snapshot): boolean {

@@ -28,6 +28,8 @@ export interface Fault {
   /** It follows from planned work, and clients do not feel it. */
   readonly isPlanned: boolean
   readonly harms: readonly Harm[]
+  /** The faults whose problems it has taken as consequences, because they share its change or its symptom. */
+  readonly absorbed?: readonly Fault[]
   /** What its pools have in common, if it has joined them for that. */
   readonly shared?: SharedCause
 }

@@ -88,9 +88,9 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     )
   const isVisit = (each: Problem): boolean => isOfWebsite(each) && !isMeasured(each)
   const [who] = describeHarms(harms)
-  const others: string[] = describeHarms(harms.filter(({ isSeen }) => isSeen || fault.shared)).flatMap(
-    ({ text }) => (text === who?.text ? [] : text),
-  )
+  const others: string[] = describeHarms(
+    harms.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
+  ).flatMap(({ text }) => (text === who?.text ? [] : text))
   const ofRule: NonEmpty<string> =
     describeShared(fault, inquiry) ??
     describeClearLead(fault, inquiry) ??
@@ -202,8 +202,13 @@ function listMainSteps(
     ...ofCheck,
     ...(adviseOnShared(fault, inquiry) ?? listSteps(fault, cluster, cutOff)),
   ]
-  if (inquiry?.isClear || (ofCheck.length === 0 && !hasKnownFix(cause))) return [...ofChange, ...own]
+  if (inquiry?.isClear && ofChange.length > 0) return [...ofChange, ...own.map(asAlternative)]
+  if (ofCheck.length === 0 && !hasKnownFix(cause)) return [...ofChange, ...own]
   return [...own, ...ofChange.filter(({ kind }) => kind === 'fix')]
+}
+
+function asAlternative(step: NextStep): NextStep {
+  return step.label.startsWith('fix it') ? { ...step, label: `or ${step.label}` } : step
 }
 
 /** A log, or a request that differs from the health check, has shown what ends this problem. */

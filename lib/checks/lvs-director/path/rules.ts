@@ -109,7 +109,7 @@ export const pathRules = {
     cases: { 'if it gets clients': 'CRITICAL', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
-    blames: ['route'],
+    blames: ['route', 'link'],
     when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
     reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
   },

@@ -80,6 +80,7 @@ export const pathRules = {
     clients: 'some fail',
     breaks: ['program'],
     traits: ['of program'],
+    blames: ['program'],
     when: 'a process of the service has fewer than 10 % of its file descriptors free; only root can see this',
     reads: ['open files'],
   },

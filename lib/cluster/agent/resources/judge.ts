@@ -1,6 +1,6 @@
 import { presentSeconds } from '../../../balancers/traffic/traffic.ts'
 import { describeWindow } from '../../../balancers/traffic/words.ts'
-import { setSysctls } from '../../../checks/lasting.ts'
+import { raiseFileLimit, setSysctls } from '../../../checks/lasting.ts'
 import { type Action, fix, look, orElse, repeatFor, runCommand, untilReboot } from '../../../core/action.ts'
 import { type About, type Finding, state } from '../../../core/finding.ts'
 import { formatCount } from '../../../core/limits.ts'
@@ -108,10 +108,7 @@ function judgeFiles({ name, about, files }: ProgramShortages, describe: Describe
   if (files === undefined) return []
   const { limit, pids } = files
   const text = say`${name} on ${thisHost} has reached its limit of ${count(limit, 'open file')}`
-  const raise: string = repeatFor(
-    pids.map(String),
-    pid => `prlimit --pid ${pid} --nofile=${limit * 4}:${limit * 4}`,
-  )
+  const raise: string = repeatFor(pids.map(String), pid => raiseFileLimit(pid, limit))
   const actions = [untilReboot(runCommand(raise), fix('Raise worker_rlimit_nofile, for its next reload'))]
   return [report('no-files', text, { ...describe(true, about), values: { program: name, limit }, actions })]
 }

@@ -31,7 +31,7 @@ export type Severity = 'drastic' | 'unknown' | 'mild'
 const ofTargets: RegExp =
   /^(?:(?:real|virtual)[_ ]server|lb_kind|lvs_method|forwarding method|protocol|virtual_ipaddress|interface|server|server_name|bind|listen|frontend|(?:default_|use_)?backend|upstream|location|root|alias|mode|deny|return|\w+_pass|ssl_certificate)$/
 const ofTuning: RegExp =
-  /^(?:weight|scheduler|lb_algo|lvs_sched|balance|least_conn|delay_loop|retry|router_id|daemon|pid|sendfile|server_tokens|expires|stats|errorfile|worker_processes|ssl_prefer_server_ciphers)$|^(?:gzip|tcp_no|smtp_|notification_)|_hash_|(?:\b|_|http|tcp|dont)log(?:$|[-_n])/
+  /^(?:weight|scheduler|lb_algo|lvs_sched|balance|least_conn|delay_loop|retry|router_id|daemon|pid|sendfile|server_tokens|expires|default_type|charset|stats|errorfile|worker_processes|ssl_prefer_server_ciphers)$|^(?:gzip|tcp_no|smtp_|notification_)|_hash_|(?:\b|_|http|tcp|dont)log(?:$|[-_n])/
 const ofDelivery: RegExp =
   /forward(?:ing)?$|rp_filter|arp_(?:ignore|filter)|(?:mcast|app)_solicit|port_range|default_ttl|nonlocal_bind|disable_ipv6|vs\.conntrack/
 const ofCapacity: RegExp = /max|limit|timeout|size|connections|threshold|mem$|lowat/
@@ -55,6 +55,8 @@ export function findSeverity(difference: SectionDifference): Severity {
       return within[0] === 'lo' || /^(?:txqueuelen|multicast)$/.test(name) ? 'mild' : 'unknown'
     case 'sysctl':
       if (/\.lo\.|igmp|cipso|redirects|log_|ratelimit|ratemask/.test(name)) return 'mild'
+      // These only concern connections that have ended.
+      if (/timeout_(?:\w+_wait|close|last_ack)$|fin_timeout$|tw_buckets$/.test(name)) return 'mild'
       if (after === '1' && /ipv4.*forward(?:ing)?$|nonlocal_bind/.test(name)) return 'mild'
       if (ratio > 1 && /mcast_solicit$|default_ttl$/.test(name)) return 'mild'
       if (ofDelivery.test(name)) return 'drastic'

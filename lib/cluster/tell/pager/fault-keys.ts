@@ -17,9 +17,12 @@ function keyOfAbsence(host: string): string {
   return `${host}\taway`
 }
 
-/** Each dead service of a director counts, although one tracked script may stand for all of them. */
-export function listFaults({ alike, consequences }: Fault): Problem[] {
-  return [...alike, ...consequences.filter(isDeadOnDirector)]
+/**
+ * Each dead service of a director counts, although one tracked script may stand for all of them. An absorbed fault keeps its
+ * keys, so that its alarm does not end.
+ */
+export function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
+  return [...alike, ...consequences.filter(isDeadOnDirector), ...absorbed.flatMap(listFaults)]
 }
 
 function isDeadOnDirector({ rule, place, values }: Problem): boolean {

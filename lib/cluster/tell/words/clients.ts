@@ -37,7 +37,8 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
   const identify = (harm: Harm) =>
     isTotalAndShared(harm) ? harm.allWebsites : `${describeEffect(harm)} ${harm.part === undefined}`
   return groupAlike(ranked, identify).map(own => {
-    if (own.length > 1 && isTotalAndShared(own[0])) return describeSharedHarms(own)
+    const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
+    if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedHarms(own)
     const targets: Target[] = [...new Set(own.map(({ target }) => target))]
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))

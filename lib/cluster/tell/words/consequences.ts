@@ -1,3 +1,4 @@
+import { splitSentences } from '../../../core/fold.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
@@ -93,8 +94,11 @@ const kinds: readonly Kind[] = [
   },
   { is: has('config-error'), say: all => `the IPVS table of ${listHosts(all)} cannot be compared` },
   { is: has('agent-silent'), say: all => `the checks on ${listHosts(all)} have no results` },
+  { is: has('off-link'), say: all => `${listHosts(all)} cannot check who answers for ${listVips(all)}` },
+  { is: has('standby-unready'), say: all => `${listHosts(all)} would not serve after a failover` },
   {
-    is: ({ shows, place }) => shows === 'reach' && place === 'real server',
+    is: ({ rule, shows, place }) =>
+      rule === 'no-ping-reply' || (shows === 'reach' && place === 'real server'),
     say: all => `ping to ${listHosts(all)} fails`,
   },
 ]
@@ -107,7 +111,8 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
     .map(own => ({ own, kind: findKind(own[0]) }))
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map(({ own, kind }) => ({
-      text: kind?.say(own, cluster) ?? shorten(describeProblem(own[0], cluster), 100),
+      text:
+        kind?.say(own, cluster) ?? shorten(splitSentences(describeProblem(own[0], cluster))[0] ?? '', 100),
       problems: own,
       isHeadline: kind !== undefined && headlines.includes(kind),
     }))

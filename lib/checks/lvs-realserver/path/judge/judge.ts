@@ -8,7 +8,7 @@ import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '../../../kernel/commands.ts'
 import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/facts.ts'
 import { judgeSlowLink } from '../../../kernel/judge.ts'
-import { keepNetwork, setSysctls } from '../../../lasting.ts'
+import { keepNetwork, raiseFileLimit, setSysctls } from '../../../lasting.ts'
 import type { Target } from '../../facts.ts'
 import { impactOf } from '../../words.ts'
 import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
@@ -48,7 +48,7 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
   const isFull = open >= most
   const effect = isFull ? 'it cannot accept connections' : 'without a free one it cannot accept connections'
   const text = `${name} (process ${pid}) uses ${open} of ${most} file descriptors: ${effect}`
-  const raise = `prlimit --pid ${pid} --nofile=${most * 4}:${most * 4}`
+  const raise: string = raiseFileLimit(pid, most)
   return report('no-files', text, {
     ...(!isFull && { case: 'while some are free', clients: 'nothing yet' }),
     values: { program: name, pid, open, limit: most },

@@ -19,7 +19,8 @@ interface Group {
 const maxFaults: number = 1_000
 
 /** A joined fault takes the place of its first member. */
-export function joinSharedCauses(faults: readonly Fault[], context: Context): readonly Fault[] {
+export function joinSharedCauses(context: Context): readonly Fault[] {
+  const { faults } = context
   if (!faults.some(({ cause }) => findManner(cause))) return faults
   const open: Fault[] = faults
     .filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)

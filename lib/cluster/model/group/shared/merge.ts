@@ -4,6 +4,28 @@ import { worst } from '../../../../core/state.ts'
 import type { Fault, Harm } from '../../fault.ts'
 import type { Context } from '../context.ts'
 
+/**
+ * Returns all faults of the context. The first fault of each group takes the others as its consequences, and the place of the
+ * one that came first.
+ */
+export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fault[] {
+  const joined = new Map<Fault, Fault>()
+  for (const members of groups.filter(({ length }) => length > 1)) {
+    const [leader, ...followers] = members
+    const whole: Fault = {
+      ...mergeFaults(members, context),
+      alike: leader.alike,
+      consequences: [
+        ...leader.consequences,
+        ...followers.flatMap(each => [...each.alike, ...each.consequences]),
+      ],
+      absorbed: [...(leader.absorbed ?? []), ...followers],
+    }
+    for (const each of members) joined.set(each, whole)
+  }
+  return [...new Set(context.faults.map(each => joined.get(each) ?? each))]
+}
+
 /** The first member gives the cause. Each keeps its problems and its harms, so the pager keeps its keys. */
 export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
   const [first] = members

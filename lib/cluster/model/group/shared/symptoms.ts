@@ -1,12 +1,13 @@
 /** Requests that fail together and in the same way are one fault, if they share their service or their servers. */
 
 import { nameWebsites } from '../../../../balancers/tree.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { hasTrait } from '../../../rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 import { findOnset, type Period } from './losses.ts'
-import { mergeFaults } from './merge.ts'
+import { absorb } from './merge.ts'
 
 /** A Symptom is what our own requests or those of real clients get. */
 interface Symptom {
@@ -30,31 +31,20 @@ const maxFaults: number = 50
 const trafficLagMs: number = 60_000
 
 /** A fault without a known cause becomes a consequence of the first fault that shows the same. */
-export function joinSymptoms(faults: readonly Fault[], context: Context): readonly Fault[] {
+export function joinSymptoms(context: Context): readonly Fault[] {
+  const { faults } = context
   const felt: Fault[] = faults.filter(each => each.hurtsUsers && !each.isUnproven && !each.cause.isDoubted)
   if (felt.length < 2) return faults
   const candidates: Candidate[] = felt
     .slice(0, maxFaults)
     .map(each => describeFault(each, context))
     .sort((one, other) => rank(other) - rank(one))
-  const groups = new Map<Candidate, Fault[]>()
+  const groups = new Map<Candidate, NonEmpty<Fault>>()
   for (const each of candidates) {
-    const leader: Candidate | undefined = groups.keys().find(other => follows(each, other))
-    if (leader === undefined) groups.set(each, [])
-    else groups.get(leader)?.push(each.fault)
+    const leader: Candidate = groups.keys().find(other => follows(each, other)) ?? each
+    groups.set(leader, [...(groups.get(leader) ?? []), each.fault])
   }
-  const joined = new Map<Fault, Fault>()
-  for (const [{ fault }, followers] of groups) {
-    if (followers.length === 0) continue
-    const effects: Problem[] = followers.flatMap(({ alike, consequences }) => [...alike, ...consequences])
-    const whole: Fault = {
-      ...mergeFaults([fault, ...followers], context),
-      alike: fault.alike,
-      consequences: [...fault.consequences, ...effects],
-    }
-    for (const each of [fault, ...followers]) joined.set(each, whole)
-  }
-  return [...new Set(faults.map(each => joined.get(each) ?? each))]
+  return absorb([...groups.values()], context)
 }
 
 /** A known cause has the best step. Real clients show more about the servers than one request. */

@@ -3,8 +3,9 @@
 import { findRule, hasTrait, isMistakeInFile } from '../../../rules/rule-index.ts'
 import type { SectionDifference } from '../../../wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
+import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
-import { findArea, findSeverity, type Severity } from '../../settings/effect.ts'
+import { type Area, findArea, findSeverity, type Severity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
 import { matchPackets } from './packets.ts'
 import { isBeside, listWords, namesFailing, type Way } from './way.ts'
@@ -38,6 +39,8 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(way.hosts) || isBeside(difference, way) || !canCause(difference, own))) return 0
   const isOnDirector: boolean = hosts.some(each => context.findDirector(each))
+  // Only a director runs IPVS.
+  if (kind === 'sysctl' && difference.name.includes('.vs.') && !isOnDirector) return 0
   const packets = matchPackets(difference, way, context)
   if (packets === 'others' && !blamed) return 0
   const isNamed: boolean = namesFailing(difference, way)
@@ -65,11 +68,11 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     ],
     [isOfBackEnd && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
-    [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -5],
+    [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -6],
     // Another director reaches the back ends with this setting.
     [isOfBackEnd && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
-    // A proxy treats all servers of a pool alike, unless a setting names one.
-    [fault.cause.rule === 'server-outlier' && isOnDirector && kind === 'proxy' && !isNamed, -4],
+    // A director treats all servers of a pool alike, unless a setting names one.
+    [fault.cause.rule === 'server-outlier' && isOnDirector && !isAimed, -4],
     // Other real servers work with this setting, or behind this director.
     [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
   ]
@@ -94,6 +97,8 @@ export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, i
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
   if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
   if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
+  if (kind === 'program' && name === 'max open files')
+    return way.blamed.includes(kind) && findSeverity(difference) !== 'mild'
   if (kind === 'program') return difference.after === 'stopped' && way.blamed.includes('listener')
   if ((kind === 'proxy' || kind === 'filter') && findSeverity(difference) === 'mild') return false
   return way.blamed.includes(kind) && !isBeside(difference, way)
@@ -116,6 +121,8 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
   if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => way.failing.has(each)))
     return false
   if (way.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
+  // The server has named the reason for its error, so only another target can have led there.
+  if (values.namesCause && findSeverity(difference) !== 'drastic') return false
   if (isOpen || (way.blamed.length === 0 && !isMistakeInFile(check, rule)))
     return fitsSymptom(difference, own)
   // The rule knows the wrong setting, but another one may have taken it away, or have made it necessary.
@@ -123,13 +130,16 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
 }
 
 /** Compares what a setting controls with the way in which the clients fail. */
-function fitsSymptom(difference: OnHosts<SectionDifference>, { way, context }: Case): boolean {
+function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, context }: Case): boolean {
   const { kind, name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = way
   const isDrastic: boolean = findSeverity(difference) === 'drastic'
   const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
-  switch (findArea(difference)) {
+  const area: Area = findArea(difference)
+  // Neither IPVS nor a proxy answers ping or ARP.
+  if ((area === 'balancing' || area === 'requests') && isOfAddress(fault.cause)) return false
+  switch (area) {
     case 'election':
       return isOfElection || services.length === 0 || (isDrastic && !isAnswered && defect === undefined)
     case 'balancing':
@@ -152,6 +162,10 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { way, context }: C
     case 'certificate':
       return defect === undefined && !isAnswered && usesProxy
   }
+}
+
+function isOfAddress({ place, shows, rule }: Problem): boolean {
+  return place === 'VIP' || shows === 'holder' || shows === 'sole holder' || hasTrait(rule, 'silent host')
 }
 
 function runsProxy(host: string, { section }: SectionDifference, { settings }: Context): boolean {

@@ -13,9 +13,11 @@ import { isBeside, namesFailing, type Way } from './way.ts'
 /** With these lines, keepalived.conf tells the checks what the other settings must be. */
 const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
-/** A table and a certificate can fail although no setting has changed. */
-function canCompare({ blamed }: Way): boolean {
-  return blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate')
+/** A table, a certificate and the limit of a program can fail although no setting has changed. */
+export function canCompare({ blamed }: Way): boolean {
+  return (
+    blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate' || kind === 'program')
+  )
 }
 
 /** Returns a real server that has the same problem, but serves its clients. */

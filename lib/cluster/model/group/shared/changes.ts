@@ -1,0 +1,75 @@
+/** Faults are one fault if the same change has triggered them. */
+
+import type { Fault } from '../../fault.ts'
+import { identifySetting } from '../../settings/changes.ts'
+import type { Context } from '../context.ts'
+import { type Ranking, type Rated, rankSuspects } from '../suspects/ranking.ts'
+import { isBlamed } from '../suspects/rate.ts'
+import { isAtMistake, listTriggers } from '../suspects/triggers.ts'
+import { absorb } from './merge.ts'
+
+interface Candidate {
+  readonly fault: Fault
+  readonly triggers: ReadonlySet<string>
+  /** The higher it is, the more its rule knows about the first trigger. */
+  readonly rank: number
+}
+
+interface Group {
+  readonly members: [Fault, ...Fault[]]
+  /** Those that all members have. */
+  triggers: ReadonlySet<string>
+}
+
+/** The search for suspects takes long, so further faults stay apart. */
+const maxFaults: number = 10
+
+/** The fault that knows the change best gives the cause and the step. The others become its consequences. */
+export function joinByChange(context: Context): readonly Fault[] {
+  const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
+  if (open.length < 2) return context.faults
+  const candidates: Candidate[] = open
+    .slice(0, maxFaults)
+    .flatMap(fault => describeFault(rankSuspects(fault, context)) ?? [])
+    .sort((one, other) => other.rank - one.rank)
+  const groups: Group[] = []
+  for (const { fault, triggers } of candidates) {
+    const group: Group | undefined = groups.find(each => !each.triggers.isDisjointFrom(triggers))
+    if (group === undefined) groups.push({ members: [fault], triggers })
+    else {
+      group.members.push(fault)
+      group.triggers = group.triggers.intersection(triggers)
+    }
+  }
+  return absorb(
+    groups.map(({ members }) => members),
+    context,
+  )
+}
+
+function describeFault(ranking: Ranking | undefined): Candidate | undefined {
+  const triggers: Rated[] = ranking === undefined ? [] : listTriggers(ranking)
+  const [first] = triggers
+  if (ranking === undefined || first === undefined) return undefined
+  const { fault } = ranking.own
+  const merits: boolean[] = [
+    isBlamed(first.suspect, ranking.own),
+    // A comparison of two directors does not know which one is wrong.
+    fault.cause.peer === undefined,
+    fault.state === 'CRITICAL',
+    isAtMistake(first, fault.cause),
+    fault.hurtsUsers,
+    fault.shared !== undefined,
+    fault.cause.servers !== undefined,
+  ]
+  return {
+    fault,
+    triggers: new Set(triggers.map(identify)),
+    rank: Number(merits.map(Number).join('')),
+  }
+}
+
+/** The same edit of several hosts is one change. */
+function identify({ suspect }: Rated): string {
+  return `${identifySetting(suspect)}\n${suspect.before}\n${suspect.after}`
+}

@@ -1,0 +1,58 @@
+/** A trigger is a change that explains a fault well enough to act on it. */
+
+import type { RuleId } from '../../../../core/rule.ts'
+import { hasTrait } from '../../../rules/rule-index.ts'
+import type { Problem } from '../../problem.ts'
+import { findArea, findSeverity } from '../../settings/effect.ts'
+import { findOnset, listLosses } from '../shared/losses.ts'
+import type { Ranking, Rated } from './ranking.ts'
+import { isBlamed, points } from './rate.ts'
+import { canCompare } from './weak.ts'
+
+/** A drastic sysctl of a standby that has taken over just reaches this. */
+const minRating: number = points.drastic - 1.5
+
+/** These rules only see that a service or a certificate differs from what it was. */
+const followingEdits: readonly RuleId[] = [
+  'website-failed',
+  'site-outdated',
+  'not-monitored',
+  'port-not-monitored',
+]
+
+/** The likeliest first. */
+export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
+  const { fault, way, context, isWeak } = own
+  // The cause of such a fault may have nothing to do with its harm.
+  if (good === undefined || isWeak || fault.isUnproven) return []
+  const { until: onset } = findOnset(fault, context, listLosses([fault], context)[0]?.servers)
+  const changes: Rated[] = rated.filter(
+    ({ suspect }) => (suspect.found === 'changed' || suspect.found === 'earlier') && suspect.from <= onset,
+  )
+  const blamed: Rated[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
+  if (blamed.length > 0)
+    return blamed.length === 1 ? blamed : blamed.filter(each => isAtMistake(each, fault.cause))
+  // A back end that answers, or one of many, fails for a reason of its own, unless the change names it.
+  const isSpecific: boolean = way.defect !== undefined && (way.defect !== 'way' || way.reachesOthers)
+  const likely: Rated[] = changes.filter(
+    ({ suspect, rating }) =>
+      findSeverity(suspect) === 'drastic' && (isSpecific ? rating > points.drastic : rating >= minRating),
+  )
+  if (showsLostPackets(fault.cause))
+    return likely.filter(
+      ({ suspect }) => findArea(suspect) === 'packets' && suspect.hosts.some(each => way.failing.has(each)),
+    )
+  // If the setting that a rule blames is unchanged, something else has made the rule fire.
+  const hasNoCause: boolean = lacksFix || canCompare(way) || followingEdits.includes(fault.cause.rule)
+  return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
+}
+
+/** The rule finds fault with the very line that has changed. */
+export function isAtMistake({ suspect: { place } }: Rated, { values }: Problem): boolean {
+  return place === `${values.file}:${values.line}`
+}
+
+function showsLostPackets({ rule, shows, place }: Problem): boolean {
+  if (rule === 'no-ping-reply' || rule === 'off-link') return true
+  return shows === 'way' || (hasTrait(rule, 'silent host') && place !== 'VIP')
+}

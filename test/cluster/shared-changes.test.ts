@@ -1,0 +1,102 @@
+import { describe, expect, test } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { readMemory } from '../../lib/cluster/wire/memory.ts'
+import { type Change, packChanges, Unpacker } from '../../lib/cluster/wire/settings/pack.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { findRecording } from './laws/support/recordings.ts'
+import { ask } from './pager/support.ts'
+
+/** @param name the seed and the scene of a random change, such as `9-dr-3` */
+function open(name: string, moment = 'changed'): Snapshot {
+  const [seed, shape, number] = name.split('-')
+  return openLook(
+    findRecording(`gallery/changes/${seed}-${shape}-looks`, `${shape}-${number}/${moment}/look`),
+  )
+}
+
+/** Without the director that the scene has stopped, and without its harmless edits of the IPVS table. */
+const listCauses = (snapshot: Snapshot) =>
+  makeCluster(snapshot)
+    .faults.map(({ cause }) => cause.rule)
+    .filter(rule => rule !== 'keepalived-not-running' && rule !== 'threshold-differs')
+
+function editJournals(snapshot: Snapshot, edit: (changes: readonly Change[]) => Change[]): Snapshot {
+  const hosts = (snapshot.past?.hosts ?? []).map(host =>
+    host.journal === undefined
+      ? host
+      : { ...host, journal: packChanges(edit(new Unpacker().readChanges(host.journal) ?? [])) },
+  )
+  return { ...snapshot, past: { hosts, onsets: [] } }
+}
+
+describe('one change is one fault', () => {
+  test.each([
+    ['a removed line also makes the directors differ', '9-dr-3', 'no-protocol'],
+    ['a wrong VIP also fails ping', '7-nat-2', 'vip-in-no-instance'],
+    ['a rule of the real servers also drops large pings', '9-dr-11', 'firewall-limit'],
+    ['a real server without ARP also fails ping', '9-dr-1', 'no-real-server'],
+    ['the standby has lost the same port', '8-haproxy-2', 'service-down'],
+    ['too few file descriptors also fail the health checks', '7-haproxy-7', 'no-files'],
+    ['a shaper also delays ping', '9-nginx-8', 'no-answer'],
+    ['a website has moved to another port', '9-nginx-6', 'website-failed'],
+  ])('if %s', (_, name, rule) => {
+    const withoutLint = (rules: string[]) => rules.filter(each => each !== 'pair-vip-prefix')
+    expect(withoutLint(listCauses(open(name)))).toEqual([rule])
+    expect(withoutLint(listCauses(editJournals(open(name), () => []))).length).toBeGreaterThan(1)
+  })
+
+  test('and only Clients notifies about it', () => {
+    expect(ask(open('8-haproxy-2'), '--about', 'redundancy').state).toBe('OK')
+  })
+})
+
+describe('two faults stay two', () => {
+  test.each([
+    ['each has its own change', '4-dr-6', ['no-route-back', 'invalid-setting']],
+    [
+      'a change may explain a fault whose rule knows its cause',
+      '4-nat-4',
+      ['ip-forward-off', 'director-address-twice'],
+    ],
+    ['a change cannot explain a split brain', '4-nat-7', ['requests-failing', 'split-brain']],
+  ])('if %s', (_, name, rules) => {
+    expect(listCauses(open(name))).toEqual(rules)
+  })
+
+  test('if one edit has two changes, and a mistake lies in neither line', () => {
+    const addOther = (changes: readonly Change[]): Change[] =>
+      changes.flatMap(each =>
+        each.kind === 'keepalived'
+          ? [each, { ...each, name: 'priority', before: '150', after: '160', place: undefined }]
+          : each,
+      )
+    expect(listCauses(open('8-dr-9'))).toEqual(['vrrp-stops'])
+    expect(listCauses(editJournals(open('8-dr-9'), addOther))).toEqual(['vrrp-stops', 'vrrp-value'])
+  })
+
+  test('without a good snapshot before them', () => {
+    expect(listCauses({ ...open('9-dr-1'), sightings: undefined })).toHaveLength(2)
+  })
+})
+
+test('Redundancy keeps the alarm of a fault that another one absorbs', () => {
+  const listKeys = (snapshot: Snapshot) => {
+    const { mail } = ask(snapshot, '--about', 'redundancy', '--previous', 'HARD,0,OK,OK,OK,')
+    return [...(readMemory(mail)?.seen.keys() ?? [])].sort()
+  }
+  const joined: Snapshot = open('5-nat-3', 'beforeFailover')
+  const apart: Snapshot = editJournals(joined, () => [])
+  expect([listCauses(joined).length, listCauses(apart).length]).toEqual([1, 2])
+  expect(listKeys(joined).length).toBeGreaterThan(1)
+  expect(listKeys(joined)).toEqual(listKeys(apart))
+})
+
+test.each([
+  ['a closed port', '8-haproxy-2', /^fix it on lb1 and lb2: Undo this change/m],
+  ['a gateway that is gone', '8-nat-6', /^fix it on lvs1 and lvs2: Undo this change/m],
+  ['a rule with a command', '9-dr-9', /ip link set eth0 up/],
+])('the step undoes the change unless the rule knows better: %s', (_, name, step) => {
+  const { line, rest } = ask(open(name), '--about', 'clients')
+  expect([line, ...rest.slice(0, 2)].join('\n')).toMatch(step)
+})
