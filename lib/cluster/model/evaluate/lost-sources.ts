@@ -57,7 +57,7 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
   const { host, name, reason = 'it is not readable', actions = [] } = source
   const command: string = `${writeCommandLine('status', facts.snapshot.naming ?? [])} --forget-sources`
   const forget = elsewhere(fix('If you have removed it on purpose, run on the monitoring host', command))
-  const finding = report('source-lost', say`${name} on ${thisHost} is lost: ${reason}`, {
+  const finding = report('source-lost', say`${thisHost} has lost ${name}: ${reason}`, {
     actions: [...actions.slice(0, 1), forget],
   })
   return toProblem(host, finding, facts)
@@ -70,7 +70,7 @@ function reportDoubt(failing: Failing, facts: Facts): Problem {
   const vips: string[] = [...new Set(services.flatMap(({ vip }) => vip ?? []))]
   return {
     ...reportLoss(failing, facts),
-    text: say`${name} on ${thisHost} has shown harm to clients, but is lost now: ${reason}`,
+    text: say`${thisHost} has lost ${name}, which had shown harm to clients: ${reason}`,
     place: 'service',
     about: { vips, services: services.map(({ key }) => key) },
     vips: new Set(vips),

@@ -3,6 +3,7 @@
 import { compareSettings, type Identities } from '../../../core/compare-settings.ts'
 import { formatCount, limits } from '../../../core/limits.ts'
 import { markTime, type Setting, type SettingKind, wordOfSetting } from '../../../core/setting.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
 import type { Certificate } from '../../wire/certificate.ts'
 import type { Snapshot } from '../../wire/look.ts'
 import { updateName } from '../../wire/settings/names.ts'
@@ -38,6 +39,8 @@ export interface Journal {
 }
 
 const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
+
+const maxSubnets: number = 50
 
 const ofOlderAgent: string = 'version 0.12.0 has read it, which hides more words than later versions'
 
@@ -95,6 +98,17 @@ export class ClusterSettings {
   /** undefined if it is unknown. */
   read(section: Section | undefined): readonly Setting[] | undefined {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
+  }
+
+  /** The length of the prefix of the subnet in which this host reaches an address without a router. */
+  findOwnPrefix(host: string, address: string): number | undefined {
+    const own = this.read(this.of(host).sections.find(({ kind }) => kind === 'address')) ?? []
+    const [, prefix] =
+      own
+        .slice(0, maxSubnets)
+        .map(({ value }) => value.split(/[/ ]/))
+        .find(([each = '', length]) => isInSubnet(address, each, Number(length))) ?? []
+    return prefix === undefined ? undefined : Number(prefix)
   }
 
   /** Two hosts, or one host at two times. It omits what must differ, what follows the VIPs, and derived values. */

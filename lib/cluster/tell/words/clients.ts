@@ -82,8 +82,12 @@ function describeSharedHarms(harms: NonEmpty<Harm>): Who {
     ...harms.flatMap(({ part }) => part?.websites ?? []),
     ...pools.map(name => `the pool ${name}`),
   ])
-  const targets: Target[] = [...new Set(harms.flatMap(({ part, target }) => (part ? [] : target)))]
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
+  // All websites stand for their service.
+  const covered = new Set(harms.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
+  const targets: Target[] = [
+    ...new Set(harms.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target))),
+  ]
   const isPathOfOther = (name: string): boolean =>
     name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
   const parts: string[] = [...names].filter(each => !isPathOfOther(each))

@@ -98,11 +98,18 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
 const mostGroups = 4
 
 /** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
-function listOwnSteps({ cause, alike, consequences }: Fault, cluster: Cluster): NextStep[] {
+function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
-  const same = [cause, ...alike.filter(each => isLocal && each !== cause && isOnItsHost(each, cluster))]
+  // A standby with the same change needs the same repair.
+  const ofStandbys: Problem[] = absorbed.flatMap(each =>
+    each.cause.values.reason === cause.rule ? each.alike : [],
+  )
+  const same = [
+    cause,
+    ...[...alike, ...ofStandbys].filter(each => isLocal && each !== cause && isOnItsHost(each, cluster)),
+  ]
   const hints = [...Map.groupBy(same, ({ host }) => host)].map(([host, own]) => {
     // A tracked script only shows that a program does not run. Its unit shows why a plain start would fail.
     const ofUnit = consequences.find(

@@ -11,6 +11,7 @@ import type { Fault } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findSeverity } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
+import { isRouteAside } from '../suspects/packets.ts'
 import { doCoincide, findOnset, findStrike, type Loss } from './losses.ts'
 
 const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
@@ -19,7 +20,8 @@ const maxCuts: number = 50
 /** Finds a change that may block all these servers, and that each of their directors has had just before. */
 export type FindCut = (losses: NonEmpty<Loss>) => Change | undefined
 
-export function indexCuts({ settings }: Context): FindCut {
+export function indexCuts(context: Context): FindCut {
+  const { settings } = context
   const known = new Map<string, Change[]>()
   const listCuts = (host: string): Change[] =>
     sumChanges(settings.readJournal(host)?.changes ?? [])
@@ -29,7 +31,9 @@ export function indexCuts({ settings }: Context): FindCut {
     const [first = [], ...others] = losses[0].directors.map(host =>
       known
         .getOrInsertComputed(host, listCuts)
-        .filter(each => losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss))),
+        .filter(each =>
+          losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss, context)),
+        ),
     )
     return first.findLast(({ kind }) => others.every(own => own.some(each => each.kind === kind)))
   }
@@ -40,11 +44,13 @@ function readSetting({ kind, within, name, before, after = before }: Change): st
   return kind === 'route' ? name : `${within} ${name} ${after}`
 }
 
-function mayCause(change: Change, { manner, servers }: Loss): boolean {
+function mayCause(change: Change, { manner, servers, directors }: Loss, context: Context): boolean {
   const setting: string = readSetting(change)
   const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(setting))
   // Health checks are not forwarded, and nearly all use TCP.
   const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
+  const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
+  if (isRouteAside({ ...change, hosts: directors }, hosts, context)) return false
   return fits && !isAside && servers.every(each => concerns(setting, splitAddress(each.address)))
 }
 

@@ -4,7 +4,7 @@ import { locateDefect } from '../../../../balancers/defect.ts'
 import { isPaused, type Server, splitAddress } from '../../../../balancers/tree.ts'
 import { parseAddress } from '../../../../core/address.ts'
 import type { NonEmpty } from '../../../../core/group-alike.ts'
-import { isInSubnet, networkOf } from '../../../../core/subnet.ts'
+import { networkOf } from '../../../../core/subnet.ts'
 import type { SharedPart } from '../../fault.ts'
 import type { Context } from '../context.ts'
 import type { Loss } from './losses.ts'
@@ -13,7 +13,6 @@ import type { Loss } from './losses.ts'
 type Scope = (loss: Loss) => SharedPart | undefined
 
 const maxNamed: number = 10
-const maxNetworks: number = 50
 
 const findHost = ({ address }: Server): string => splitAddress(address).host ?? address
 const findPort = ({ address }: Server): string => `${splitAddress(address).port}`
@@ -92,12 +91,9 @@ function indexSubnets(
   [director = '']: readonly string[],
   { settings }: Context,
 ): (server: Server) => string | undefined {
-  const addresses = settings.read(settings.of(director).sections.find(({ kind }) => kind === 'address')) ?? []
-  const networks = addresses.slice(0, maxNetworks).map(({ value }) => value.split(/[/ ]/))
   const known = new Map<string, string | undefined>()
   return server =>
-    known.getOrInsertComputed(findHost(server), host => {
-      const own = networks.find(([address = '', prefix]) => isInSubnet(host, address, Number(prefix)))
-      return networkOf(host, Number(own?.[1] ?? (parseAddress(host)?.family === 6 ? 64 : 24)))
-    })
+    known.getOrInsertComputed(findHost(server), host =>
+      networkOf(host, settings.findOwnPrefix(director, host) ?? (parseAddress(host)?.family === 6 ? 64 : 24)),
+    )
 }

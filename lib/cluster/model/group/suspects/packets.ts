@@ -20,6 +20,8 @@ export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, c
   if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
   if (/(?<!,)\budp[ _]/.test(setting) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
+  const targets: string[] = endpoints.map(({ host = '' }) => host)
+  if (way.defect !== undefined && isOnDirector && isRouteAside(difference, targets, context)) return 'others'
   const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
   // A real server may forward to its containers, and so may a director.
   if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
@@ -32,6 +34,20 @@ export function matchPackets(difference: OnHosts<SectionDifference>, way: Way, c
     matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, way, context),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
+}
+
+/** The directors reach these addresses in their own subnets, so the route to a wider network does not carry their packets. */
+export function isRouteAside(
+  { name, before, after, hosts }: OnHosts<SectionDifference>,
+  addresses: readonly string[],
+  { settings }: Context,
+): boolean {
+  const [route, length = 0] = /^route (?:default|\S+\/(\d+))$/.exec(name) ?? []
+  const isNearer = (address: string): boolean =>
+    hosts.every(host => Number(settings.findOwnPrefix(host, address)) > Number(length))
+  // A routing rule may prefer another table.
+  const isMain: boolean = !/\btable\b/.test(`${before} ${after}`)
+  return route !== undefined && isMain && addresses.length > 0 && [...new Set(addresses)].every(isNearer)
 }
 
 function matchPorts(

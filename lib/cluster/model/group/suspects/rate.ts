@@ -152,6 +152,11 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, conte
     case 'packets':
       // An application may fail because it does not reach its database.
       if (!isOnDirector) return !isAnswered || isGatewayError || isDrastic
+      // A lost packet does not refuse a connection.
+      if (defect === 'port')
+        return kind === 'filter'
+          ? !/\bdrop\b/i.test(difference.after ?? '') && isDrastic
+          : namesFailing(difference, way)
       if (defect !== undefined)
         return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
       // An answer of the application has passed the director in both directions.
