@@ -97,6 +97,22 @@ describe('a lost source', () => {
     expect(await watch.see(healthy)).toEqual(mails(/^Redundancy RECOVERY/))
   })
 
+  test('gets no mail of its own while its program hangs, but an earlier alarm stays', async () => {
+    const report = reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'no-files', 'no file is left', {
+      about: { services },
+      values: { role: 'holder' },
+    })
+    const silent: Snapshot = withSources([log, { ...statistics, isReadable: false }])
+    const hanging: Snapshot = withReports(
+      { ...silent, views: [...without('d2', silent), ...without('d1', healthy)] },
+      report,
+    )
+    expect(await (await startWith(healthy)).see(hanging)).toEqual(mails(/^Clients PROBLEM/))
+    const watch = await startWith(healthy, { ...hanging, reports: silent.reports })
+    await watch.see({ ...hanging, reports: silent.reports })
+    expect(await watch.see(hanging)).toEqual(mails(/^Clients PROBLEM/))
+  })
+
   test('can be forgotten, and counts again after its return', async () => {
     const watch = await startWith(healthy, lost)
     await watch.call(lost, { 'forget-sources': true })
@@ -192,7 +208,7 @@ describe('an alarm of Clients that rests on a log', () => {
 
   test('gives one mail, although both directors lose their logs', async () => {
     expect(await (await startWith(failing)).see(lost)).toEqual(
-      mails(/^Clients .*served\. The log of HAProxy on d1 has/),
+      mails(/^Clients .*served\. d1 has lost the log of HAProxy/),
     )
   })
 

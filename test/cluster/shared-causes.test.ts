@@ -9,6 +9,7 @@ import { openLook, readTexts } from '../lab/status/look-files.ts'
 import { findRecording } from './laws/support/recordings.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
+import { editJournals } from './settings/journals.ts'
 
 const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
 const open = (name: string): Snapshot => openLook(texts.get(name) ?? '')
@@ -76,6 +77,18 @@ describe('pools that fail together', () => {
   it('stay apart if only two hosts die, although that empties a subnet, or if they fail in different ways', () => {
     expect(listKinds(open('two-hosts'))).toEqual([undefined, undefined])
     expect(listKinds(open('subnet-and-blog'))).toEqual(['subnet', undefined])
+  })
+
+  it.each([
+    ['two silent hosts', 'two-hosts', 'route', 'route default', 'via 192.0.2.100 dev eth0'],
+    ['a closed port', 'blog', 'filter', 'iptables INPUT policy', 'DROP'],
+  ] as const)('do not blame a change that cannot explain %s', (_, scene, kind, name, after) => {
+    const snapshot: Snapshot = open(scene)
+    const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
+    const change = { ...times, kind, section: kind, within: [], name, after }
+    const changed: Snapshot = editJournals(snapshot, () => [change])
+    expect(ask(changed, '--about', 'clients').mail).not.toContain('changed')
+    expect(listKinds(changed)).toEqual(listKinds(snapshot))
   })
 
   it('do not include a pool that has been down for an hour', () => {

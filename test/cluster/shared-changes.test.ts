@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../lib/cluster/wire/memory.ts'
-import { type Change, packChanges, Unpacker } from '../../lib/cluster/wire/settings/pack.ts'
+import type { Change } from '../../lib/cluster/wire/settings/pack.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { findRecording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
+import { editJournals } from './settings/journals.ts'
 
 /** @param name the seed and the scene of a random change, such as `9-dr-3` */
 function open(name: string, moment = 'changed'): Snapshot {
@@ -20,15 +21,6 @@ const listCauses = (snapshot: Snapshot) =>
   makeCluster(snapshot)
     .faults.map(({ cause }) => cause.rule)
     .filter(rule => rule !== 'keepalived-not-running' && rule !== 'threshold-differs')
-
-function editJournals(snapshot: Snapshot, edit: (changes: readonly Change[]) => Change[]): Snapshot {
-  const hosts = (snapshot.past?.hosts ?? []).map(host =>
-    host.journal === undefined
-      ? host
-      : { ...host, journal: packChanges(edit(new Unpacker().readChanges(host.journal) ?? [])) },
-  )
-  return { ...snapshot, past: { hosts, onsets: [] } }
-}
 
 describe('one change is one fault', () => {
   test.each([
@@ -95,6 +87,7 @@ test('Redundancy keeps the alarm of a fault that another one absorbs', () => {
 test.each([
   ['a closed port', '8-haproxy-2', /^fix it on lb1 and lb2: Undo this change/m],
   ['a gateway that is gone', '8-nat-6', /^fix it on lvs1 and lvs2: Undo this change/m],
+  ['a standby with the same rule', '5-haproxy-16', /^fix it on lb1 and lb2: .*iptables/m],
   ['a rule with a command', '9-dr-9', /ip link set eth0 up/],
 ])('the step undoes the change unless the rule knows better: %s', (_, name, step) => {
   const { line, rest } = ask(open(name), '--about', 'clients')

@@ -175,9 +175,8 @@ async function readStatistics(
     const state = text.ok ? parseStatistics(text.value) : undefined
     if (state !== undefined) return { state }
     const reason: string = text.ok ? 'the answer has an unknown format' : text.text
-    problem = failure('closed', `${place.address}: ${reason}`, [
-      fix('Reload HAProxy, so that it opens its socket again'),
-    ])
+    const start: string = reason.includes(place.address) ? '' : `${place.address}: `
+    problem = failure('closed', start + reason, [fix('Reload HAProxy, so that it opens its socket again')])
     if (!text.ok && text.kind === 'denied')
       refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
   }

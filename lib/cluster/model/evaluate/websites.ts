@@ -239,8 +239,6 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Pr
   const renew: string = certificate.issuer
     ? 'Get a new chain from the issuer, install it'
     : 'Renew the certificate'
-  const action: string =
-    renewed.length > 0 ? `Copy the newer certificate from ${renewed[0]} to ${holders}` : renew
   return {
     ...locate(own, listNames(own), parts),
     rule: 'certificate-expires',
@@ -249,7 +247,7 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Pr
     text: describeExpiry(own, renewed.length > 0 ? ` on ${holders}` : ''),
     clients: days < 0 ? 'all fail' : 'nothing yet',
     values: { reason: 'certificate-expires', witnesses: renewed.join(' ') || undefined },
-    actions: [fix(`${action}, and reload the service`)],
+    actions: [fix(`${renew}, and reload the service`)],
   }
 }
 

@@ -4,7 +4,7 @@ import { isOfLoopback } from '../../../core/address.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Parts } from '../parts.ts'
-import { isOfWebsite, type Problem } from '../problem.ts'
+import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 
 /** Returns the problems that this one explains, each as `RULE` or `RULE:VARIANT`. */
 export function listLocalEffects(problem: Problem, all: readonly Problem[], parts: Parts): string[] {
@@ -12,6 +12,8 @@ export function listLocalEffects(problem: Problem, all: readonly Problem[], part
     ...listTrackerEffects(problem, all),
     ...(isReplicaLost(problem, all) ? ['commits-hang:replica'] : []),
     ...(stopsPing(problem) ? ['no-reply', 'unreachable'] : []),
+    // A program that accepts no connection does not answer at its stats socket either.
+    ...(doClientsNotice(problem) && hasTrait(problem.rule, 'of program') ? ['source-lost'] : []),
     ...(findStepDown(problem, all, parts) ? ['keepalived-not-running'] : []),
   ]
 }

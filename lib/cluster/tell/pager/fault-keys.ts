@@ -18,11 +18,12 @@ function keyOfAbsence(host: string): string {
 }
 
 /**
- * Each dead service of a director counts, although one tracked script may stand for all of them. An absorbed fault keeps its
- * keys, so that its alarm does not end.
+ * Each dead service of a director counts, although one tracked script may stand for all of them. A lost source and an absorbed
+ * fault keep their keys, so that their alarms do not end.
  */
 export function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
-  return [...alike, ...consequences.filter(isDeadOnDirector), ...absorbed.flatMap(listFaults)]
+  const own: Problem[] = consequences.filter(each => isDeadOnDirector(each) || each.rule === 'source-lost')
+  return [...alike, ...own, ...absorbed.flatMap(listFaults)]
 }
 
 function isDeadOnDirector({ rule, place, values }: Problem): boolean {

@@ -1,0 +1,11 @@
+import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
+import { type Change, packChanges, Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
+
+/** Replaces the changes that each host has had. */
+export function editJournals(snapshot: Snapshot, edit: (changes: readonly Change[]) => Change[]): Snapshot {
+  const hosts = (snapshot.past?.hosts ?? []).map(host => ({
+    ...host,
+    journal: packChanges(edit((host.journal && new Unpacker().readChanges(host.journal)) || [])),
+  }))
+  return { ...snapshot, past: { hosts, onsets: [] } }
+}
