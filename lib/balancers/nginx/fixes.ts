@@ -40,5 +40,10 @@ export const errorFixes: readonly ErrorFix[] = [
     error: /^(?:open|mkdir)\(\).*Permission denied/,
     change: 'give the user of nginx access to the path in its error log',
   },
+  {
+    status: 403,
+    error: /Permission denied/,
+    change: 'let the user of nginx read the files of this website, and enter their folders',
+  },
   { status: 413, change: 'raise client_max_body_size' },
 ]

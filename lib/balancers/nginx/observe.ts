@@ -25,7 +25,8 @@ const manyErrors: number = 3
 const mostLogs: number = 5
 /** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
 const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
-const ofConfiguration: RegExp = /^[^,"]*(?:no resolver defined|redirection cycle)/
+const ofConfiguration: RegExp =
+  /^[^,"]*(?:no resolver defined|redirection cycle|"[^"]*" (?:failed|is forbidden) \(13: )/
 /** The warnings of PHP look like errors of its server, but the request may succeed. */
 const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 

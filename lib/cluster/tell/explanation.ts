@@ -202,19 +202,17 @@ function listMainSteps(
     ...ofCheck,
     ...(adviseOnShared(fault, inquiry) ?? listSteps(fault, cluster, cutOff)),
   ]
-  if (inquiry?.isClear && ofChange.length > 0) return [...ofChange, ...own.map(asAlternative)]
-  if (ofCheck.length === 0 && !hasKnownFix(cause)) return [...ofChange, ...own]
-  return [...own, ...ofChange.filter(({ kind }) => kind === 'fix')]
+  const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
+  if (undoes) return [...ofChange, ...own.map(asAlternative)]
+  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...own]
+  return [...own, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
 }
 
 function asAlternative(step: NextStep): NextStep {
   return step.label.startsWith('fix it') ? { ...step, label: `or ${step.label}` } : step
 }
 
-/** A log, or a request that differs from the health check, has shown what ends this problem. */
-function hasKnownFix({ hasOwnFix, values, actions }: Problem): boolean {
-  return (
-    hasOwnFix ??
-    (actions[0]?.kind === 'fix' && (values.checkDiffers !== undefined || values.defect === 'status'))
-  )
+/** A request that differs from the health check has shown what ends this problem. */
+function correctsHealthCheck({ values, actions }: Problem): boolean {
+  return actions[0]?.kind === 'fix' && (values.checkDiffers !== undefined || values.defect === 'status')
 }
