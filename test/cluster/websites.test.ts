@@ -6,7 +6,9 @@ import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/balancers/haproxy/config.ts'
+import { observeNginx } from '../../lib/balancers/nginx/observe.ts'
 import { type OwnProgram, publishPool } from '../../lib/balancers/program.ts'
+import type { WatchRequest } from '../../lib/balancers/proxy/proxy.ts'
 import { askWebsites } from '../../lib/cluster/look/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
@@ -19,8 +21,10 @@ import { startDeadline } from '../../lib/runtime/clock.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { dead, makePool } from '../balancers/trees.ts'
 import { type CertificateRequest, makeIdentity } from '../support/certificate.ts'
+import { within } from '../support/deadline.ts'
 import { explainAll } from './diagnose.ts'
 import { ask } from './pager/support.ts'
+import { reportOf, withReports } from './support.ts'
 
 const recorded: Snapshot = JSON.parse(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
@@ -464,4 +468,29 @@ test.each([
   const text: string = nameError(`2027/01/02 21:06:39 [error] 26#26: *1 ${line}`)
   own.program = { name: 'nginx', error: { text, seconds: 1, pools: [pool] } }
   expect(findFirstStep(await own.look())).toContain(step)
+})
+
+test('nginx logs that it may not read a page, and its service gets 403', async () => {
+  const line: string =
+    '[error] 26#26: *1 open() "/var/www/index.html" failed (13: Permission denied), client: ::1'
+  const log: Buffer = Buffer.from(
+    `${new Date().toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ')} ${line}\n`,
+  )
+  const probes = { ...world, readFileEnd: async () => success({ bytes: log }) } as unknown as Probes
+  const request = {
+    proxy: { name: 'nginx' },
+    services: [],
+    config: { errorLogs: ['/error.log'], pools: [], entrances: [] },
+    pools: [],
+    entrances: [],
+  } as unknown as WatchRequest
+  const { error } = await within(30, deadline => observeNginx(request, probes, deadline))
+  const own = await start()
+  own.program = { name: 'nginx', error }
+  const refusal = reportOf({ host: vip, check: 'check_vip_service', port: 443 }, 'status', '403 Forbidden', {
+    about: { services: [service] },
+    values: { status: 403 },
+    clients: 'all fail',
+  })
+  expect(findFirstStep(withReports(await own.look(), refusal))).toContain('read the files')
 })
