@@ -88,6 +88,12 @@ test.each([
   ['a closed port', '8-haproxy-2', /^fix it on lb1 and lb2: Undo this change/m],
   ['a gateway that is gone', '8-nat-6', /^fix it on lvs1 and lvs2: Undo this change/m],
   ['a standby with the same rule', '5-haproxy-16', /^fix it on lb1 and lb2: .*iptables/m],
+  [
+    'a mistake whose fix would not restore the port',
+    '10-dr-5',
+    /^fix it on lvs1 and lvs2: Undo this change\. Then: .*reload keepalived/m,
+  ],
+  ['one of two changes of a director', '10-haproxy-3', /^fix it on lb1: Remove this rule/m],
   ['a rule with a command', '9-dr-9', /ip link set eth0 up/],
 ])('the step undoes the change unless the rule knows better: %s', (_, name, step) => {
   const { line, rest } = ask(open(name), '--about', 'clients')

@@ -190,9 +190,10 @@ function listMainSteps(
   { disagreement, cutOff, inquiry }: Details,
 ): NextStep[] {
   const { cause } = fault
-  // Nobody should load a file before its mistake is fixed.
+  // The rule for a mistake in a file has the exact fix. But that need not restore a service that the same edit has cut off.
+  const hasCutOff: boolean = Boolean(inquiry?.isClear && fault.absorbed?.some(({ hurtsUsers }) => hurtsUsers))
   const ofChange: NextStep[] =
-    inquiry && (inquiry.isWeak || !isMistakeInFile(cause.check, cause.rule))
+    inquiry && (inquiry.isWeak || hasCutOff || !isMistakeInFile(cause.check, cause.rule))
       ? adviseOnLead(inquiry, cluster)
       : []
   const ofCheck: NextStep[] =

@@ -36,7 +36,7 @@ export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
   const isSpecific: boolean = way.defect !== undefined && (way.defect !== 'way' || way.reachesOthers)
   const likely: Rated[] = changes.filter(
     ({ suspect, rating }) =>
-      findSeverity(suspect) === 'drastic' && (isSpecific ? rating > points.drastic : rating >= minRating),
+      rating > points.drastic || (!isSpecific && rating >= minRating && findSeverity(suspect) === 'drastic'),
   )
   if (showsLostPackets(fault.cause))
     return likely.filter(

@@ -165,11 +165,12 @@ function splitTrees(
   services: readonly Service[],
   { trees }: Context,
 ): { pools: Pool[]; names: string[]; otherNames: string[] } {
-  const list = (key: 'pools' | 'websites' | 'backEnds'): Set<string | undefined> =>
+  const list = (key: 'pools' | 'websites'): Set<string | undefined> =>
     new Set(all.flatMap(({ about }) => about[key] ?? []))
   const websites = trees.flatMap(each => each.websites)
   const allPools: Pool[] = trees.flatMap(each => each.pools)
-  const backEnds = list('backEnds')
+  // A host may fail in one pool only.
+  const backEnds = new Set(all.flatMap(({ about }) => (about.pools ? [] : (about.backEnds ?? []))))
   const asked = new Set([...list('websites')].map(each => each?.split('/')[0] ?? ''))
   const named = websites.filter(({ names }) => names.some(each => asked.has(each)))
   const failing = new Set([
@@ -207,6 +208,8 @@ export function isBeside(difference: SectionDifference, way: Way): boolean {
     (block.startsWith('frontend ') || (name !== 'server' && namesFailing(difference, way)))
   )
     return false
-  // The block has the name of its new protocol.
-  return name !== 'protocol' && way.working.has(block.split(' ').at(-1) ?? '')
+  // A renamed pool still works. But a virtual server with a new port or protocol has lost its clients.
+  const blocks: string[] =
+    kind === 'proxy' && within.length === 0 ? [block, withoutChecksum(after ?? '')] : [block]
+  return name !== 'protocol' && blocks.some(each => way.working.has(each.split(' ').at(-1) ?? ''))
 }
