@@ -11,7 +11,6 @@ export const check: Check = {
   summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
   reads: ['keepalived.conf', 'ip_vs table'],
   rules: driftRules,
-  remedies: async () => (await import('../lib/checks/ipvs-drift/remedies.ts')).driftRemedies,
   modes: [
     defineMode({
       options: driftOptions,

@@ -12,7 +12,6 @@ export const check: Check = {
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
   reads: ['keepalived.conf', 'processes'],
   rules,
-  remedies: async () => (await import('../lib/checks/keepalived-config/remedies.ts')).remedies,
   modes: [
     defineMode({
       options: configOptions,

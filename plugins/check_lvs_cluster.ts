@@ -25,7 +25,6 @@ export const check: Check = {
   summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
   reads: ['site file', 'connections', 'ping'],
   rules: clusterRules,
-  remedies: async () => (await import('../lib/cluster/rules/cluster-remedies.ts')).clusterRemedies,
   modes: [
     defineMode({
       options: clusterOptions,

@@ -10,7 +10,6 @@ export const check: Check = {
   service: 'LVS DIRECTOR',
   summary: 'Health of a director: keepalived, its VIPs, the IPVS table, kernel settings and the log',
   rules: directorRules,
-  remedies: async () => (await import('../lib/checks/lvs-director/remedies.ts')).directorRemedies,
   modes: [
     defineMode({
       options: directorOptions,

@@ -17,7 +17,6 @@ export const check: Check = {
   summary: 'Predicts whether clients would be served after each single failure',
   reads: ['site file', 'connections', 'ping'],
   rules: failoverRules,
-  remedies: async () => (await import('../lib/cluster/rules/failover-remedies.ts')).failoverRemedies,
   modes: [
     defineMode({
       options: failoverOptions,

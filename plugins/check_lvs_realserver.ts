@@ -15,7 +15,6 @@ export const check: Check = {
   summary: 'A real server serves its VIPs, does not answer ARP for them, and is not overloaded',
   reads: ['ping', 'connections'],
   rules: realServerRules,
-  remedies: async () => (await import('../lib/checks/lvs-realserver/remedies.ts')).realServerRemedies,
   modes: [
     defineMode({
       options: realServerOptions,

@@ -10,7 +10,6 @@ export const check: Check = {
   service: 'VIP CONFLICT',
   summary: 'Exactly one director holds each VIP: no split brain, no other host that answers for it',
   rules: conflictRules,
-  remedies: async () => (await import('../lib/checks/vip-conflict/remedies.ts')).conflictRemedies,
   modes: [
     defineMode({
       options: conflictOptions,

@@ -10,7 +10,6 @@ export const check: Check = {
   summary: 'VIPs answer ping: packet loss, round trip time and duplicate answers',
   reads: ['ping'],
   rules: pingRules,
-  remedies: async () => (await import('../lib/checks/vip-ping/remedies.ts')).pingRemedies,
   modes: [
     defineMode({
       options: pingOptions,

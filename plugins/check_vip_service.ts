@@ -20,7 +20,6 @@ export const check: Check = {
   summary: 'An HTTP(S), TCP, DNS or UDP service answers through the VIP and on each real server',
   reads: ['connections', 'secrets'],
   rules: serviceRules,
-  remedies: async () => (await import('../lib/checks/vip-service/remedies.ts')).serviceRemedies,
   modes: [
     defineMode({
       flag: 'http',

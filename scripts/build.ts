@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
+import { packPages, pagesAsset, readPages } from '../lib/commands/explain/pages.ts'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
 import {
@@ -168,13 +169,14 @@ async function pack(
   work: string,
 ): Promise<void> {
   const assets: Record<string, string> = {}
-  const addAsset = (key: string, content: string) => {
+  const addAsset = (key: string, content: string | Buffer) => {
     assets[key] = join(work, key)
     writeFileSync(join(work, key), content)
   }
   const main = join(work, 'sea-main.js')
   writeFileSync(main, parts.seaMain)
   for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
+  addAsset(pagesAsset, packPages(readPages()))
   // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
   if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, parts, work))
   const home = seedPkgHome(node, options.arch)

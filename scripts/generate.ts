@@ -1,6 +1,7 @@
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { readPages } from '../lib/commands/explain/pages.ts'
 import { renderIcingaCommands } from '../lib/commands/objects/write/icinga2-commands.ts'
 import { renderNagiosCommands } from '../lib/commands/objects/write/nagios-commands.ts'
 import { renderNrpeCommands } from '../lib/commands/objects/write/nrpe-commands.ts'
@@ -16,7 +17,7 @@ import { renderKeepalivedPage, renderValuesPage } from './generate/keepalived-pa
 import { renderManPages } from './generate/man-page.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
-import { renderRulePages } from './generate/rule-pages.ts'
+import { renderOverviews, updateRulePages } from './generate/rule-pages.ts'
 import { renderSiteSchema } from './generate/site-schema.ts'
 
 /**
@@ -49,8 +50,9 @@ export async function generateFromTables(): Promise<Map<string, string>> {
     ['figures', 'the results of the lab and the benchmark', renderFiguresPage(readText)],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))
-  for (const [path, page] of await renderRulePages(checks))
-    files.set(`docs/${path}`, mark('the rules and remedies of the checks', page))
+  for (const [path, page] of renderOverviews(checks))
+    files.set(`docs/${path}`, mark('the rules and the orders of work', page))
+  for (const [path, page] of updateRulePages(checks, readPages())) files.set(`docs/${path}`, page)
   files.set('package-lock.json', withoutEngines(readText('package-lock.json')))
   for (const [path, text] of renderDefinitions(checks)) files.set(`nagios-cfg/${path}`, text)
   for (const [path, text] of await renderExampleCluster(checks)) files.set(path, text)
@@ -89,9 +91,9 @@ function withoutEngines(lock: string): string {
   return `${JSON.stringify(JSON.parse(lock), (key, value) => (key === 'engines' ? undefined : value), 2)}\n`
 }
 
-/** The generated files in a folder that are missing, out of date, or left over from a deleted rule, check or host. */
+/** The generated files in a folder that are missing, out of date, or left over from a deleted check or host. */
 export function findStale(files: ReadonlyMap<string, string>, folder: string = root): string[] {
-  const patterns: string[] = ['docs/{checks,man,rules}/*.{md,1}', 'nagios-cfg/example/*/*']
+  const patterns: string[] = ['docs/{checks,man}/*.{md,1}', 'nagios-cfg/example/*/*']
   const paths = new Set([...files.keys(), ...globSync(patterns, { cwd: folder })])
   return [...paths].filter(path => {
     const full = join(folder, path)

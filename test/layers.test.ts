@@ -74,7 +74,7 @@ function stepOf(file: string): number {
 }
 
 /** The phase of a check that a file belongs to, by its name or its folder. Undefined for files that all phases share. */
-const phaseOf = (file: string) => /^lib\/checks\/.*?\b(gather|judge|remedies)\b/.exec(file)?.[1]
+const phaseOf = (file: string) => /^lib\/checks\/.*?\b(gather|judge)\b/.exec(file)?.[1]
 /** Node.js modules without I/O, and packages that only parse or validate their arguments. */
 const pure = [
   'node:util',

@@ -25,8 +25,6 @@ export interface System {
   /** Values of ID and ID_LIKE in /etc/os-release, in lower case. */
   readonly ids: readonly string[]
   readonly installer: string
-  /** The words of the installer that upgrade one package. */
-  readonly upgrade: string
   /** The ending of its packages, and the words of the installer that install such a file without a question. */
   readonly file: { readonly format: 'deb' | 'rpm'; readonly install: string }
   /** The package of each program. */
@@ -43,8 +41,6 @@ export interface System {
   }
   readonly sshUnit: string
   readonly syslog: string
-  /** Folders with the addresses and routes of the host. */
-  readonly network: readonly string[]
 }
 
 /** The folders of two programs that set up the network on Debian. */
@@ -65,7 +61,6 @@ export const systems: Readonly<Record<Family, System>> = {
     title: 'Debian',
     ids: ['debian', 'ubuntu'],
     installer: 'apt-get',
-    upgrade: 'install --only-upgrade',
     file: { format: 'deb', install: 'install -y --no-remove -o DPkg::Lock::Timeout=120' },
     packages: {
       ...sameNames,
@@ -87,13 +82,11 @@ export const systems: Readonly<Record<Family, System>> = {
     },
     sshUnit: 'ssh',
     syslog: '/var/log/syslog',
-    network: [networkFolders.ifupdown, networkFolders.netplan, '/etc/systemd/network'],
   },
   redhat: {
     title: 'Red Hat',
     ids: ['rhel', 'fedora', 'centos', 'rocky', 'almalinux', 'ol', 'amzn', 'openeuler', 'euleros', 'anolis'],
     installer: 'dnf',
-    upgrade: 'upgrade',
     file: { format: 'rpm', install: 'install -y' },
     packages: {
       ...sameNames,
@@ -115,7 +108,6 @@ export const systems: Readonly<Record<Family, System>> = {
     },
     sshUnit: 'sshd',
     syslog: '/var/log/messages',
-    network: ['/etc/NetworkManager', '/etc/sysconfig/network-scripts'],
   },
 }
 

@@ -1,6 +1,5 @@
 import type { Finding } from '../core/finding.ts'
 import type { SourceId } from '../core/permissions.ts'
-import type { Remedy } from '../core/remedy.ts'
 import type { Rules } from '../core/rule.ts'
 import type { Deadline } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
@@ -65,8 +64,6 @@ export interface Check {
   /** What it checks, in one line. */
   readonly summary: string
   readonly rules: Rules
-  /** Explains each rule. Loaded only for `lvs-checks explain` and the docs. */
-  readonly remedies: () => Promise<Readonly<Record<string, Remedy>>>
   /** The sources of rules that do not name their own. */
   readonly reads?: readonly SourceId[]
   readonly modes: readonly [AnyMode, ...AnyMode[]]

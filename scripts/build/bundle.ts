@@ -71,13 +71,12 @@ export function bundleProgram(): Promise<string> {
 }
 
 /**
- * One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies.
+ * One check alone starts faster, because V8 prepares each function of a script.
  * @param other a second check in the same script
  */
 export function bundleCheck(name: string, other?: string): Promise<string> {
   const external = [
     ...lazyLibraries,
-    '*/remedies.ts',
     ...(isAgentCheck(name) ? [] : ['*/door/call.ts', '*/door/result.ts']),
     ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
   ]
@@ -92,13 +91,7 @@ export function bundleCheck(name: string, other?: string): Promise<string> {
 }
 
 /** The key of the agent allows nothing that needs these files. */
-const notForAgent = [
-  'remedies.ts',
-  'cluster-remedies.ts',
-  'take-look.ts',
-  'relay/gather.ts',
-  'check_lvs_failover.ts',
-]
+const notForAgent = ['take-look.ts', 'relay/gather.ts', 'check_lvs_failover.ts']
 
 /** The usual call of a director makes no diagnosis. So these functions load their files when they are called. */
 const lateFunctions: Readonly<Record<string, string>> = {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 /** The files that the binary is made of, and the scripts that make it. The lock file stands for Node and all libraries. */
 const patterns: readonly string[] = [
   '{lib,plugins,scripts/build}/**',
+  'docs/rules/*.md',
   'scripts/build.ts',
   'package.json',
   'package-lock.json',

@@ -1,29 +1,111 @@
 import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
+import type { Pages } from '../../lib/commands/explain/pages.ts'
+import {
+  escapeText,
+  labels,
+  PageError,
+  parseSections,
+  type Remedy,
+  type Section,
+  type Step,
+} from '../../lib/commands/explain/remedy.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
-import { listFixes, type Remedy, type Step } from '../../lib/core/remedy.ts'
 import type { Rule } from '../../lib/core/rule.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {
   readonly check: string
-  readonly id: string
   readonly rule: Rule
-  readonly remedy: Remedy | undefined
+  readonly section: Section
 }
 
-/** The explanations of `lvs-checks explain`, by their path in docs/: one page for each word, and rules.md as their index. */
-export async function renderRulePages(checks: readonly Check[]): Promise<Map<string, string>> {
-  const entries: Entry[] = (await Promise.all(checks.map(listEntries))).flat()
+/** Most remedies for keepalived.conf have these steps. A page asks for one with `<!-- shared: NAME -->`. */
+const sharedSteps: ReadonlyMap<string, Step> = new Map([
+  ['show-line', { run: 'check_keepalived_config -v', text: 'It shows the line, and a hint.' }],
+  [
+    'test-file',
+    { run: 'keepalived -t -f /etc/keepalived/keepalived.conf', text: 'keepalived reports the same.' },
+  ],
+  [
+    'check-again',
+    { run: 'check_keepalived_config -v', text: 'The problem must be gone, on the other director too.' },
+  ],
+  ['reload', { run: 'systemctl reload keepalived', text: 'Reload the director that is BACKUP first.' }],
+])
+
+const notice: string = `<!-- Edit the remedy here, from "${labels.means}" on. \`npm run generate\` writes the rest, and the steps marked "shared". -->`
+
+/** The index of the rules and the pages of the orders of work, by their path in docs/. */
+export function renderOverviews(checks: readonly Check[]): Map<string, string> {
   const pages = new Map<string, string>([['rules.md', joinLines(renderIndex(checks))]])
   for (const [word, order] of Object.entries(ordersOfWork)) {
     pages.set(pathOf(word), joinLines(renderOrder(order)))
   }
-  for (const [id, same] of Map.groupBy(entries, each => each.id)) {
-    if (pages.has(pathOf(id))) throw new Error(`the rule ${id} has the name of an order of work`)
-    pages.set(pathOf(id), joinLines(renderRulePage(id, same)))
-  }
   return pages
+}
+
+/** The pages of the rules with their generated parts up to date, by their path in docs/. */
+export function updateRulePages(checks: readonly Check[], pages: Pages): Map<string, string> {
+  const updated = new Map<string, string>()
+  for (const id of listRuleIds(checks)) {
+    try {
+      updated.set(pathOf(id), updateRulePage(id, pages.get(id) ?? '', checks))
+    } catch (error) {
+      // The page stays as its author wrote it. test/scripts/rule-pages.test.ts reports the mistake.
+      if (!(error instanceof PageError)) throw error
+    }
+  }
+  return updated
+}
+
+export function listRuleIds(checks: readonly Check[]): string[] {
+  return [...new Set(checks.flatMap(({ rules }) => Object.keys(rules)))]
+}
+
+/** Keeps the remedies of a page, and writes all else again. Throws a PageError if the page does not fit the rule. */
+export function updateRulePage(id: string, page: string, checks: readonly Check[]): string {
+  const sections: Map<string, Section> = parseSections(id, page)
+  const entries: Entry[] = checks.flatMap(({ name, rules }) => {
+    const rule: Rule | undefined = rules[id]
+    if (rule === undefined) return []
+    const section: Section | undefined = sections.get(name)
+    if (section === undefined) throw new PageError(describeMissing(id, name))
+    return [{ check: name, rule, section: fillSection(id, section) }]
+  })
+  const stray: string | undefined = [...sections.keys()].find(
+    name => !entries.some(({ check }) => check === name),
+  )
+  if (stray !== undefined)
+    throw new PageError(`docs/${pathOf(id)}: remove "## ${stray}", because it is not a check with this rule`)
+  return joinLines(renderRulePage(id, entries))
+}
+
+function describeMissing(id: string, check: string): string {
+  const example: Remedy = {
+    means: 'The consequence for clients and for the cluster.',
+    confirm: [{ run: 'COMMAND', text: 'What it shows.' }],
+    fix: [{ run: 'COMMAND', text: 'What it does.' }],
+  }
+  return joinLines([
+    `The rule ${id} of ${check} has no remedy. Write this into docs/${pathOf(id)}, and run npm run generate:`,
+    '',
+    `## ${check}`,
+    '',
+    ...renderRemedy(example),
+  ])
+}
+
+function fillSection(id: string, section: Section): Section {
+  if ('sameAs' in section) return section
+  const fill = (step: Step): Step => {
+    if (step.shared === undefined) return step
+    const source: Step | undefined = sharedSteps.get(step.shared)
+    if (source !== undefined) return { ...source, shared: step.shared }
+    const known: string = [...sharedSteps.keys()].join(', ')
+    throw new PageError(`docs/${pathOf(id)}: unknown shared step "${step.shared}", use one of ${known}`)
+  }
+  return { ...section, confirm: section.confirm.map(fill), fix: section.fix.map(fill) }
 }
 
 /** The address of the explanation of a rule, relative to docs/. */
@@ -33,16 +115,6 @@ export function linkToRule(check: string, id: string): string {
 
 function pathOf(word: string): string {
   return `rules/${word}.md`
-}
-
-async function listEntries(check: Check): Promise<Entry[]> {
-  const remedies = await check.remedies()
-  return Object.entries(check.rules).map(([id, rule]) => ({
-    check: check.name,
-    id,
-    rule,
-    remedy: remedies[id],
-  }))
 }
 
 function renderIndex(checks: readonly Check[]): string[] {
@@ -94,9 +166,13 @@ function renderOrder({ title, about, stages }: OrderOfWork): string[] {
 }
 
 function renderRulePage(id: string, entries: readonly Entry[]): string[] {
-  const steps: Step[] = entries.flatMap(({ remedy }) => (remedy ? [...remedy.confirm, ...remedy.fix] : []))
+  const steps: Step[] = entries.flatMap(({ section }) =>
+    'sameAs' in section ? [] : [...section.confirm, ...section.fix],
+  )
   const links: string = entries.map(({ check }) => `[${check}](#${check})`).join(', ')
   return [
+    notice,
+    '',
     `# ${id}`,
     '',
     ...(entries.length === 1 ? [] : [`Several checks have this rule: ${links}.`, '']),
@@ -105,33 +181,35 @@ function renderRulePage(id: string, entries: readonly Entry[]): string[] {
   ]
 }
 
-function renderEntry({ check, rule, remedy }: Entry): string[] {
-  const head: string[] = [
+function renderEntry({ check, rule, section }: Entry): string[] {
+  return [
     `## ${check}`,
     '',
     escapeText([`${stateOf(rule)}: ${rule.when}.`, ...describeCases(rule)].join(' ')),
     '',
     ...(rule.silence === undefined ? [] : [escapeText(rule.silence), '']),
     ...(rule.state === 'advice' ? [aboutAdvice.replace('--strict', '`--strict`'), ''] : []),
-  ]
-  if (remedy === undefined) return head
-  const { means, confirm, never } = remedy
-  const fix: Step[] = listFixes(remedy)
-  return [
-    ...head,
-    escapeText(means),
+    ...('sameAs' in section
+      ? [`${labels.sameAs} [${section.sameAs}](#${section.sameAs}).`, '']
+      : renderRemedy(section)),
+    `[Options of ${check}](../checks/${check}.md)`,
     '',
-    'To confirm it:',
+  ]
+}
+
+function renderRemedy({ means, confirm, fix, never }: Remedy): string[] {
+  return [
+    `${labels.means} ${escapeText(means)}`,
+    '',
+    labels.confirm,
     '',
     ...bullets(confirm, ''),
     '',
-    'To fix it:',
+    labels.fix,
     '',
     ...fix.map((step, at) => `${at + 1}. ${phrase(step)}`),
     '',
     ...(never === undefined ? [] : [`**${escapeText(never)}**`, '']),
-    `[Options of ${check}](../checks/${check}.md)`,
-    '',
   ]
 }
 
@@ -155,15 +233,8 @@ function bullets(steps: readonly Step[], margin: string): string[] {
   return steps.map(step => `${margin}- ${phrase(step)}`)
 }
 
-function phrase({ run, text }: Step): string {
-  return run === undefined ? escapeText(text) : `\`${run}\`: ${lowerFirst(escapeText(text))}`
-}
-
-/** Begins a text after a colon with a small letter, unless it begins with a name. */
-function lowerFirst(text: string): string {
-  return /^[A-Z][a-z]+[ ,;:]|^[AI] /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
-}
-
-function escapeText(text: string): string {
-  return text.replace(/[<*]/g, character => (character === '<' ? '&lt;' : `\\${character}`))
+function phrase({ run, text, shared }: Step): string {
+  const command: string = run === undefined ? '' : `\`${run}\`: `
+  const comment: string = shared === undefined ? '' : ` <!-- shared: ${shared} -->`
+  return command + escapeText(text) + comment
 }

@@ -2,8 +2,10 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import type { Step } from '../../lib/commands/explain/remedy.ts'
 import { install, writeFor } from '../../lib/core/systems.ts'
 import { findFamily } from '../../lib/probe/this-host.ts'
+import { explainedRules } from '../commands/explain/steps.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const root: string = fileURLToPath(new URL('../..', import.meta.url))
@@ -16,6 +18,19 @@ test('only the table contains the values of a family', () => {
   const files: readonly string[] = globSync('{lib,plugins}/**/*.ts', { cwd: root })
   const having = files.filter(file => ofOneFamily.test(readFileSync(join(root, file), 'utf8')))
   expect(having).toEqual(['lib/core/systems.ts'])
+})
+
+test('a remedy names the family beside such a value', () => {
+  const steps: Step[] = explainedRules.flatMap(({ remedy }) => [...remedy.confirm, ...remedy.fix])
+  const unnamed: Step[] = steps.filter(({ run = '', text }) => {
+    const searchesBoth: boolean = run.includes(' /etc/sysconfig/network-scripts')
+    return (
+      ofOneFamily.test(`${run} ${text}`) &&
+      !searchesBoth &&
+      !/^On (?:Debian|Red Hat): |\(Red Hat\)/.test(text)
+    )
+  })
+  expect(unnamed).toEqual([])
 })
 
 test('a text for a host of an unknown family names both, unless they are equal', () => {

@@ -22,6 +22,5 @@ void mainOf({
   service: 'ENDLESS',
   summary: '',
   rules: {},
-  remedies: async () => ({}),
   modes: [mode],
 })

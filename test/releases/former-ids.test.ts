@@ -24,9 +24,9 @@ test.each(renamed)('%s --state %s changes the state of %s', async (name, former,
   expect(result.exitCode).toBe(1)
 })
 
-test.each(renamed)('lvs-checks explain %s %s shows %s', async (name, former, rule) => {
-  expect((await explain([name, former], checks)).stdout).toMatch(new RegExp(`^${rule} of ${name}`))
-  const { stdout } = await explain([former], checks)
+test.each(renamed)('lvs-checks explain %s %s shows %s', (name, former, rule) => {
+  expect(explain([name, former], checks).stdout).toMatch(new RegExp(`^${rule} of ${name}`))
+  const { stdout } = explain([former], checks)
   expect(stdout).toContain(`${rule} of ${name}`)
   expect(stdout).toContain(`${former} of check_lvs_director`)
 })

@@ -92,7 +92,6 @@ export async function describeCheckOutput(): Promise<string[]> {
       service: 'X',
       summary: '',
       rules: {},
-      remedies: async () => ({}),
       modes: [mode],
     } as const
     return (await run(check, words, new AbortController().signal, { probes: world, colour: false })).stdout

@@ -23,7 +23,6 @@ const check: Check = {
   service: 'EXAMPLE',
   summary: 'Watches the size of files',
   rules,
-  remedies: async () => ({}),
   modes: [
     defineMode({
       flag: 'size',

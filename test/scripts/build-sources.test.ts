@@ -11,6 +11,7 @@ test.each([
   ['scripts/build.ts', true],
   ['package.json', true],
   ['package-lock.json', true],
+  ['docs/rules/new.md', true],
   ['docs/guide.md', false],
   ['test/new.test.ts', false],
 ])('a change of %s needs a new build: %s', (name, isSource) => {

@@ -9,12 +9,19 @@ test('every file that is generated from the tables is up to date', () => {
   expect(findStale(files)).toEqual([])
 })
 
-test('the page of a deleted rule is removed, but no page that a person has written', () => {
+test('the page of a deleted check is removed, but no page that a person has written', () => {
   using folder = makeFolder()
   const page = (name: string): [string, string] => [`docs/${name}.md`, name]
-  updateFiles(new Map([page('rules/kept'), page('rules/deleted'), page('written')]), folder.path)
-  expect(updateFiles(new Map([page('rules/kept')]), folder.path)).toEqual(['removed docs/rules/deleted.md'])
-  expect(globSync('**/*.md', { cwd: folder.path }).sort()).toEqual(['docs/rules/kept.md', 'docs/written.md'])
+  updateFiles(
+    new Map([page('checks/kept'), page('checks/deleted'), page('rules/written'), page('written')]),
+    folder.path,
+  )
+  expect(updateFiles(new Map([page('checks/kept')]), folder.path)).toEqual(['removed docs/checks/deleted.md'])
+  expect(globSync('**/*.md', { cwd: folder.path }).sort()).toEqual([
+    'docs/checks/kept.md',
+    'docs/rules/written.md',
+    'docs/written.md',
+  ])
 })
 
 test('the page of a check names its options', () => {

@@ -30,7 +30,7 @@ const ofVerbs: Readonly<Record<string, string>> = {
   status: statusHelp(),
   'what-if': whatIfHelp(),
   init: initHelp(),
-  explain: (await explain(['--help'], checks)).stdout,
+  explain: explain(['--help'], checks).stdout,
   objects: objectsHelp(undefined),
   permissions: permissionsHelp(),
   diff: diffHelp(),

@@ -1,11 +1,15 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
-import { renderRulePages } from '../../scripts/generate/rule-pages.ts'
+import { describe, expect, test } from 'vitest'
+import { ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
+import { type Pages, readPages } from '../../lib/commands/explain/pages.ts'
+import { parseRemedy } from '../../lib/commands/explain/remedy.ts'
+import type { Check } from '../../lib/runtime/check.ts'
+import { listRuleIds, renderOverviews, updateRulePage } from '../../scripts/generate/rule-pages.ts'
 import { checks } from '../support/contract.ts'
 import { anchorsOf, relativeLinksOf } from '../support/markdown.ts'
 
-const pages: Map<string, string> = await renderRulePages(checks)
-const index: string = pages.get('rules.md') ?? ''
+const pages: Pages = readPages()
+const index: string = renderOverviews(checks).get('rules.md') ?? ''
 const anchors: string[] = anchorsOf(index)
 
 /** The anchors of docs/rules.md in the versions 0.1.0, 0.2.0 and 0.10.0. */
@@ -35,21 +39,97 @@ test('each released anchor of a rule or an order of work leads on to its page', 
     const [, check, id] = /^(check_\w+)-(.+)$/.exec(renamed[anchor] ?? anchor) ?? []
     const [path, section] = check === undefined ? [`rules/${anchor}.md`, ''] : [`rules/${id}.md`, `#${check}`]
     expect(follow(anchor), anchor).toBe(path + section)
-    expect(pages.has(path), path).toBe(true)
+    expect(pages.has(id ?? anchor), path).toBe(true)
   }
 })
 
 test.each(checks)(
-  '$name has the anchor of its notes_url, and each rule a section with its remedy',
+  '$name has the anchor of its notes_url, and each rule a link to its section',
   ({ name, rules }) => {
     expect(anchors).toContain(name)
-    for (const id of Object.keys(rules)) {
-      const section = pages
-        .get(`rules/${id}.md`)
-        ?.split('\n## ')
-        .find(each => each.startsWith(`${name}\n`))
-      expect(section, id).toContain('To fix it:')
-      expect(follow(`${name}-${id}`)).toBe(`rules/${id}.md#${name}`)
-    }
+    for (const id of Object.keys(rules)) expect(follow(`${name}-${id}`)).toBe(`rules/${id}.md#${name}`)
   },
 )
+
+test.each(listRuleIds(checks))('the rule %s has a well-formed page', id => {
+  const page: string = pages.get(id) ?? ''
+  expect(page, `docs/rules/${id}.md is out of date, run: npm run generate`).toBe(
+    updateRulePage(id, page, checks),
+  )
+  for (const { name, rules } of checks) if (Object.hasOwn(rules, id)) parseRemedy(id, page, name)
+})
+
+test('each page belongs to a rule or to an order of work', () => {
+  const known: string[] = [...listRuleIds(checks), ...Object.keys(ordersOfWork)]
+  const stray: string[] = [...pages.keys()].filter(name => !known.includes(name))
+  expect(stray, 'these pages in docs/rules/ have no rule: correct their names, or remove them').toEqual([])
+})
+
+describe('a page that a person writes', () => {
+  const having: Check[] = checks.slice(0, 2).map((check, at) => ({
+    ...check,
+    name: at === 0 ? 'check_one' : 'check_two',
+    rules: { lost: { state: 'WARNING', basis: 'risk', when: 'a packet is lost' } },
+  }))
+  const written: string = `## check_one
+CRITICAL: an outdated text.
+What it means: Clients wait for \\* and &lt;1 s.
+To confirm it:
+- \`ping -c 3 VIP\`: It shows the loss.
+- <!-- shared: show-line -->
+To fix it:
+1. Replace the cable.
+1. \`true\`: An outdated step. <!-- shared: reload -->
+**Do not wait.**
+## check_two
+The remedy is the same as for [check_one](#check_one).
+`
+
+  test('gets the state of its rule and the shared steps, and keeps its remedy', () => {
+    const page: string = updateRulePage('lost', written, having)
+    expect(page).toContain('\nWARNING: a packet is lost.\n')
+    expect(page).not.toContain('outdated')
+    expect(updateRulePage('lost', page, having)).toBe(page)
+    expect(parseRemedy('lost', page, 'check_two')).toMatchObject({
+      means: 'Clients wait for * and <1 s.',
+      confirm: [{ run: 'ping -c 3 VIP', text: 'It shows the loss.' }, { run: 'check_keepalived_config -v' }],
+      fix: [{ text: 'Replace the cable.' }, { run: 'systemctl reload keepalived' }],
+      never: 'Do not wait.',
+    })
+  })
+
+  test('begins with the example in the message about a missing page', () => {
+    const update = (page: string): string => updateRulePage('lost', page, having.slice(0, 1))
+    expect(() => update('')).toThrow(
+      expect.toSatisfy(
+        ({ message }: Error) =>
+          message.includes('Write this into docs/rules/lost.md') && update(message).includes('To fix it:'),
+      ),
+    )
+  })
+
+  test.each([
+    ['What it means: ', '', 'missing a line that begins with "What it means:"'],
+    [
+      'To confirm it:',
+      'A second line.\nTo confirm it:',
+      'expected "To confirm it:", but found "A second line."',
+    ],
+    ['1. Replace', '- Replace', 'expected a step that begins with "1. ", but found "- Replace the cable."'],
+    ['**Do not wait.**', 'Do not wait.', 'expected the end of the remedy, but found "Do not wait."'],
+    ['shared: reload', 'shared: relod', 'unknown shared step "relod"'],
+    ['## check_two', '## check_one', 'the page has this heading twice'],
+    ['## check_two', '## check_tow', 'The rule lost of check_two has no remedy'],
+    [
+      /$/,
+      '## check_three\nThe remedy is the same as for [check_one](#check_one).',
+      'remove "## check_three"',
+    ],
+    ['[check_one](#check_one)', '[check_two](#check_two)', 'missing a remedy below "## check_two"'],
+  ])('is refused if %s becomes %j', (right, wrong, message) => {
+    const read = () =>
+      parseRemedy('lost', updateRulePage('lost', written.replace(right, wrong), having), 'check_two')
+    expect(read).toThrow(message)
+    expect(read).toThrow('docs/rules/lost.md')
+  })
+})

@@ -7,43 +7,48 @@ import { wrap } from '../../runtime/cli/help.ts'
 import { doorRules } from '../../runtime/door/rules.ts'
 import { type Result, reportUnknown } from '../../runtime/run.ts'
 import { ordersOfWork } from './order-of-work.ts'
+import { type Pages, readPages } from './pages.ts'
+import { parseRemedy } from './remedy.ts'
 import { renderOrder, renderRemedy, stateOf } from './render.ts'
 
 /**
  * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a
  * director, a real server, a VIP or a service. Exits with 0 like git, rustc and ruff, or with 3 if it finds nothing.
  */
-export async function explain(words: readonly string[], checks: readonly Check[]): Promise<Result> {
+export function explain(
+  words: readonly string[],
+  checks: readonly Check[],
+  pages: Pages = readPages(),
+): Result {
   const [first, second, ...rest] = words
   if (first === undefined || first === '-h' || first === '--help') return succeed(listChecks(checks))
   if (rest.length > 0) return reportUnknown('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
   const check = checks.find(({ name }) => name === first)
-  if (second !== undefined) return check === undefined ? refuseCheck(first, checks) : explainIn(check, second)
+  if (second !== undefined)
+    return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
   const order = Object.hasOwn(ordersOfWork, first) ? ordersOfWork[first] : undefined
   if (order !== undefined) return succeed(renderOrder(order))
   if (check !== undefined) return succeed(listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the door.
-  const explanations = Object.hasOwn(doorRules, first)
-    ? await Promise.all(
-        having.slice(0, 1).map(each => describe({ ...each, name: 'the checks of a host' }, first)),
-      )
-    : await Promise.all(having.map(each => describe(each, first)))
+  const explanations: string[] = Object.hasOwn(doorRules, first)
+    ? having.slice(0, 1).map(each => describe(each, first, pages, 'the checks of a host'))
+    : having.map(each => describe(each, first, pages))
   return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 
-async function explainIn(check: Check, id: string): Promise<Result> {
-  if (findRuleId(check.rules, id) !== undefined) return succeed(await describe(check, id))
+function explainIn(check: Check, id: string, pages: Pages): Result {
+  if (findRuleId(check.rules, id) !== undefined) return succeed(describe(check, id, pages))
   const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
   return reportUnknown(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
 }
 
-async function describe(check: Check, written: string): Promise<string> {
+function describe(check: Check, written: string, pages: Pages, owner: string = check.name): string {
   const id = findRuleId(check.rules, written) ?? written
   const rule = check.rules[id]
-  const remedies = await check.remedies()
-  return rule === undefined ? '' : renderRemedy(check.name, id, rule, remedies[id])
+  if (rule === undefined) return ''
+  return renderRemedy(owner, id, rule, parseRemedy(id, pages.get(id) ?? '', check.name))
 }
 
 function listChecks(checks: readonly Check[]): string {

@@ -1,5 +1,4 @@
-import { keepalivedLog, keepalivedStatus } from '../../checks/remedy-steps.ts'
-import type { Step } from '../../core/remedy.ts'
+import type { Step } from './remedy.ts'
 
 /** The order in which to examine a part of the cluster: frequent faults and quick looks come first. */
 export interface OrderOfWork {
@@ -15,6 +14,14 @@ interface Stage {
   readonly steps: readonly Step[]
 }
 
+const keepalivedLog: Step = {
+  run: 'journalctl -u keepalived -n 50',
+  text: 'The messages of keepalived. Look at the first error: later ones are often its consequences.',
+}
+const keepalivedStatus: Step = {
+  run: 'systemctl status keepalived',
+  text: 'If keepalived has stopped, this shows "failed" or "inactive". The last lines show why.',
+}
 const kernelLog: Step = {
   run: 'journalctl -p warning -n 50',
   text: 'Warnings of the kernel and of all services: disks, memory, network links, services that have stopped.',

@@ -1,7 +1,7 @@
-import { listFixes, type Remedy, type Step } from '../../core/remedy.ts'
 import type { Rule } from '../../core/rule.ts'
 import { wrap } from '../../runtime/cli/help.ts'
 import type { OrderOfWork } from './order-of-work.ts'
+import type { Remedy, Step } from './remedy.ts'
 
 const width = 79
 
@@ -10,15 +10,14 @@ const legend = 'Run the commands as root. Replace the words in capitals.'
 /** What `advice` means in place of a state. */
 export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
 
-export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy | undefined): string {
+export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy): string {
   const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When', ...indent(rule.when, 2)]
   for (const each of describeCases(rule)) lines.push(...indent(each, 2))
   if (rule.silence !== undefined) lines.push(...indent(rule.silence, 2))
   if (rule.state === 'advice') lines.push(...indent(aboutAdvice, 2))
-  if (remedy === undefined) return `${lines.join('\n')}\n`
   lines.push('', 'What it means', ...indent(remedy.means, 2))
   lines.push('', 'How to confirm it', ...remedy.confirm.flatMap(step => renderStep(step, '  ')))
-  lines.push('', 'How to fix it', ...numbered(listFixes(remedy)))
+  lines.push('', 'How to fix it', ...numbered(remedy.fix))
   if (remedy.never !== undefined) lines.push('', 'What not to do', ...indent(remedy.never, 2))
   lines.push('', legend)
   return `${lines.join('\n')}\n`

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { remedies as configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
+import { remediesOf } from '../../commands/explain/steps.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { isBound, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { until } from '../../support/until.ts'
 import { backup, logOf, master, startKeepalived, untilBound } from '../../support/vrrp.ts'
 
-const remedies = Object.entries(configRemedies)
+const remedies = [...remediesOf('check_keepalived_config')]
 
 const both = Object.values(vips)
 

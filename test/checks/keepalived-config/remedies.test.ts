@@ -1,16 +1,19 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { remedies as configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
 import { checkRules, rules } from '../../../lib/checks/keepalived-config/rules.ts'
+import type { Remedy } from '../../../lib/commands/explain/remedy.ts'
 import type { Rules } from '../../../lib/core/rule.ts'
 import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import type { fileRules } from '../../../lib/parsers/keepalived/rules/file.ts'
+import { parserRules } from '../../../lib/parsers/keepalived/rules.ts'
 import type { SourceFile } from '../../../lib/parsers/keepalived/sources.ts'
+import { remediesOf } from '../../commands/explain/steps.ts'
 import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
-const remedies = Object.entries(configRemedies)
+const configRemedies: Map<string, Remedy> = remediesOf('check_keepalived_config')
+const remedies = [...configRemedies]
 
 test('no two rules have the same remedy', () => {
   const texts = remedies.map(([, { means, fix }]) => JSON.stringify([means, fix]))
@@ -34,6 +37,14 @@ test('keepalived -t confirms what it reports, and nothing else', () => {
   expect(wrong.map(([rule]) => rule)).toEqual([])
 })
 
+test('the remedy of a mistake in the file shows the line, and tests the file again', () => {
+  const incomplete = Object.keys(parserRules).filter(rule => {
+    const { confirm = [], fix = [] } = configRemedies.get(rule) ?? {}
+    return confirm[0]?.shared !== 'show-line' || !fix.some(({ shared }) => shared === 'check-again')
+  })
+  expect(incomplete).toEqual([])
+})
+
 /** Files with one mistake each in their bytes, which the commands of the remedy fix. */
 const broken: Readonly<Partial<Record<keyof typeof fileRules, Buffer>>> = {
   'utf-16': Buffer.from(`\ufeff${goodConfig}`, 'utf16le'),
@@ -54,7 +65,7 @@ describe('what is wrong with the bytes of a file', () => {
     const run = (command: string) =>
       execFileSync('/bin/sh', ['-c', command.replaceAll('FILE', file)], { encoding: 'utf8' })
     expect(rulesOf(file)).toContain(rule)
-    const { confirm = [], fix = [] } = configRemedies[rule] ?? {}
+    const { confirm = [], fix = [] } = configRemedies.get(rule) ?? {}
     const seen = confirm.flatMap(step => (step.run?.includes('FILE') === true ? run(step.run) : []))
     expect(seen.join('')).not.toBe('')
     for (const step of fix) if (step.run?.includes('FILE') === true) run(step.run)

@@ -1,16 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { ordersOfWork } from '../../../lib/commands/explain/order-of-work.ts'
-import { listFixes, type Step } from '../../../lib/core/remedy.ts'
-import { checks, readCall, variants } from '../../support/contract.ts'
+import type { Step } from '../../../lib/commands/explain/remedy.ts'
+import { listSystems } from '../../../lib/core/systems.ts'
+import { readCall, variants } from '../../support/contract.ts'
 import { hidesHarm } from '../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
 
 const orders = Object.values(ordersOfWork).flatMap(({ stages }) => stages.flatMap(({ steps }) => steps))
-const confirming: readonly Step[] = [
-  ...explainedRules.flatMap(({ remedy }) => remedy?.confirm ?? []),
-  ...orders,
-]
-const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy?.fix ?? [])
+const confirming: readonly Step[] = [...explainedRules.flatMap(({ remedy }) => remedy.confirm), ...orders]
+const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy.fix)
 const commands = commandsOf([...confirming, ...fixing])
 const ourCommands = commands.filter(command => command.startsWith('check_'))
 
@@ -18,16 +16,12 @@ describe('remedies', () => {
   test.each(explainedRules)(
     '$check $rule explains what it means, how to confirm it and how to fix it',
     ({ remedy }) => {
-      expect(remedy?.means).toMatch(/^[-\w].*\.$/s)
-      expect(commandsOf(remedy?.confirm ?? [])).not.toEqual([])
-      expect(remedy?.fix).not.toEqual([])
-      if (remedy?.never !== undefined) expect(remedy.never).toMatch(/^[-\w].*\.$/s)
+      expect(remedy.means).toMatch(/^[-\w].*\.$/s)
+      expect(commandsOf(remedy.confirm)).not.toEqual([])
+      expect(remedy.fix).not.toEqual([])
+      if (remedy.never !== undefined) expect(remedy.never).toMatch(/^[-\w].*\.$/s)
     },
   )
-
-  test.each(checks)('$name has remedies for its rules and for nothing else', async ({ rules, remedies }) => {
-    expect(Object.keys(await remedies()).toSorted()).toEqual(Object.keys(rules).toSorted())
-  })
 
   test('steps are sentences', () => {
     const odd = [...confirming, ...fixing].filter(({ text }) => !/\S.*[.?]$/s.test(text))
@@ -36,11 +30,25 @@ describe('remedies', () => {
 
   test('a command that deletes or stops something names the clients that it cuts off', () => {
     const silent = explainedRules.flatMap(({ rule, remedy }) =>
-      (remedy ? listFixes(remedy) : []).flatMap(({ run = '', text }) =>
-        hidesHarm(rule, run, text) ? `${rule}: ${run}` : [],
+      remedy.fix.flatMap(({ run = '', text }) =>
+        // A remedy has not seen the host, so its rule only excuses the removal of an address that serves nobody.
+        hidesHarm(run.includes(' address del ') ? rule : '', run, text) ? `${rule}: ${run}` : [],
       ),
     )
     expect(silent).toEqual([])
+  })
+
+  // People often read a remedy on another host than the one that needs it.
+  test('a remedy with a step for one system has a step for each', () => {
+    const incomplete = explainedRules.filter(({ remedy: { confirm, fix } }) =>
+      [confirm, fix].some(steps => {
+        const counts: number[] = listSystems().map(
+          ({ title }) => steps.filter(({ text }) => text.startsWith(`On ${title}: `)).length,
+        )
+        return new Set(counts).size > 1
+      }),
+    )
+    expect(incomplete.map(({ rule }) => rule)).toEqual([])
   })
 
   test('commands contain only known placeholders', () => {

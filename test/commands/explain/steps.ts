@@ -1,22 +1,35 @@
-import type { Remedy, Step } from '../../../lib/core/remedy.ts'
+import { type Pages, readPages } from '../../../lib/commands/explain/pages.ts'
+import { PageError, parseRemedy, type Remedy, type Step } from '../../../lib/commands/explain/remedy.ts'
 import { checks } from '../../support/contract.ts'
 
 /** A rule and its remedy. */
 export interface ExplainedRule {
   readonly check: string
   readonly rule: string
-  readonly remedy: Remedy | undefined
+  readonly remedy: Remedy
 }
 
+export const pages: Pages = readPages()
+
 /** All rules of all checks, with their remedies. */
-export const explainedRules: readonly ExplainedRule[] = (
-  await Promise.all(
-    checks.map(async check => {
-      const remedies = await check.remedies()
-      return Object.keys(check.rules).map(rule => ({ check: check.name, rule, remedy: remedies[rule] }))
-    }),
+export const explainedRules: readonly ExplainedRule[] = checks.flatMap(({ name: check, rules }) =>
+  Object.keys(rules).flatMap(rule => {
+    try {
+      return [{ check, rule, remedy: parseRemedy(rule, pages.get(rule) ?? '', check) }]
+    } catch (error) {
+      // test/scripts/rule-pages.test.ts reports the mistake in this page.
+      if (error instanceof PageError) return []
+      throw error
+    }
+  }),
+)
+
+/** The remedies of one check, by their rule. */
+export function remediesOf(name: string): Map<string, Remedy> {
+  return new Map(
+    explainedRules.filter(({ check }) => check === name).map(({ rule, remedy }) => [rule, remedy]),
   )
-).flat()
+}
 
 /** The commands of these steps, without duplicates. */
 export function commandsOf(steps: readonly Step[]): string[] {

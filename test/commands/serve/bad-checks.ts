@@ -44,7 +44,6 @@ const check: Check = {
   service: 'BAD',
   summary: '',
   rules: {},
-  remedies: async () => ({}),
   modes: [mode],
 }
 export const registry = { bad: async () => check }

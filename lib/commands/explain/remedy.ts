@@ -1,0 +1,110 @@
+/** A Remedy explains an alarm to the person who receives it. Its source is the page of the rule in docs/rules/. */
+export interface Remedy {
+  /** What the alarm means for users and for the cluster, in one to three sentences. */
+  readonly means: string
+  /** Commands that confirm the problem without changing anything; at least one. */
+  readonly confirm: readonly Step[]
+  /** Steps that fix it, in this order. */
+  readonly fix: readonly Step[]
+  /** A tempting step that makes it worse or only hides it, as a sentence. */
+  readonly never?: string
+}
+
+/** A Step is a command with the reason or the expected result, or only a sentence. */
+export interface Step {
+  readonly run?: string
+  readonly text: string
+  /** The name of a step that many pages share. `npm run generate` writes its command and its text into the page. */
+  readonly shared?: string
+}
+
+/** The part of a page that belongs to one check. */
+export type Section = Remedy | { readonly sameAs: string }
+
+/** The words that begin the parts of a section. */
+export const labels = {
+  means: 'What it means:',
+  confirm: 'To confirm it:',
+  fix: 'To fix it:',
+  sameAs: 'The remedy is the same as for',
+} as const
+
+/** A page does not have the expected form. The message names the page and the line. */
+export class PageError extends Error {}
+
+/** Returns the remedy of a rule for one check. */
+export function parseRemedy(id: string, page: string, check: string): Remedy {
+  const sections: Map<string, Section> = parseSections(id, page)
+  const own: Section | undefined = sections.get(check)
+  const name: string = own !== undefined && 'sameAs' in own ? own.sameAs : check
+  const section: Section | undefined = sections.get(name)
+  if (section === undefined || 'sameAs' in section)
+    throw new PageError(`docs/rules/${id}.md: missing a remedy below "## ${name}"`)
+  return section
+}
+
+/** Returns the sections of the page of a rule, by the name of their check. */
+export function parseSections(id: string, page: string): Map<string, Section> {
+  const [body = ''] = page.split(/^---\n+Run the commands /m)
+  const sections = new Map<string, Section>()
+  for (const text of body.split(/^## /m).slice(1)) {
+    const [check = '', ...lines] = text
+      .split('\n')
+      .map(line => line.trim())
+      .filter(line => line !== '' && !line.startsWith('[Options of '))
+    const place: string = `docs/rules/${id}.md, below "## ${check}"`
+    if (sections.has(check)) throw new PageError(`${place}: the page has this heading twice`)
+    sections.set(check, parseSection(lines, place))
+  }
+  return sections
+}
+
+function parseSection(all: readonly string[], place: string): Section {
+  // The lines before the first label come from rules.ts.
+  const start: number = all.findIndex(line => line.startsWith(labels.means) || line.startsWith(labels.sameAs))
+  if (start < 0) throw new PageError(`${place}: missing a line that begins with "${labels.means}"`)
+  const lines: string[] = all.slice(start)
+
+  const fail = (expected: string): never => {
+    const found: string = lines[0] === undefined ? 'nothing' : `"${lines[0]}"`
+    throw new PageError(`${place}: expected ${expected}, but found ${found}`)
+  }
+  /** Removes the next line if it matches, and returns its first group. */
+  const take = (pattern: string): string | undefined => {
+    const [, text] = new RegExp(`^${pattern}$`).exec(lines[0] ?? '') ?? []
+    if (text !== undefined) lines.shift()
+    return text
+  }
+  const takeSteps = (label: string, bullet: string, example: string): Step[] => {
+    if (take(`(${label})`) === undefined) fail(`"${label}"`)
+    const steps: Step[] = []
+    for (let text = take(`${bullet} (.+)`); text !== undefined; text = take(`${bullet} (.+)`))
+      steps.push(parseStep(text))
+    return steps.length > 0 ? steps : fail(`a step that begins with "${example}"`)
+  }
+  const takeRemedy = (): Remedy => {
+    const means: string = take(`${labels.means} (.+)`) ?? fail(`the text in the line of "${labels.means}"`)
+    const confirm: Step[] = takeSteps(labels.confirm, '-', '- ')
+    const fix: Step[] = takeSteps(labels.fix, String.raw`\d+\.`, '1. ')
+    const never: string | undefined = take(String.raw`\*\*(.+)\*\*`)
+    return { means: unescapeText(means), confirm, fix, never: never && unescapeText(never) }
+  }
+
+  const sameAs: string | undefined = take(String.raw`${labels.sameAs} \[(\w+)\]\(#\1\)\.`)
+  const section: Section = sameAs === undefined ? takeRemedy() : { sameAs }
+  return lines.length === 0 ? section : fail('the end of the remedy')
+}
+
+function parseStep(line: string): Step {
+  const [, run, text = '', shared] = /^(?:`([^`]+)`: )?(.*?) ?(?:<!-- shared: (\S+) -->)?$/.exec(line) ?? []
+  return { run, text: unescapeText(text), shared }
+}
+
+/** Protects the characters that Markdown would read as HTML or as emphasis. */
+export function escapeText(text: string): string {
+  return text.replaceAll('<', '&lt;').replaceAll('*', '\\*')
+}
+
+function unescapeText(text: string): string {
+  return text.replaceAll('&lt;', '<').replaceAll('\\*', '*')
+}
