@@ -6,6 +6,7 @@ import { root } from '../build/bundle.ts'
 import { program } from '../build/output.ts'
 import { renderCopyright } from './copyright.ts'
 import { packageName } from './release.ts'
+import { renderShellFiles, type ShellFiles } from './shell-files.ts'
 
 /** A file in a package. */
 export type Item =
@@ -41,7 +42,8 @@ export function listPages(): [string, Item][] {
 }
 
 /** The files that each installed package has. */
-export function listContent(binary: string, places: Places): Map<string, Item> {
+export async function listContent(binary: string, places: Places): Promise<Map<string, Item>> {
+  const { man, completion }: ShellFiles = await renderShellFiles()
   const { plugins, nagios, zsh, units, licence } = places
   const bash = '/usr/share/bash-completion/completions'
   const icinga = '/usr/share/icinga2/include/plugins-contrib.d'
@@ -49,8 +51,8 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     [`${plugins}/${program}`, { copyOf: binary }],
     [`${nagios}/lvs.cfg`, { text: readText('nagios-cfg/nagios/commands.cfg') }],
     [`${icinga}/lvs.conf`, { text: readText('nagios-cfg/icinga2/lvs-commands.conf') }],
-    [`${bash}/${program}`, { text: readText('nagios-cfg/completion/lvs-checks.bash') }],
-    [`${zsh}/_${program}`, { text: readText('nagios-cfg/completion/_lvs-checks') }],
+    [`${bash}/${program}`, { text: completion['lvs-checks.bash'] }],
+    [`${zsh}/_${program}`, { text: completion['_lvs-checks'] }],
     [`${docs}/examples/nrpe.cfg`, { text: readText('nagios-cfg/nrpe/lvs.cfg') }],
     [`${docs}/examples/sudoers`, { text: readText('nagios-cfg/sudoers.d/nagios-plugins-lvs') }],
     [`${units}/${unit}`, { text: readText(`packaging/systemd/${unit}`) }],
@@ -68,8 +70,8 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
   for (const name of [program, ...checks]) {
     // Hints name the checks without a folder.
     content.set(`/usr/bin/${name}`, { linkTo: `${plugins.replace('/usr', '..')}/${program}` })
-    content.set(`/usr/share/man/man1/${name}.1.gz`, { text: compress(readText(`docs/man/${name}.1`)) })
   }
+  for (const [name, text] of man) content.set(`/usr/share/man/man1/${name}.gz`, { text: compress(text) })
   return content
 }
 

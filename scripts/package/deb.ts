@@ -21,7 +21,7 @@ export const largestDeb = 32e6
 export async function makeDeb({ binary, arch, release, fast, work, output }: Order): Promise<string> {
   const version = `${release.version}-1`
   const architecture = architectures[arch]
-  const content = listContent(binary, places)
+  const content = await listContent(binary, places)
   content.set(`${docs}/changelog.gz`, { text: compress(readText('CHANGELOG.md')) })
   content.set(`${docs}/changelog.Debian.gz`, { text: compress(renderChangelog(version, release)) })
   const overrides = readText('packaging/deb/lintian-overrides')

@@ -22,7 +22,7 @@ const aboutInclude = `# Nagios reads this file only if ${nagios.main} has the li
 /** Makes a package for Red Hat, Fedora and their relatives, and returns its name. */
 export async function makeRpm({ binary, arch, release, fast, work, output }: Order): Promise<string> {
   const tree = join(work, 'tree')
-  const content = listContent(binary, places)
+  const content = await listContent(binary, places)
   content.set(`${docs}/CHANGELOG.md`, { text: readText('CHANGELOG.md') })
   content.set(`${nagios.folder}/lvs.cfg`, { text: aboutInclude + readText('nagios-cfg/nagios/commands.cfg') })
   stage(content, tree)

@@ -6,6 +6,7 @@ import { checks, type Item, listPages, readText } from './content.ts'
 import { renderCopyright } from './copyright.ts'
 import { type Order, pack } from './order.ts'
 import { packageName } from './release.ts'
+import { renderShellFiles, type ShellFiles } from './shell-files.ts'
 import { stage } from './stage.ts'
 
 /** Makes an archive for all other distributions, and returns its name. */
@@ -19,14 +20,15 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
   ])
   for (const name of checks) content.set(name, { linkTo: program })
   for (const [path, item] of listPages()) content.set(path, item)
+  const { man, completion }: ShellFiles = await renderShellFiles()
+  for (const [name, text] of man) content.set(`man/${name}`, { text })
+  for (const [name, text] of Object.entries(completion)) content.set(`completion/${name}`, { text })
   const copyFolder = (from: string, to: string) => {
     for (const name of readdirSync(join(root, from)))
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })
   }
-  copyFolder('docs/man', 'man')
   copyFolder('packaging/systemd', 'systemd')
-  for (const name of ['completion', 'icinga2', 'nagios', 'nrpe', 'sudoers.d'])
-    copyFolder(`nagios-cfg/${name}`, name)
+  for (const name of ['icinga2', 'nagios', 'nrpe', 'sudoers.d']) copyFolder(`nagios-cfg/${name}`, name)
   stage(content, join(work, folder))
   const name = `${folder}.tar.xz`
   const words = [

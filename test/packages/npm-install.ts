@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process'
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
+import manifest from '../../package.json' with { type: 'json' }
 import { registry } from '../../plugins/index.ts'
 import { root as project } from '../../scripts/build/bundle.ts'
 import { type BareHost, makeBareHost } from '../support/bare-host.ts'
@@ -59,4 +60,9 @@ export async function expectInstalled(root: BareHost, prefix: string): Promise<v
   for (const name of Object.keys(registry))
     expect((await type(root, `${name} --version`, bin)).stdout).toMatch(new RegExp(`^${name} \\d`))
   expect(await mustType(root, 'lvs-checks docs guide', bin)).toMatch(/^# /)
+  const installed: string = join(root.folder, prefix, 'lib/node_modules', manifest.name)
+  const completions: string[] = ['lvs-checks.bash', '_lvs-checks'].map(
+    name => `nagios-cfg/completion/${name}`,
+  )
+  expect([...manifest.man, ...completions].filter(path => !existsSync(join(installed, path)))).toEqual([])
 }

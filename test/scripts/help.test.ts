@@ -21,6 +21,7 @@ import { renderHelp } from '../../lib/runtime/cli/help.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
 import { findName } from '../../lib/runtime/cli/parse.ts'
 import { completedOf, programWords } from '../../scripts/generate/completion.ts'
+import { renderShellFiles, type ShellFiles } from '../../scripts/package/shell-files.ts'
 import { checks } from '../support/contract.ts'
 import { files } from './example-files.ts'
 
@@ -50,9 +51,12 @@ const ofChecks = checks.map(check => {
   return [check.name, texts.join('\n')] as const
 })
 const helps: (readonly [command: string, text: string])[] = [...Object.entries(ofVerbs), ...ofChecks]
-const pages = [...files]
-  .filter(([path]) => /\/(?:checks|man|completion|rules)\/|commands\.c/.test(path))
-  .map(([path, text]) => [path, text.replaceAll('\\-', '-').replace(/\\f[A-Z]/g, '')] as const)
+const { man, completion }: ShellFiles = await renderShellFiles()
+const pages = [
+  ...[...files].filter(([path]) => /\/(?:checks|rules)\/|commands\.c/.test(path)),
+  ...man,
+  ...Object.entries(completion).map(([name, text]) => [`completion/${name}`, text] as const),
+].map(([path, text]) => [path, text.replaceAll('\\-', '-').replace(/\\f[A-Z]/g, '')] as const)
 
 const commands = [...completedOf(checks), { key: 'ssh-command', table: sshCommandOptions }]
 const tablesOf = (command: string): Table[] =>

@@ -19,7 +19,10 @@ const project: string = fileURLToPath(new URL('../..', import.meta.url))
 const cache: string = join(project, 'node_modules/.cache/host-package')
 
 /** The package contains these files besides the program. */
-const packaged: readonly string[] = ['{packaging,nagios-cfg,docs/man,scripts/package}/**', 'CHANGELOG.md']
+const packaged: readonly string[] = [
+  '{packaging,nagios-cfg,scripts/generate,scripts/package}/**',
+  'CHANGELOG.md',
+]
 
 /** All roots share the .deb. Each has its own layer. */
 const install = `if [ ! -d "$KEY" ]; then
