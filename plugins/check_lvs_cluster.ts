@@ -1,84 +1,14 @@
-import { ignoreExpiring } from '../lib/cluster/model/certificates.ts'
 import { makeCluster } from '../lib/cluster/model/cluster.ts'
-import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
-import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
-import { clusterRules } from '../lib/cluster/rules/cluster.ts'
-import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options/options.ts'
-import { recallMemory, storeMemory } from '../lib/cluster/stored-memory.ts'
-import { judgeCertificates } from '../lib/cluster/tell/certificates.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
-import { judgeOverload } from '../lib/cluster/tell/pager/hold.ts'
-import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
-import type { Snapshot } from '../lib/cluster/wire/look.ts'
-import { withMemory } from '../lib/cluster/wire/memory.ts'
-import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
-import { type Finding, state } from '../lib/core/finding.ts'
-import { worst } from '../lib/core/state.ts'
-import { type Check, defineMode } from '../lib/runtime/check.ts'
+import type { Check } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
-import { parts } from './parts.ts'
+import { defineClusterCheck } from './define-cluster.ts'
 
 /** check_lvs_cluster: what is wrong with this cluster? */
-export const check: Check = {
-  name: 'check_lvs_cluster',
-  service: 'LVS CLUSTER',
-  summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
-  reads: ['site file', 'connections', 'ping'],
-  rules: clusterRules,
-  modes: [
-    defineMode({
-      options: clusterOptions,
-      positional: 'config',
-      examples: [
-        { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
-        { argv: ['--site', 'shop.yaml', '--about', 'clients'], about: 'Only alarm if clients are hurt.' },
-        { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
-      ],
-      validate: validateCluster,
-      idle: clusterIdle,
-      gather: async (options, probes, deadline) => {
-        const { gatherCluster } = await import('../lib/cluster/gather.ts')
-        const memory: string | undefined = await recallMemory(options, probes)
-        const look: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
-        return memory === undefined ? look : { ...look, memory }
-      },
-      isLight: ({ alarm }) => alarm !== undefined,
-      judge: (look, given) => {
-        const options = withMemory(given, look.memory)
-        const { alarm, previous, state, certificates } = options
-        if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
-        // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
-        if (options.agent && options.with.length > 0) return judgeReports(look)
-        const states = new Map(state.map(each => [each.rule, each.state]))
-        const cluster = makeCluster(certificates === 'ignore' ? ignoreExpiring(look) : look, states)
-        return certificates === 'only' ? judgeCertificates(cluster) : judgeCluster(cluster, options)
-      },
-      judgeOverload,
-      store: storeMemory,
-      answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
-    }),
-    defineMode({
-      flag: 'relay',
-      summary: 'Runs one check on a director or a real server, by ssh or NRPE',
-      options: relayOptions,
-      examples: [
-        {
-          argv: ['--relay', '--on', 'lvs1', '--call', 'check_lvs_director'],
-          about: 'Run one check by ssh, as generated services do.',
-        },
-      ],
-      validate: validateRelay,
-      idle: relayIdle,
-      gather: async (...given) =>
-        (await import('../lib/cluster/relay/gather.ts')).gatherRelay(parts, ...given),
-      judge: judgeRelay,
-      answer: passOutput,
-    }),
-  ],
-}
-
-function judgeReports({ reports }: Snapshot): Finding {
-  return state(worst(reports.map(each => each.state)), 'the worst state of the checks')
-}
+export const check: Check = defineClusterCheck({
+  makeCluster,
+  judgeCluster,
+  gatherRelay: async (...given) => (await import('../lib/cluster/relay/gather.ts')).gatherRelay(...given),
+})
 
 if (import.meta.main) void mainOf(check)

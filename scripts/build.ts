@@ -125,16 +125,14 @@ async function build(options: Options): Promise<void> {
 
 async function bundleParts(names: readonly string[]): Promise<Parts> {
   const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
-  for (const [name, checks] of Map.groupBy(names, findScript)) {
-    const other: string | undefined = checks.find(each => each !== name)
-    scripts.set(name, await bundleCheck(name, other))
-  }
+  for (const name of new Set(names.map(findScript))) scripts.set(name, await bundleCheck(name))
   const agent = await bundleAgent()
   scripts.set('agent', agent.text)
   const forward: string = await bundleForward()
   scripts.set('ssh-command', forward)
   scripts.set('keeper', await bundleKeeper())
-  for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
+  for (const [name, allowed] of Object.entries(quickScripts))
+    scripts.set(name, await bundleQuick(name, allowed))
   const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }
   return { scripts, ranges, seaMain: await bundleSeaMain() }
 }

@@ -2,20 +2,25 @@
  * The reader behind the door runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
  * so it starts faster than the program.
  */
+import type { Loaders } from '../../lib/commands/ssh/allowed.ts'
 import { runSshCommand } from '../../lib/commands/ssh/command.ts'
 import { delegateCommands } from '../../lib/probe/programs/command.ts'
 import { guardSelf } from '../../lib/probe/programs/kill-children.ts'
 import { Starter } from '../../lib/probe/programs/starter.ts'
 import { main, ownProcess } from '../../lib/runtime/main.ts'
-import { registry } from '../../plugins/index.ts'
+import { parts } from '../../plugins/parts.ts'
 
+const checks: Loaders = {
+  check_lvs_cluster: async () => (await import('./agent-cluster.ts')).check,
+  ...parts,
+}
 const [command, ...words] = process.argv.slice(2)
 
 guardSelf()
 delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command')
-    return runSshCommand(words, signal, ownProcess(), registry, globalThis.unansweredByDoor)
+    return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByDoor)
   const { runReader } = await import('../../lib/commands/door/reader.ts')
-  return runReader(words[1] ?? '', signal, ownProcess(), registry)
+  return runReader(words[1] ?? '', signal, ownProcess(), checks)
 })

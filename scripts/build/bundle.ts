@@ -57,68 +57,70 @@ const asFunction = {
   supported: { 'dynamic-import': false },
 } satisfies BuildOptions
 
-/** The reader of keepalived.conf would be half of the bundle of these checks, but they need it only for --config. */
-const seldomReadConfig = ['check_vip_service', 'check_vip_ping']
-const configReader = ['keepalived/read.ts', 'files/config-files.ts'] as const
+/** The same for an entry file with exports. Its function returns them. */
+const asModule = {
+  ...asFunction,
+  banner: { js: `${asFunction.banner.js}var module={};` },
+  footer: { js: `return module.exports${asFunction.footer.js}` },
+} satisfies BuildOptions
+
+/** What a script has instead of a file behind import(): a gap that throws an error, or another script. */
+type Substitute = 'gap' | 'config-reader'
+
+/** @param choose gets the path of a file in the repository, and returns undefined to keep the file */
+function substituteImports(choose: (file: string) => Substitute | undefined): Plugin {
+  return {
+    name: 'substitute-imports',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /\.ts$/ }, ({ path, resolveDir, kind }) => {
+        if (kind !== 'dynamic-import') return undefined
+        const chosen: Substitute | undefined = choose(relative(root, join(resolveDir, path)))
+        if (chosen === undefined) return undefined
+        return chosen === 'gap' ? { path: chosen, namespace: 'gap' } : { path: chosen, external: true }
+      })
+      onLoad({ filter: /^gap$/, namespace: 'gap' }, () => ({
+        contents: "import { giveUp } from './scripts/build/gap.ts'; giveUp()",
+        resolveDir: root,
+      }))
+    },
+  }
+}
 
 /** The program, with all commands and checks. */
 export function bundleProgram(): Promise<string> {
+  return bundle({ ...asFunction, entryPoints: ['plugins/lvs-checks.ts'], external: lazyLibraries })
+}
+
+/** The checks that ask from outside never use the door, and seldom read keepalived.conf. */
+const forOutsideChecks: Readonly<Record<string, Substitute>> = {
+  'lib/runtime/door/call.ts': 'gap',
+  'lib/runtime/door/result.ts': 'gap',
+  'lib/parsers/keepalived/read.ts': 'config-reader',
+  'lib/probe/files/config-files.ts': 'config-reader',
+}
+
+/** One check alone starts faster, because V8 prepares each function of a script. */
+export function bundleCheck(name: string): Promise<string> {
+  if (name === 'check_lvs_cluster')
+    return bundle({ ...asFunction, entryPoints: ['scripts/build/cluster-main.ts'], external: lazyLibraries })
   return bundle({
-    ...asFunction,
-    entryPoints: [join(root, 'plugins/lvs-checks.ts')],
+    ...asModule,
+    entryPoints: [`plugins/${name}.ts`],
+    // Such a script contains no other check.
+    define: { ...asModule.define, 'import.meta.main': 'true' },
     external: lazyLibraries,
+    plugins: isAgentCheck(name) ? [] : [substituteImports(file => forOutsideChecks[file])],
   })
-}
-
-/**
- * One check alone starts faster, because V8 prepares each function of a script.
- * @param other a second check in the same script
- */
-export function bundleCheck(name: string, other?: string): Promise<string> {
-  const external = [
-    ...lazyLibraries,
-    ...(isAgentCheck(name) ? [] : ['*/door/call.ts', '*/door/result.ts']),
-    ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
-  ]
-  const orOther: string =
-    other === undefined
-      ? ''
-      : `if (calledCheck === '${other}') import('./plugins/${other}.ts').then(each => mainOf(each.check)); else`
-  const contents = `import { mainOf } from './lib/runtime/main.ts'
-    import { check } from './plugins/${name}.ts'
-    ${orOther} mainOf(check)`
-  return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
-}
-
-/** The key of the agent allows nothing that needs these files. */
-const notForAgent = ['take-look.ts', 'relay/gather.ts', 'check_lvs_failover.ts']
-
-/** The usual call of a director makes no diagnosis. So these functions load their files when they are called. */
-const lateFunctions: Readonly<Record<string, string>> = {
-  '../lib/cluster/model/cluster.ts': 'makeCluster',
-  '../lib/cluster/tell/cluster-check.ts': 'judgeCluster',
-}
-
-const loadLate: Plugin = {
-  name: 'load-late',
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^\.\.\/lib\/cluster\// }, ({ path, kind }) =>
-      kind === 'import-statement' && path in lateFunctions ? { path, namespace: 'late' } : undefined,
-    )
-    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
-      contents: `export const ${lateFunctions[path]} = (...given) => require('${path}').${lateFunctions[path]}(...given)`,
-      resolveDir: join(root, 'plugins'),
-    }))
-  },
 }
 
 /** `ranges` has the places of the files in `unreachedByWarmCalls`. */
 export async function bundleAgent(): Promise<{ readonly text: string; readonly ranges: Range[] }> {
   const { text, inputs } = await bundleWithInputs({
-    plugins: [loadLate],
     ...asFunction,
-    entryPoints: [join(root, 'scripts/build/agent-main.ts')],
-    external: [...lazyLibraries, ...notForAgent.map(file => `*/${file}`)],
+    entryPoints: ['scripts/build/agent-main.ts'],
+    external: lazyLibraries,
+    // The key of the agent does not allow it to ask other hosts.
+    plugins: [substituteImports(file => (file === 'lib/cluster/take-look.ts' ? 'gap' : undefined))],
   })
   // The helpers of esbuild come before the first file.
   let end: number = text.lastIndexOf(asFunction.footer.js)
@@ -132,21 +134,13 @@ export async function bundleAgent(): Promise<{ readonly text: string; readonly r
 export function bundleForward(): Promise<string> {
   return bundle({
     ...asFunction,
-    entryPoints: [join(root, 'scripts/build/forward-main.ts')],
+    entryPoints: ['scripts/build/forward-main.ts'],
     external: ['agent'],
   })
 }
 
 export function bundleKeeper(): Promise<string> {
-  return bundle({ ...asFunction, entryPoints: [join(root, 'scripts/build/keeper-main.ts')] })
-}
-
-/** What a quick script has of check_lvs_cluster. quick-main.ts explains these scripts, and sea-main.ts chooses one. */
-interface Quick {
-  /** Of all files behind import(), it contains only these. */
-  readonly imports: readonly string[]
-  /** It also lacks these files. quick-gap.ts has their exports. */
-  readonly gaps: readonly string[]
+  return bundle({ ...asFunction, entryPoints: ['scripts/build/keeper-main.ts'] })
 }
 
 const reading: readonly string[] = [
@@ -155,68 +149,38 @@ const reading: readonly string[] = [
   'lib/probe/files/store.ts',
 ]
 
+/**
+ * Of all files behind import(), a quick script contains only these. So a new import() cannot let it write a file or ask a host.
+ * quick.ts explains these scripts, and sea-main.ts chooses one.
+ */
 export const quickScripts = {
-  'quick-result': {
-    imports: [...reading, 'lib/cluster/relay/gather.ts'],
-    gaps: ['lib/cluster/model/cluster.ts', 'lib/cluster/tell/cluster-check.ts'],
-  },
-  'quick-look': {
-    imports: [...reading, 'lib/cluster/take-look.ts', 'lib/cluster/look/generated.ts'],
-    gaps: [],
-  },
-} as const satisfies Record<string, Quick>
+  'quick-result': [...reading, 'lib/cluster/relay/gather.ts'],
+  'quick-look': [...reading, 'lib/cluster/take-look.ts', 'lib/cluster/look/generated.ts'],
+} as const satisfies Record<string, readonly string[]>
 
-export function bundleQuick({ imports, gaps }: Quick): Promise<string> {
-  const gap: string = join(root, 'scripts/build/quick-gap.ts')
-  const leaveGaps: Plugin = {
-    name: 'leave-gaps',
-    setup({ onResolve, onLoad }) {
-      onResolve({ filter: /\.ts$/ }, ({ path, resolveDir, kind }) => {
-        const file: string = relative(root, join(resolveDir, path))
-        if (kind !== 'dynamic-import') return gaps.includes(file) ? { path: gap } : undefined
-        return imports.includes(file) ? undefined : { path: 'gap', namespace: 'gap' }
-      })
-      onLoad({ filter: /^gap$/, namespace: 'gap' }, () => ({
-        contents: "import { giveUp } from './scripts/build/quick-gap.ts'; giveUp()",
-        resolveDir: root,
-      }))
-    },
-  }
+export function bundleQuick(name: string, allowed: readonly string[]): Promise<string> {
   return bundle({
     ...asFunction,
-    entryPoints: [join(root, 'scripts/build/quick-main.ts')],
+    entryPoints: [`scripts/build/${name}-main.ts`],
     external: ['check_lvs_cluster'],
-    plugins: [leaveGaps],
+    plugins: [substituteImports(file => (allowed.includes(file) ? undefined : 'gap'))],
   })
 }
 
 /** The bundles that sea-main.ts loads on demand, by name. */
 export async function bundleLazyParts(): Promise<Map<string, string>> {
-  const reader = `export * from './lib/parsers/${configReader[0]}'
-    export * from './lib/probe/${configReader[1]}'`
-  const bundles = new Map([['config-reader', await bundleModule(reader)]])
-  for (const name of lazyLibraries)
-    bundles.set(
-      name,
-      await bundleModule(`module.exports = require('${name}')`, name === 'mysql2' ? [replaceParts] : []),
-    )
+  const reader: string = await bundle({ ...asModule, entryPoints: ['scripts/build/config-reader-main.ts'] })
+  const bundles = new Map([['config-reader', reader]])
+  for (const name of lazyLibraries) {
+    const stdin = { contents: `module.exports = require('${name}')`, resolveDir: root }
+    bundles.set(name, await bundle({ ...asModule, stdin, plugins: name === 'mysql2' ? [replaceParts] : [] }))
+  }
   return bundles
-}
-
-/** Its function returns the exports. */
-function bundleModule(contents: string, plugins: Plugin[] = []): Promise<string> {
-  return bundle({
-    ...asFunction,
-    plugins,
-    stdin: { contents, resolveDir: root },
-    banner: { js: `${asFunction.banner.js}var module={};` },
-    footer: { js: `return module.exports${asFunction.footer.js}` },
-  })
 }
 
 /** The first lines of the binary. */
 export function bundleSeaMain(): Promise<string> {
-  return bundle({ entryPoints: [join(root, 'scripts/build/sea-main.ts')] })
+  return bundle({ entryPoints: ['scripts/build/sea-main.ts'] })
 }
 
 async function bundle(options: BuildOptions): Promise<string> {

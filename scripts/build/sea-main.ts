@@ -21,7 +21,7 @@ function takeCheck(): string | undefined {
   return isCheck(process.argv[2]) ? process.argv.splice(2, 1)[0] : undefined
 }
 
-/** A smaller script for the usual calls of the generated services. A wrong guess only costs time: see quick-main.ts. */
+/** A smaller script for the usual calls of the generated services. A wrong guess only costs time: see quick.ts. */
 function chooseQuick(): string | undefined {
   const words: string[] = process.argv
   if (words.includes('--alarm')) return 'quick-result'
@@ -85,13 +85,12 @@ let setFlags: ((flags: string) => void) | undefined
 
 /** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
 function load(name: string): unknown {
-  const part: string = name.endsWith('.ts') ? 'config-reader' : name
-  if (!loaded.has(part)) {
+  if (!loaded.has(name)) {
     setFlags?.(optimizing.usual)
-    loaded.set(part, keys.includes(`script:${part}`) ? runScript(part) : getBuiltinModule(name))
+    loaded.set(name, keys.includes(`script:${name}`) ? runScript(name) : getBuiltinModule(name))
     setFlags?.(optimizing.late)
   }
-  return loaded.get(part)
+  return loaded.get(name)
 }
 
 process.removeAllListeners('warning')

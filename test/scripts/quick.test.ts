@@ -26,7 +26,8 @@ function runQuick(name: keyof typeof quickScripts, words: string): Promise<Run> 
 }
 
 beforeAll(async () => {
-  for (const [name, quick] of Object.entries(quickScripts)) folder.write(name, await bundleQuick(quick))
+  for (const [name, allowed] of Object.entries(quickScripts))
+    folder.write(name, await bundleQuick(name, allowed))
   await runBinary('check_lvs_cluster', `${cluster} --shared 600,new`.split(' '), { env })
   const deadline = startDeadline(60, new Switch())
   const moment = (await readMoment(world, deadline)) ?? expect.fail()

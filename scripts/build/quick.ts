@@ -1,0 +1,17 @@
+/**
+ * Most generated services only read their arguments or one file. To load the whole check_lvs_cluster would double their cost.
+ * So a quick script runs the same check with only a part of its code. If a call needs more, the whole check starts it again.
+ * That is safe, because a quick script can neither write a file nor ask a host.
+ */
+import { Switch } from '../../lib/probe/signal.ts'
+import type { Check } from '../../lib/runtime/check.ts'
+import { ownProcess } from '../../lib/runtime/main.ts'
+import { run, type Surroundings } from '../../lib/runtime/run.ts'
+import { hasGivenUp } from './gap.ts'
+
+export function runQuick(check: Check): void {
+  const surroundings: Surroundings = ownProcess()
+  void run(check, process.argv.slice(2), new Switch(), surroundings).then(result =>
+    hasGivenUp ? require('check_lvs_cluster') : surroundings.exit?.(result),
+  )
+}
