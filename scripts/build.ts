@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
+import { packPages, pagesAsset, readPages } from '../lib/commands/explain/pages.ts'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
 import {
@@ -124,16 +125,14 @@ async function build(options: Options): Promise<void> {
 
 async function bundleParts(names: readonly string[]): Promise<Parts> {
   const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
-  for (const [name, checks] of Map.groupBy(names, findScript)) {
-    const other: string | undefined = checks.find(each => each !== name)
-    scripts.set(name, await bundleCheck(name, other))
-  }
+  for (const name of new Set(names.map(findScript))) scripts.set(name, await bundleCheck(name))
   const agent = await bundleAgent()
   scripts.set('agent', agent.text)
   const forward: string = await bundleForward()
   scripts.set('ssh-command', forward)
   scripts.set('keeper', await bundleKeeper())
-  for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
+  for (const [name, allowed] of Object.entries(quickScripts))
+    scripts.set(name, await bundleQuick(name, allowed))
   const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }
   return { scripts, ranges, seaMain: await bundleSeaMain() }
 }
@@ -168,13 +167,14 @@ async function pack(
   work: string,
 ): Promise<void> {
   const assets: Record<string, string> = {}
-  const addAsset = (key: string, content: string) => {
+  const addAsset = (key: string, content: string | Buffer) => {
     assets[key] = join(work, key)
     writeFileSync(join(work, key), content)
   }
   const main = join(work, 'sea-main.js')
   writeFileSync(main, parts.seaMain)
   for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
+  addAsset(pagesAsset, packPages(readPages()))
   // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
   if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, parts, work))
   const home = seedPkgHome(node, options.arch)
