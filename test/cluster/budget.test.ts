@@ -71,6 +71,15 @@ describe('each recording', () => {
     expect(scenes.filter(({ top, step }) => step && !top.some(each => each.startsWith(step)))).toEqual([])
   })
 
+  test('a step that undoes a change has that change beside it', () => {
+    const answers: string[] = scenes.flatMap(({ top, mails }) => [top, ...mails]).map(each => each.join('\n'))
+    const undoing: string[] = answers.filter(each =>
+      /^(?:fix it|look first).*: (?:Undo th|Re\w+ this rule)/m.test(each),
+    )
+    expect(undoing.length).toBeGreaterThan(5)
+    expect(undoing.filter(each => !/\bchanged (?:at|between)/.test(each))).toEqual([])
+  })
+
   test('no line repeats a sentence, and a cut one is continued', () => {
     const isFlawed = (lines: readonly string[]): boolean => {
       const sentences: string[] = lines

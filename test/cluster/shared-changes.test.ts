@@ -94,6 +94,12 @@ test.each([
     /^fix it on lvs1 and lvs2: Undo this change\. Then: .*reload keepalived/m,
   ],
   ['one of two changes of a director', '10-haproxy-3', /^fix it on lb1: Remove this rule/m],
+  [
+    'the edit of a standby that has taken over',
+    '10-nat-2',
+    /protocol .* from TCP to UDP.*\nfix it on lvs2: Undo this change.* on lvs2: systemctl reload/,
+  ],
+  ['a policy that blocks adverts and answers', '10-nginx-1', /^fix it on lb1 and lb2: Undo this change/m],
   ['a rule with a command', '9-dr-9', /ip link set eth0 up/],
 ])('the step undoes the change unless the rule knows better: %s', (_, name, step) => {
   const { line, rest } = ask(open(name), '--about', 'clients')

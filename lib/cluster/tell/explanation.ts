@@ -106,11 +106,16 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ? makeLines('effect', [`This may ${result ? 'also ' : ''}be why ${guess.text}`])
       : []),
   ]
-  const suspects: string[] = inquiry?.suspects.map(each => describeSuspect(each, cluster)) ?? []
+  const mainSteps: NextStep[] = listMainSteps(fault, cluster, details)
+  const suspects: Line[] = (inquiry?.suspects ?? []).map((each, at) => ({
+    kind: 'change',
+    text: describeSuspect(each, cluster),
+    isForStep: at === 0 && mainSteps[0]?.isUndo,
+  }))
   // "As a result" must not seem to follow from a change.
   const nearest: Line[] = inquiry?.isWeak
-    ? [...makeLines('change', suspects), ...makeLines('effect', describeWeak(inquiry, ofRule[0]))]
-    : [...effects, ...makeLines('change', suspects)]
+    ? [...suspects, ...makeLines('effect', describeWeak(inquiry, ofRule[0]))]
+    : [...effects, ...suspects]
   const further: Line[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster)),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
@@ -166,7 +171,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
-      ...listMainSteps(fault, cluster, details),
+      ...mainSteps,
       ...adviseStay(stay),
       ...(disagreement && !isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
       ...adviseOnConsole(listCutOff(fault, cluster), cluster),

@@ -55,6 +55,8 @@ export interface Line {
   readonly text: string
   /** The end of the text, if the reader can paste it. */
   readonly command?: string
+  /** The step refers to it, so it stays wherever the step does. */
+  readonly isForStep?: boolean
   /** A wording that does not refer to the line above it. */
   readonly standalone?: string
 }
@@ -87,6 +89,7 @@ export function fitLines(lines: readonly Line[], maxLines: number): Line[] {
   )
   const queues = Map.groupBy(unique, ({ kind }) => kind)
   const ranked: Line[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
-  const kept = new Set([...new Set([...ranked, ...unique])].slice(0, maxLines))
+  const needed: Line[] = [...ranked.slice(0, 1), ...unique.filter(({ isForStep }) => isForStep)]
+  const kept = new Set([...new Set([...needed, ...ranked, ...unique])].slice(0, maxLines))
   return unique.filter(each => kept.has(each))
 }

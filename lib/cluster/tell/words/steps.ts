@@ -86,7 +86,10 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
   )
     return []
   const hosts: string[] = alike.flatMap(({ host, peer }) => [host, peer ?? []].flat())
-  const changed = directors.filter(({ name }) => hosts.includes(name))
+  // A running keepalived has the clients, so its step comes first.
+  const changed = directors
+    .filter(({ name }) => hosts.includes(name))
+    .toSorted((one, other) => Number(other.keepalived.or(true)) - Number(one.keepalived.or(true)))
   return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
     fitToDirectors(
       same.map(({ name, manager }) => ({ host: name, manager })),

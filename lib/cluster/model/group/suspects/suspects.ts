@@ -1,6 +1,6 @@
 /** Chooses the suspects that an alarm shows. */
 
-import { hasTrait } from '../../../rules/rule-index.ts'
+import { findRule, hasTrait } from '../../../rules/rule-index.ts'
 import type { Change } from '../../../wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf } from '../../problem.ts'
@@ -48,7 +48,7 @@ export function inquire(fault: Fault, context: Context): Inquiry | undefined {
     good,
     suspects,
     isLead,
-    isClear: isLead && good !== undefined && rated.length === 1 && rated.every(isStrong),
+    isClear: isLead && good !== undefined && rated.length === 1 && rated.every(each => isStrong(each, own)),
     moreSince: hasMore ? firstTime : undefined,
     unchanged: isCalm
       ? context.settings.listHosts().filter(host => way.hosts.has(host) && isCovered(host, good, context))
@@ -72,17 +72,26 @@ function hasLead([best]: readonly Rated[], ranking: Ranking): boolean {
   return own.isWeak || best.rating >= (seesWholeWay(own) ? points.unknown : points.drastic - 1)
 }
 
-/** A rule without a command for the repair knows less than its trigger. But it blames each new setting of its kind. */
+/** Whether undoing the trigger helps more than the step of the rule. */
 function isBetterThanRule(best: Rated, ranking: Ranking): boolean {
   const { own } = ranking
-  const [step] = own.fault.cause.actions
-  if (step?.kind === 'fix' && step.command !== undefined) return false
+  if (!isStrong(best, own) || !listTriggers(ranking).includes(best)) return false
+  const { cause, absorbed = [] } = own.fault
+  // The step would only repair one of several things that the change has broken.
+  if (absorbed.some(each => each.hurtsUsers && findRule(each.cause.check, each.cause.rule)?.blames))
+    return true
+  // A rule blames each new setting of its kind, also an unrelated one.
   if (best.suspect.before === undefined && isBlamed(best.suspect, own)) return false
-  return isStrong(best) && listTriggers(ranking).includes(best)
+  const [step] = cause.actions
+  return step?.kind !== 'fix' || step.command === undefined
 }
 
-function isStrong({ suspect, rating }: Rated): boolean {
-  return suspect.found === 'changed' && findSeverity(suspect) === 'drastic' && rating > points.drastic
+/** The change of a standby only meets clients after its takeover. */
+function isStrong({ suspect, rating }: Rated, { way }: Case): boolean {
+  const isNew: boolean =
+    suspect.found === 'changed' ||
+    (suspect.found === 'earlier' && suspect.hosts.every(each => way.successors.includes(each)))
+  return isNew && findSeverity(suspect) === 'drastic' && rating > points.drastic
 }
 
 /** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */

@@ -170,11 +170,14 @@ function splitTrees(
   const websites = trees.flatMap(each => each.websites)
   const allPools: Pool[] = trees.flatMap(each => each.pools)
   // A host may fail in one pool only.
-  const backEnds = new Set(all.flatMap(({ about }) => (about.pools ? [] : (about.backEnds ?? []))))
+  const backEnds = new Set(
+    all.flatMap(({ about, traffic }) => (about.pools || traffic?.pool ? [] : (about.backEnds ?? []))),
+  )
   const asked = new Set([...list('websites')].map(each => each?.split('/')[0] ?? ''))
   const named = websites.filter(({ names }) => names.some(each => asked.has(each)))
   const failing = new Set([
     ...list('pools'),
+    ...all.flatMap(({ traffic }) => (traffic?.tree.balancer.proxy && traffic.pool ? traffic.pool.name : [])),
     ...allPools.flatMap(({ name, servers }) => (servers.some(each => backEnds.has(each.name)) ? name : [])),
   ])
   if (failing.size === 0) for (const { pool } of named.flatMap(({ routes }) => routes)) failing.add(pool)
