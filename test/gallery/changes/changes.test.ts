@@ -1,8 +1,9 @@
 import { readdirSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { mutateFiles } from './candidates/programs.ts'
-import { type Change, type Played, readScenes } from './plan.ts'
-import { locateResults, renderResults, scoreScene, scoreSeed } from './report.ts'
+import { knownFlaws } from './known-flaws.ts'
+import { type Change, type Played, readScenes, shapes } from './plan.ts'
+import { listFlaws, scoreScene } from './report.ts'
 import { countShown, findNamingLine, listSuspicions } from './score.ts'
 
 async function edit(line: string, result: string, on: string): Promise<Change> {
@@ -69,19 +70,26 @@ test('each further line with a change counts against the output', () => {
   })
 })
 
-// Unlike the pages below, -u cannot accept a loss here.
-test('seed 7 only misses changes on hosts without an agent and one without an alarm, and two of three shown changes are harmful', () => {
-  const all = scoreSeed(7).filter(({ isValid }) => isValid)
-  const sum = (key: 'harmful' | 'others'): number => all.reduce((total, { shown }) => total + shown[key], 0)
-  const missed = all.filter(each => each.harmful && each.line === undefined).map(({ name }) => name)
-  expect(missed).toEqual(['haproxy-11', 'nginx-3', 'nginx-5', 'nginx-6', 'nginx-10'])
-  expect(sum('harmful')).toBeGreaterThanOrEqual(2 * sum('others'))
+describe.each(Object.entries(knownFlaws))('seed %s', (seed, known) => {
+  const scenes = shapes.flatMap(shape =>
+    Object.entries(readScenes('looks', Number(seed), shape)).map(([name, played]) => ({
+      shape,
+      name,
+      played,
+    })),
+  )
+
+  test.each(scenes)('$name is right, or has its known flaws', ({ shape, name, played }) => {
+    expect(listFlaws(scoreScene(shape, name, played)).join('; ')).toBe(known[name] ?? '')
+  })
+
+  test('has each scene with a known flaw', () => {
+    expect(scenes.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(known)))
+  })
 })
 
-const seeds: number[] = readdirSync(import.meta.dirname)
-  .flatMap(name => /^seed-(\d+)$/.exec(name)?.[1] ?? [])
-  .map(Number)
-
-test.each(seeds)("seed %i shows today's answers: vitest run test/gallery/changes -u", async seed => {
-  await expect(renderResults(seed, scoreSeed(seed))).toMatchFileSnapshot(locateResults(seed))
+test('known-flaws.ts lists each recorded seed', () => {
+  const files: string[] = readdirSync(new URL('../../fixtures/gallery/changes', import.meta.url))
+  const seeds = new Set(files.flatMap(name => /^(\d+)-\w+-looks/.exec(name)?.[1] ?? []))
+  expect(new Set(Object.keys(knownFlaws))).toEqual(seeds)
 })

@@ -1,6 +1,4 @@
 /** npm run lab -- changes */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
 import { bootNeeds } from '../../support/hosts/systemd.ts'
 import { describeMissing } from '../../support/requirements.ts'
@@ -8,15 +6,7 @@ import type { ShapeName } from '../incidents/incident.ts'
 import { findScenes } from './find.ts'
 import { addScenes, type Played, readScenes, shapes } from './plan.ts'
 import { playScenes } from './play.ts'
-import {
-  locateResults,
-  renderResults,
-  renderScene,
-  renderTotals,
-  type Scored,
-  scoreScene,
-  scoreSeed,
-} from './report.ts'
+import { renderScene, renderTotals, type Scored, scoreScene, scoreSeed } from './report.ts'
 
 export async function playChanges(words: readonly string[], say: (text: string) => void): Promise<number> {
   const { values, positionals } = parseArgs({
@@ -39,7 +29,7 @@ export async function playChanges(words: readonly string[], say: (text: string) 
   if (chosen.length === 0) throw new Error(`changes: expected one of the shapes ${shapes.join(', ')}`)
   const isChosen = (name: string): boolean => names.length === 0 || names.includes(name)
   if (step === 'recorded') {
-    const some: Scored[] = writeResults(seed).filter(
+    const some: Scored[] = scoreRecorded(seed).filter(
       ({ shape, name }) => chosen.includes(shape) && isChosen(name),
     )
     say([...some.map(renderScene), renderTotals(some)].join('\n'))
@@ -77,7 +67,7 @@ export async function playChanges(words: readonly string[], say: (text: string) 
     return kept === scenes.length
   }
   const ends: boolean[] = await Promise.all(chosen.map(step === 'find' ? find : play))
-  if (step === 'play') say(renderTotals(writeResults(seed)))
+  if (step === 'play') say(renderTotals(scoreRecorded(seed)))
   return ends.every(Boolean) ? 0 : 2
 }
 
@@ -86,10 +76,8 @@ function parseCount(text: string): number {
   return Number(text)
 }
 
-function writeResults(seed: number): Scored[] {
+function scoreRecorded(seed: number): Scored[] {
   const all: Scored[] = scoreSeed(seed)
   if (all.length === 0) throw new Error(`changes: no scene of seed ${seed} is recorded`)
-  mkdirSync(dirname(locateResults(seed)), { recursive: true })
-  writeFileSync(locateResults(seed), renderResults(seed, all))
   return all
 }

@@ -1,6 +1,6 @@
 /** Compares the output of `status` with the changes of a scene. */
 import type { ShapeName } from '../incidents/incident.ts'
-import { type Change, describeChange, findHarmful, type Scene } from './plan.ts'
+import { type Change, findHarmful, type Scene } from './plan.ts'
 import { listDirectors } from './testbed.ts'
 
 /** The picture has the names of all hosts, so it never counts. */
@@ -70,7 +70,7 @@ export function listSuspicions(
     )
   })
   return [
-    ...blamed.map(each => `blames ${describeChange(each)}`),
+    ...blamed.map(each => `blames ${each.setting}`),
     ...[...new Set(strangers)].map(host => `a fix changes ${host}`),
   ]
 }
