@@ -34,7 +34,7 @@ const allowed = [
   "text.replaceAll(';', ',')",
   ".split(' | ').map(clean)",
   'command?.split(/; | && /)',
-  // Agents before 0.4.0 send only sentences.
+  // Agents before 0.10.0 send only sentences.
   String.raw`/ and \d+ more/.test(text)`,
 ]
 

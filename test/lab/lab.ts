@@ -56,7 +56,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
                    plays clusters as people build them, healthy and broken; --write renews their recordings
   traffic [--write] [--status] [SHAPE...]
                    plays slow and failing real servers with steady clients; --status also asks the built program
-  incidents [--write] [--clients-only] [--recorded] [--shape dr|nat|haproxy|nginx]... first|second|healthy|NAME...
+  incidents [--write] [--clients-only] [--recorded] [--shape dr|nat|haproxy|nginx]... first|second|third|healthy|NAME...
                    plays faults and harmless situations from public reports, with steady clients; --write keeps the results
   changes find|play|--recorded [--seed N] [--shape NAME]... [--harmful N] [--harmless N] [--missing] [SCENE...]
                    finds random changes of settings that hurt clients, and counts how many of them status names

@@ -143,7 +143,7 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
 }
 
 /**
- * The services that a director serves itself. Agents before 0.7.0 refuse this, which is not a fault of the cluster.
+ * The services that a director serves itself. Agents before 0.10.0 refuse this, which is not a fault of the cluster.
  * @param sent the answer, if it has come with the other results
  */
 async function askAboutServices(

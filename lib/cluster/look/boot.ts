@@ -35,7 +35,7 @@ export async function askAboutBoot(
   const request = { command: agentCommands.boot, words: (seconds: number) => bootWords(calls, seconds) }
   const heard = await callAgent(remote, request, readBootAnswer, asking)
   if (heard.ok) return heard.value
-  // Only an agent before 0.9.0 lacks the option, and the command of NRPE.
+  // Only an agent before 0.10.0 lacks the option, and the command of NRPE.
   const upgrade = fix('Install nagios-plugins-lvs 0.10.0 or later there')
   return heard.cause === 'older-agent'
     ? { ...heard, hint: [upgrade, ...(site.transport === 'ssh' ? [] : (heard.hint ?? []))] }

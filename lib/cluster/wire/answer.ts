@@ -63,14 +63,14 @@ export const problemSchema = z.object({
   phrase: phrase.optional().catch(undefined),
   /** The actions in one line. */
   hint: text.optional(),
-  /** For monitoring hosts before 0.4.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
+  /** For monitoring hosts before 0.10.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
   mentions: z.array(name).max(200),
   about: about.partial().optional().catch(undefined),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
   values: values.optional().catch(undefined),
   actions: actions.optional().catch(undefined),
 })
-/** A finding that is not OK. Agents before 0.4.0 send no ProblemData. */
+/** A finding that is not OK. Agents before 0.10.0 send no ProblemData. */
 export type SentProblem = TypeOf<typeof problemSchema>
 /** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
 export type ProblemData = Required<Pick<SentProblem, 'about' | 'clients' | 'values' | 'actions'>>
@@ -100,7 +100,7 @@ export const sentReport = z
     shares: z.array(problemSchema).max(3).optional().catch(undefined),
     /** Its advice about tracked scripts that stop keepalived. */
     stoppers: z.array(problemSchema).max(3).optional().catch(undefined),
-    /** What it could not check. Agents before 0.8.0 do not send this. */
+    /** What it could not check. Agents before 0.10.0 do not send this. */
     unchecked: z.array(field.gap).max(100).optional(),
     /** When the first certificate of a service expires, or one of its issuers. */
     certificateEnd: certificateEnd.optional().catch(undefined),
@@ -210,7 +210,7 @@ const instance = z.object({
   standing: standing.optional().catch(undefined),
   /** The addresses from which it may send multicast adverts. */
   sources: z.array(name).max(20).optional().catch(undefined),
-  /** undefined without a log, and from agents before 0.7.0. */
+  /** undefined without a log, and from agents before 0.10.0. */
   past: past.optional().catch(undefined),
 })
 export type Instance = TypeOf<typeof instance>
@@ -230,7 +230,7 @@ const localService = z
     isHeld: z.boolean(),
     socket: z.enum(socketStates).catch('unknown'),
   } satisfies KeysOf<Readiness>)
-  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.9.0. */
+  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.10.0. */
   .extend({ connections: z.int().min(0).optional().catch(undefined) })
 export type LocalService = TypeOf<typeof localService>
 
@@ -309,7 +309,7 @@ export const sentView = z.object({
   /** undefined if it is not a director, or if the check cannot read its addresses. */
   instances: z.array(instance).max(2_000).optional(),
   table: z.array(row).optional(),
-  /** undefined without IPVS, and from agents before 0.9.0. */
+  /** undefined without IPVS, and from agents before 0.10.0. */
   kernel: kernel.optional().catch(undefined),
   /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
   counters: z.array(counters).optional().catch(undefined),
@@ -319,7 +319,7 @@ export const sentView = z.object({
   addresses: names.optional().catch(undefined),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
   macs: z.array(name).max(100).optional().catch(undefined),
-  /** undefined for keepalived.service, and from agents before 0.8.0. */
+  /** undefined for keepalived.service, and from agents before 0.10.0. */
   manager: field.managerSchema,
   /** The VIPs that a director without VRRP has. Absent from agents before 0.12.0. */
   ownVips: names.optional().catch(undefined),

@@ -1,6 +1,6 @@
 import { type Action, elsewhere, fix, look, runCommand } from '../../core/action.ts'
 
-/** Agents before 0.4.0 send their actions as one line. */
+/** Agents before 0.10.0 send their actions as one line. */
 export function splitOlderHint(hint: string | undefined): Action[] {
   return (hint?.split(/\. (?=[A-Z])/) ?? []).map(text => {
     if (text.startsWith('Run: ')) return runCommand(text.slice('Run: '.length))

@@ -113,7 +113,7 @@ export const candidate = z.object({
     .optional(),
 })
 
-/** Only predictions need these keys. They are absent before 0.9.0, and if the description would be too long. */
+/** Only predictions need these keys. They are absent before 0.10.0, and if the description would be too long. */
 export const elections = {
   global: z.object({
     delays: z.object({ startup: seconds.optional(), afterBoot: seconds.optional() }).optional(),
@@ -276,7 +276,7 @@ export const configurationSchema = z.object({
   virtualServers: list(virtualServer, 20_000).refine(isWithinLimits, tooManyServices),
   /** The virtual servers that a rules file or another program provides, not keepalived. Absent before 0.13.0. */
   otherServers: list(otherServer, 20_000).refine(isWithinLimits, tooManyServices).optional(),
-  /** It comes from an agent before 0.9.0, or from a description that was too long. */
+  /** It comes from an agent before 0.10.0, or from a description that was too long. */
   isAbridged: flag,
 })
 

@@ -27,7 +27,7 @@ const sentences: ReadonlySet<string> = new Set(
 /** Their `reason` is the message of another program. Hosts with the same message share one sentence, so equal ones stay equal. */
 const quoting: readonly unknown[] = ['agent-silent', 'not-checked', 'description-missing']
 
-/** The same look, but each sentence is other nonsense. An agent before 0.4.0 sends only sentences, so these stay. */
+/** The same look, but each sentence is other nonsense. An agent before 0.10.0 sends only sentences, so these stay. */
 export function garble(look: Snapshot): Snapshot {
   let turn = 0
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`

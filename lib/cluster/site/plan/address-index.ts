@@ -73,7 +73,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
 
-  /** Agents before 0.4.0 only send the addresses in their sentences. */
+  /** Agents before 0.10.0 only send the addresses in their sentences. */
   readMentions(mentions: readonly string[]): About {
     const endpoints = mentions.map(each => each.split(' '))
     const addresses = endpoints.map(([address = '']) => address)

@@ -141,7 +141,7 @@ function refuseUnknownPreferences(
   setting: string,
 ): void {
   const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
-  // A silent director may have the tracker, and an agent before 0.9.0 does not describe its trackers.
+  // A silent director may have the tracker, and an agent before 0.10.0 does not describe its trackers.
   if (directors.some(each => !each.description && !each.copy) || candidates.includes(undefined)) return
   const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
   const unknown = names.find(each => !trackers.some(({ name }) => name === each))

@@ -61,11 +61,11 @@ export const sentSchema = z.object({
     .catch(undefined),
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
-  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */
+  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */
   interfaces: list(word, mostListed.interfaces).optional(),
-  /** Those of its files. Absent before 0.9.0, and if the description would be too long. */
+  /** Those of its files. Absent before 0.10.0, and if the description would be too long. */
   mistakes: list(mistake, mostListed.mistakes).optional(),
-  /** As packOutline() writes it. Absent before 0.9.0, and if the description would be too long. */
+  /** As packOutline() writes it. Absent before 0.10.0, and if the description would be too long. */
   outline: z.string().optional(),
 })
 
