@@ -1,6 +1,6 @@
 /** `npm run bench` measures the start-up of the checks, compared with an idle Node and with plugins written in C. */
 import { execFile, spawn } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { cpus, loadavg, release } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
@@ -29,8 +29,6 @@ import { measureStatus } from './bench/status.ts'
 import { judgeStatus, renderStatus } from './bench/status-report.ts'
 import { benchWebsites } from './bench/websites.ts'
 import { benchWhatIf } from './bench/what-if.ts'
-import type { Figure, Figures } from './generate/figures-page.ts'
-import { generateFiles } from './generate.ts'
 
 const help = `npm run bench [-- OPTIONS]
 
@@ -42,7 +40,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --what-if    only the time for every single failure of a large cluster, in half a minute
   --websites   only the time of lvs-checks status for 300 websites and for one, in a minute; needs root
   --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
-  --write      write the figures to scripts/bench/results.md, or with --status and --footprint to docs/reference/figures.md
+  --write      write the figures to scripts/bench/results.md
   --help       this text
 
 With --footprint:
@@ -78,6 +76,8 @@ async function main(words: string[]): Promise<number> {
     const rounds = Number(values.rounds ?? (values.short ? 201 : 31))
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
     if (values.short && values.write) throw new Error('--write needs all results: remove --short')
+    if (values.write && (values.status || values.footprint))
+      throw new Error('remove --write, and copy the figures to docs/reference/figures.md')
     if (values.short && values.status) throw new Error('use only one of --short and --status')
     if (values['what-if'] && (values.short || values.status || values.write))
       throw new Error('use --what-if alone')
@@ -90,7 +90,7 @@ async function main(words: string[]): Promise<number> {
     else if (values['what-if']) process.stdout.write(benchWhatIf())
     else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
-    else if (values.status) await benchStatus(values.write)
+    else if (values.status) await benchStatus()
     else {
       const text = await (values.short ? benchShort : bench)(rounds)
       process.stdout.write(text)
@@ -103,13 +103,6 @@ async function main(words: string[]): Promise<number> {
   }
 }
 
-async function writeFigure(name: keyof Figures, figure: Figure): Promise<void> {
-  const figures: Figures = JSON.parse(readFileSync(script('figures.json'), 'utf8'))
-  writeFileSync(script('figures.json'), `${JSON.stringify({ ...figures, [name]: figure }, undefined, 2)}\n`)
-  const summary = 'docs/reference/figures.md'
-  writeFileSync(new URL(`../${summary}`, import.meta.url), (await generateFiles()).get(summary) ?? '')
-}
-
 /** The day and the machine of a measurement that begins now. */
 function describeMachine(): string {
   const [processor] = cpus()
@@ -117,24 +110,22 @@ function describeMachine(): string {
   return `${new Date().toISOString().slice(0, 10)}, ${cpus().length} x ${processor?.model.trim()}, Linux ${release().split('.', 2).join('.')}, Node ${process.version}, load ${load.toFixed(1)} at the start.`
 }
 
-async function benchStatus(isWriting: boolean): Promise<void> {
+async function benchStatus(): Promise<void> {
   const machine = describeMachine()
   const timings = await measureStatus()
   if (typeof timings === 'string') throw new Error(timings)
   const verdicts = [...renderTable(['call', 'target', 'measured', 'reached?'], []), ...judgeStatus(timings)]
-  const figure: Figure = { measured: `Measured on ${machine}`, table: renderStatus(timings) }
-  process.stdout.write(`${[figure.measured, '', ...figure.table, '', ...verdicts].join('\n')}\n`)
-  if (isWriting) await writeFigure('status', figure)
+  const lines: string[] = [`Measured on ${machine}`, '', ...renderStatus(timings), '', ...verdicts]
+  process.stdout.write(`${lines.join('\n')}\n`)
 }
 
 interface FootprintOptions {
   readonly only?: readonly string[]
   readonly minutes?: string
   readonly release?: string
-  readonly write: boolean
 }
 
-async function benchFootprint({ only, minutes = '10', release, write }: FootprintOptions): Promise<void> {
+async function benchFootprint({ only, minutes = '10', release }: FootprintOptions): Promise<void> {
   const unknown: string | undefined = only?.find(name => !allVariants.some(each => each === name))
   if (unknown !== undefined) throw new Error(`--only ${unknown}: use one of ${allVariants.join(', ')}`)
   if (!/^[1-9]\d{0,2}$/.test(minutes))
@@ -146,9 +137,6 @@ async function benchFootprint({ only, minutes = '10', release, write }: Footprin
   const gap: string = lacksClusters ? `\nThis run could not measure the ${manyClusters} clusters.\n` : ''
   const text: string = `${head}\n\n${renderFootprint(measured)}${gap}`
   process.stdout.write(text)
-  // The targets follow the table, after an empty line.
-  const [table = ''] = renderFootprint(measured).split('\n\n')
-  if (write) await writeFigure('cost', { measured: head, table: table.trimEnd().split('\n') })
   if (lacksClusters)
     throw new Error(`the figures of ${manyClusters} clusters are missing: repeat them with --only clusters`)
 }

@@ -70,8 +70,6 @@ version to test/lab/faults.md.
 status and pairs also follow the printed steps for each fault. With --recorded, they play nothing, and use the last recordings.
 LAB_GUESTS=N plays N scenes at the same time.
 
-After --write, run npm run generate: it updates the summary in docs/reference/figures.md.
-
 Faults: ${faultNames.join(', ')}
 Quiet days: ${dayNames.join(', ')}
 `

@@ -28,9 +28,9 @@ const topics: ReadonlyMap<string, string> = new Map([
   ['containers', 'directors#Containers'],
   ['udp', 'services#DNS and UDP'],
   ['extra-opts', 'services#Options in a file'],
-  ['bench', 'figures#Cost'],
-  ['faults', 'figures#Known faults'],
-  ['unlisted', 'figures#New faults'],
+  ['bench', 'figures#Results'],
+  ['faults', 'figures#Results'],
+  ['unlisted', 'figures#Results'],
 ])
 
 /** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
