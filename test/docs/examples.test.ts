@@ -33,7 +33,7 @@ type Example = (firstLine: string) => string | Promise<string>
 async function answer(look: string, command: string): Promise<string> {
   using folder = makeFolder()
   folder.write('look.json', looks.get(look) ?? '')
-  const [, , verb, ...words] = command.replace(' lvs1 lvs2 --ssh', '').split(' ')
+  const [, , verb, ...words] = command.replace(/ lvs1 lvs2 --ssh| sudo/g, '').split(' ')
   const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
   const run = verb === 'status' ? runStatus : runWhatIf
   const argv: string[] = ['--from', join(folder.path, 'look.json'), ...words]

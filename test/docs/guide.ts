@@ -93,7 +93,7 @@ export async function expectGreenAfterReboot(
 
 /** Types the first example with this command, and compares the first line of the answer. Only numbers may differ. */
 export async function expectExample(monitor: BootedHost, command: string): Promise<string> {
-  const [answer = ''] = page.split(`\n$ ${command}\n`)[1]?.split('\n') ?? []
+  const [answer = ''] = page.split(`\n$ sudo ${command}\n`)[1]?.split('\n') ?? []
   const output: string = await monitor.shell(`${command} || true`)
   const mask = (line: string = ''): string => line.replace(/\d+/g, 'N')
   expect(mask(output.split('\n')[0]), output).toBe(mask(answer))
