@@ -1,9 +1,9 @@
 /** An administrator with sudo and a password, on hosts without a login for root. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { usualPath } from '../support/binary.ts'
+import type { Host } from '../support/hosts/host.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { allowKey } from '../support/sshd.ts'
 
@@ -11,15 +11,15 @@ import { allowKey } from '../support/sshd.ts'
 export const password: string = `it's "$ecret" 7`
 
 /** The administrator has our package in their home, and knows each host only by its name. */
-export async function addAdmin(monitor: BootedHost, hosts: readonly BootedHost[]): Promise<void> {
+export async function addAdmin(monitor: BootedHost, hosts: readonly Host[]): Promise<void> {
   const add = `useradd -m -s /bin/bash -G sudo admin; echo ${quoteWord(`admin:${password}`)} | chpasswd -c SHA256`
   await Promise.all([monitor, ...hosts].map(host => host.shell(add)))
-  const key: string = await monitor.shell(`rm -r /root/.ssh; cp /root/*.deb ~admin
+  const key: string = await monitor.shell(`rm -rf /root/.ssh; cp /root/*.deb ~admin
     runuser -u admin -- ssh-keygen -q -t ed25519 -N '' -f ~admin/.ssh/id_ed25519; cat ~admin/.ssh/id_ed25519.pub`)
   for (const host of hosts) {
     await host.shell('rm -rf /root/.ssh')
     await allowKey(host, 'admin', key.trim())
-    const hostKey: string = readFileSync(host.path('/etc/ssh/ssh_host_ed25519_key.pub'), 'utf8').trim()
+    const hostKey: string = (await host.shell('cat /etc/ssh/ssh_host_ed25519_key.pub')).trim()
     await monitor.shell(`echo '${host.name} ${hostKey}' | runuser -u admin -- tee -a ~admin/.ssh/known_hosts`)
   }
 }

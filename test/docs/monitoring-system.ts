@@ -17,6 +17,8 @@ export interface Result
 export interface MonitoringSystem {
   readonly unit: string
   readonly commandFile: string
+  /** The names of the hosts of the cluster. Default: those of a pair. */
+  readonly hosts?: RegExp
   /** From then on, only forced checks run, and the test sees each result at once. */
   readonly connect: string
   /** Empty while the system starts or reloads. */
@@ -81,7 +83,7 @@ export async function readServices(
 ): Promise<Map<string, Result>> {
   // The packages of Debian bring examples: services of the monitoring host, and ping4 of every host.
   const ours = (await system.read(monitor)).filter(
-    ({ host, service }) => /^(lvs|shop)/.test(host) && service !== 'ping4',
+    ({ host, service }) => (system.hosts ?? /^(lvs|shop)/).test(host) && service !== 'ping4',
   )
   return new Map(ours.map(each => [`${each.host}!${each.service}`, each]))
 }

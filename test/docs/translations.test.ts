@@ -6,6 +6,7 @@ const root = join(import.meta.dirname, '../..')
 
 test.each([
   ['README.md', 'README.zh-CN.md'],
+  ['docs/classic.md', 'docs/classic.zh-CN.md'],
   ['docs/guide.md', 'docs/guide.zh-CN.md'],
 ])('%s and %s have the same code blocks and commands, and each links to the other', (english, chinese) => {
   const [original, translation] = [english, chinese].map(name => readFileSync(join(root, name), 'utf8'))

@@ -63,6 +63,8 @@ export interface GuestOptions {
   readonly memory?: string
   /** Connects its second console, /dev/tty2, to the terminal of this process. */
   readonly terminal?: boolean
+  /** Gives it an eth0, which leads to this tap device. `enter` runs a program in the network namespace of that device. */
+  readonly cable?: { readonly tap: string; readonly enter: readonly string[] }
 }
 
 /** Boots a guest, which takes about two seconds. */
@@ -212,7 +214,7 @@ function start(
   folder: string,
   shim: string,
   processor: number,
-  { memory = '2048M', terminal = false }: GuestOptions,
+  { memory = '2048M', terminal = false, cable }: GuestOptions,
 ): ChildProcess {
   const words = [
     built.kernel,
@@ -223,10 +225,11 @@ function start(
     // Kernel messages go to stderr, the first console to stdin and stdout.
     ...['con=null', 'con0=null,fd:2', 'con1=fd:0,fd:1'],
     terminal ? 'con2=fd:3,fd:4' : 'con2=null',
+    ...(cable === undefined ? [] : [`eth0=tuntap,${cable.tap}`]),
     `LAB_RUN=${folder}`,
     `LAB_DIST=${folder}/dist`,
   ]
-  return spawn('taskset', ['--cpu-list', `${processor}`, ...words], {
+  return spawn('taskset', ['--cpu-list', `${processor}`, ...(cable?.enter ?? []), ...words], {
     cwd: folder,
     env: {
       PATH: '/usr/sbin:/usr/bin:/sbin:/bin',

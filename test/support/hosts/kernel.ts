@@ -87,8 +87,8 @@ systemctl start host@${name}`)
   }
 }
 
-/** The part of a host that is the same in both machines. */
-abstract class RemoteHost {
+/** The part of a host that is the same in each guest. */
+export abstract class RemoteHost {
   readonly name: string
 
   constructor(name: string) {

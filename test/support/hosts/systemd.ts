@@ -42,7 +42,7 @@ export const systemd: Driver<BootedHost, BootOptions> = {
     if (layer !== undefined) layers.unshift(layer)
     const host = new BootedHost(wiring, hub, {
       LAYERS: layers.join(':'),
-      HOSTS: all.map(each => `${findAddress(each)} ${each.name}`).join('\n'),
+      HOSTS: describeHosts(all),
       INTERFACES: describeInterfaces(wiring),
       SYSCTLS: wiring.sysctls.join('\n'),
     })
@@ -54,12 +54,17 @@ export const systemd: Driver<BootedHost, BootOptions> = {
   },
 }
 
+/** The lines of /etc/hosts. */
+export function describeHosts(all: readonly Wiring[]): string {
+  return all.map(each => `${findAddress(each)} ${each.name}`).join('\n')
+}
+
 function findAddress({ links }: Wiring): string {
   return links.flatMap(({ addresses }) => addresses)[0]?.split('/')[0] ?? '127.0.1.1'
 }
 
 /** The plan becomes a file of ifupdown, so that each boot restores it. */
-function describeInterfaces({ links, ip }: Wiring): string {
+export function describeInterfaces({ links, ip }: Wiring): string {
   const stanzas: string[] = links.flatMap(({ device, addresses }) =>
     addresses.flatMap((address, at) => [
       ...(at === 0 ? [`auto ${device}`] : []),
