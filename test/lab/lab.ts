@@ -56,7 +56,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
                    plays clusters as people build them, healthy and broken; --write renews their recordings
   traffic [--write] [--status] [SHAPE...]
                    plays slow and failing real servers with steady clients; --status also asks the built program
-  incidents [--write] [--clients-only] [--recorded] [--shape dr|nat|haproxy|nginx]... first|second|healthy|NAME...
+  incidents [--write] [--clients-only] [--recorded] [--shape dr|nat|haproxy|nginx]... first|second|third|healthy|NAME...
                    plays faults and harmless situations from public reports, with steady clients; --write keeps the results
   changes find|play|--recorded [--seed N] [--shape NAME]... [--harmful N] [--harmless N] [--missing] [SCENE...]
                    finds random changes of settings that hurt clients, and counts how many of them status names
@@ -69,8 +69,6 @@ version to test/lab/faults.md.
 
 status and pairs also follow the printed steps for each fault. With --recorded, they play nothing, and use the last recordings.
 LAB_GUESTS=N plays N scenes at the same time.
-
-After --write, run npm run generate: it updates the summary in docs/reference/figures.md.
 
 Faults: ${faultNames.join(', ')}
 Quiet days: ${dayNames.join(', ')}
