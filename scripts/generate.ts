@@ -10,7 +10,6 @@ import type { Check } from '../lib/runtime/check.ts'
 import { registry } from '../plugins/index.ts'
 import { renderCheckPage } from './generate/check-page.ts'
 import { renderExampleCluster } from './generate/example-cluster.ts'
-import { renderFiguresPage } from './generate/figures-page.ts'
 import { renderKeepalivedPage, renderValuesPage } from './generate/keepalived-page.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
@@ -44,7 +43,6 @@ export async function generateFromTables(): Promise<Map<string, string>> {
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
     ['keepalived-values', 'the keywords', renderValuesPage()],
     ['permissions', 'lib/core/permissions.ts', renderPermissionsPage()],
-    ['figures', 'the results of the lab and the benchmark', renderFiguresPage(readText)],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))
   for (const [path, page] of renderOverviews(checks))

@@ -27,7 +27,9 @@ const maxFaults: number = 10
 /** The fault that knows the change best gives the cause and the step. The others become its consequences. */
 export function joinByChange(context: Context): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
-  if (open.length < 2) return context.faults
+  const { settings } = context
+  const hasChanges = (host: string): boolean => Boolean(settings.readJournal(host)?.changes.length)
+  if (open.length < 2 || !settings.listHosts().some(hasChanges)) return context.faults
   const candidates: Candidate[] = open
     .slice(0, maxFaults)
     .flatMap(fault => describeFault(rankSuspects(fault, context)) ?? [])
