@@ -85,7 +85,7 @@ describe('pools that fail together', () => {
   ] as const)('do not blame a change that cannot explain %s', (_, scene, kind, name, after) => {
     const snapshot: Snapshot = open(scene)
     const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
-    const change = { ...times, kind, section: kind, within: [], name, after }
+    const change = { ...times, kind, section: kind, within: [], name, before: undefined, after }
     const changed: Snapshot = editJournals(snapshot, () => [change])
     expect(ask(changed, '--about', 'clients').mail).not.toContain('changed')
     expect(listKinds(changed)).toEqual(listKinds(snapshot))

@@ -7,6 +7,7 @@ import { openLook } from '../lab/status/look-files.ts'
 import { findRecording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
+import { reportOf, withReports } from './support.ts'
 
 /** @param name the seed and the scene of a random change, such as `9-dr-3` */
 function open(name: string, moment = 'changed'): Snapshot {
@@ -65,6 +66,16 @@ describe('two faults stay two', () => {
       )
     expect(listCauses(open('8-dr-9'))).toEqual(['vrrp-stops'])
     expect(listCauses(editJournals(open('8-dr-9'), addOther))).toEqual(['vrrp-stops', 'vrrp-value'])
+  })
+
+  test('if the file that has changed has a typo in another line', () => {
+    const snapshot: Snapshot = open('7-dr-1')
+    const values = { file: '/etc/keepalived/keepalived.conf', line: 2 }
+    const typo = reportOf({ host: 'lvs1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
+      state: 'WARNING',
+      values,
+    })
+    expect(listCauses(withReports(snapshot, typo))).toEqual([...listCauses(snapshot), 'unknown-keyword'])
   })
 
   test('without a good snapshot before them', () => {

@@ -6,10 +6,12 @@ import type { Context } from '../context.ts'
 import { type Ranking, type Rated, rankSuspects } from '../suspects/ranking.ts'
 import { isBlamed } from '../suspects/rate.ts'
 import { isAtMistake, listTriggers } from '../suspects/triggers.ts'
+import type { Way } from '../suspects/way.ts'
 import { absorb } from './merge.ts'
 
 interface Candidate {
   readonly fault: Fault
+  readonly way: Way
   readonly triggers: ReadonlySet<string>
   /** The higher it is, the more its rule knows about the first trigger. */
   readonly rank: number
@@ -17,6 +19,8 @@ interface Candidate {
 
 interface Group {
   readonly members: [Fault, ...Fault[]]
+  /** That of its first member. */
+  readonly way: Way
   /** Those that all members have. */
   triggers: ReadonlySet<string>
 }
@@ -35,9 +39,11 @@ export function joinByChange(context: Context): readonly Fault[] {
     .flatMap(fault => describeFault(rankSuspects(fault, context)) ?? [])
     .sort((one, other) => other.rank - one.rank)
   const groups: Group[] = []
-  for (const { fault, triggers } of candidates) {
-    const group: Group | undefined = groups.find(each => !each.triggers.isDisjointFrom(triggers))
-    if (group === undefined) groups.push({ members: [fault], triggers })
+  for (const { fault, way, triggers } of candidates) {
+    const group: Group | undefined = groups.find(
+      each => !each.triggers.isDisjointFrom(triggers) && mayShareCause(each.way, way),
+    )
+    if (group === undefined) groups.push({ members: [fault], way, triggers })
     else {
       group.members.push(fault)
       group.triggers = group.triggers.intersection(triggers)
@@ -49,11 +55,20 @@ export function joinByChange(context: Context): readonly Fault[] {
   )
 }
 
+/** Lost packets hit many services. But a wrong answer comes from one program, which need not serve the other clients. */
+function mayShareCause(one: Way, other: Way): boolean {
+  if ([one, other].every(({ isAnswered, defect }) => !isAnswered || defect === 'way')) return true
+  return (
+    one.services.some(each => other.services.includes(each)) ||
+    one.failingServers.some(each => other.failingServers.includes(each))
+  )
+}
+
 function describeFault(ranking: Ranking | undefined): Candidate | undefined {
   const triggers: Rated[] = ranking === undefined ? [] : listTriggers(ranking)
   const [first] = triggers
   if (ranking === undefined || first === undefined) return undefined
-  const { fault } = ranking.own
+  const { fault, way } = ranking.own
   const merits: boolean[] = [
     isBlamed(first.suspect, ranking.own),
     // A comparison of two directors does not know which one is wrong.
@@ -66,6 +81,7 @@ function describeFault(ranking: Ranking | undefined): Candidate | undefined {
   ]
   return {
     fault,
+    way,
     triggers: new Set(triggers.map(identify)),
     rank: Number(merits.map(Number).join('')),
   }

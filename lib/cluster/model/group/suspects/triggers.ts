@@ -1,12 +1,13 @@
 /** A trigger is a change that explains a fault well enough to act on it. */
 
 import type { RuleId } from '../../../../core/rule.ts'
-import { hasTrait } from '../../../rules/rule-index.ts'
+import { hasTrait, isMistakeInFile } from '../../../rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
 import { findArea, findSeverity } from '../../settings/effect.ts'
 import { findOnset, listLosses } from '../shared/losses.ts'
 import type { Ranking, Rated } from './ranking.ts'
-import { isBlamed, points } from './rate.ts'
+import { type Case, isBlamed, points } from './rate.ts'
+import { namesFailing } from './way.ts'
 import { canCompare } from './weak.ts'
 
 /** A drastic sysctl of a standby that has taken over just reaches this. */
@@ -23,6 +24,7 @@ const followingEdits: readonly RuleId[] = [
 /** The likeliest first. */
 export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
   const { fault, way, context, isWeak } = own
+  const { cause } = fault
   // The cause of such a fault may have nothing to do with its harm.
   if (good === undefined || isWeak || fault.isUnproven) return []
   const { until: onset } = findOnset(fault, context, listLosses([fault], context)[0]?.servers)
@@ -31,25 +33,31 @@ export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
   )
   const blamed: Rated[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
   if (blamed.length > 0)
-    return blamed.length === 1 ? blamed : blamed.filter(each => isAtMistake(each, fault.cause))
+    return blamed.filter(each => isAtMistake(each, cause) || (blamed.length === 1 && mayFollow(each, own)))
   // A back end that answers, or one of many, fails for a reason of its own, unless the change names it.
   const isSpecific: boolean = way.defect !== undefined && (way.defect !== 'way' || way.reachesOthers)
   const likely: Rated[] = changes.filter(
     ({ suspect, rating }) =>
       rating > points.drastic || (!isSpecific && rating >= minRating && findSeverity(suspect) === 'drastic'),
   )
-  if (showsLostPackets(fault.cause))
+  if (showsLostPackets(cause))
     return likely.filter(
       ({ suspect }) => findArea(suspect) === 'packets' && suspect.hosts.some(each => way.failing.has(each)),
     )
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
-  const hasNoCause: boolean = lacksFix || canCompare(way) || followingEdits.includes(fault.cause.rule)
+  const hasNoCause: boolean = lacksFix || canCompare(way) || followingEdits.includes(cause.rule)
   return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
 }
 
 /** The rule finds fault with the very line that has changed. */
 export function isAtMistake({ suspect: { place } }: Rated, { values }: Problem): boolean {
   return place === `${values.file}:${values.line}`
+}
+
+/** A small mistake in a file may be old, so the change must name its block. */
+function mayFollow({ suspect }: Rated, { fault, way }: Case): boolean {
+  const { check, rule, state } = fault.cause
+  return state === 'CRITICAL' || !isMistakeInFile(check, rule) || namesFailing(suspect, way)
 }
 
 function showsLostPackets({ rule, shows, place }: Problem): boolean {
