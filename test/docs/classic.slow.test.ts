@@ -1,4 +1,5 @@
 import { copyFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { need } from '../support/need.ts'
@@ -93,7 +94,10 @@ need(...lvsNeeds)('docs/classic.md, on stock hosts with IPVS', () => {
   }, async () => {
     await using cluster = await makeLvsCluster()
     const { monitor, directors, realServers } = cluster
-    copyFileSync(new URL('../../dist/lvs-checks', import.meta.url), monitor.path('/home/admin/lvs-checks'))
+    copyFileSync(
+      new URL('../../dist/lvs-checks', import.meta.url),
+      join(monitor.path('/home/admin'), 'lvs-checks'),
+    )
     const blocks: RegExpExecArray[] = [...readPage('classic').matchAll(/^```(.*)\n([\s\S]*?)^```$/gm)]
     const reached: string[] = []
     /** The test does this after the block that contains these words. */
