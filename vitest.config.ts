@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
-import { lanes } from './test/lab/pool.ts'
+import { countLanes } from './test/lab/runner/pool.ts'
 import { noCache } from './test/support/binary.ts'
 import { tryOffline } from './test/support/offline.ts'
 import { TallyReporter } from './test/support/reporter.ts'
@@ -26,7 +26,7 @@ const notPlain = [...system, ...lab, ...slow]
 const noResolver = ['test/support/no-resolver.ts']
 
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
-const measured = ['test/lab/matrix.*.test.ts']
+const measured = ['test/scenarios/lvs/live.*.test.ts']
 
 /** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
 const stateful =
@@ -117,11 +117,11 @@ export default defineConfig({
         extends: true as const,
         test: {
           name: `${tier}-measured`,
-          include: [`test/lab/matrix.${tier}.test.ts`],
+          include: [`test/scenarios/lvs/live.${tier}.test.ts`],
           server: { deps: { external: [product] } },
           maxWorkers: 1,
           fileParallelism: false,
-          maxConcurrency: lanes,
+          maxConcurrency: countLanes({ perProcessor: 3 }),
           testTimeout: 900_000,
           hookTimeout: 180_000,
           sequence: { groupOrder: 2 },

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { renderRuns, setClock, startBrowser } from '../test/commands/status/pages.ts'
-import { readWallScene, writeWallScene } from '../test/lab/status/wall.ts'
+import { readWallScene, writeWallScene } from '../test/lab/wall/wall.ts'
 import { encodePalettePng } from './palette-png.ts'
 
 const [width, height] = [1440, 810]
@@ -10,7 +10,7 @@ const path = join(import.meta.dirname, '../docs/status.png')
 
 process.env.TZ = 'UTC'
 if (process.argv.includes('--record')) {
-  const { playWallScene } = await import('../test/lab/status/play-wall.ts')
+  const { playWallScene } = await import('../test/lab/wall/play.ts')
   writeWallScene(await playWallScene())
 }
 const { healthy, serverDown, repaired, failedOver } = readWallScene()

@@ -1,9 +1,9 @@
 /** `npm run bench -- --websites`: the time of `status` with 300 websites, compared with that for one. */
 import { writeFileSync } from 'node:fs'
-import { certificateFile, directors } from '../../test/lab/pairs/configs.ts'
-import { Pair, pairNeeds } from '../../test/lab/pairs/pair.ts'
-import { haproxyFile, httpPool, reloadHaproxy, withHaproxy } from '../../test/lab/pairs/proxies.ts'
-import { backEnds } from '../../test/lab/pairs/servers.ts'
+import { certificateFile, directors } from '../../test/lab/topologies/pair/configs.ts'
+import { Pair, pairNeeds } from '../../test/lab/topologies/pair/pair.ts'
+import { haproxyFile, httpPool, reloadHaproxy, withHaproxy } from '../../test/lab/topologies/pair/proxies.ts'
+import { backEnds } from '../../test/lab/topologies/pair/servers.ts'
 import { makeIdentity } from '../../test/support/certificate.ts'
 import { describeMissing } from '../../test/support/requirements.ts'
 import { median } from './statistics.ts'

@@ -37,7 +37,7 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
 
 /** The gallery plays the same cluster, so its files replace the answers of the directors. */
 async function readDirector(given: SiteDirector): Promise<DirectorSource> {
-  const path: string = join(root, `test/gallery/shapes/dr-handbook/${given.name}.conf`)
+  const path: string = join(root, `test/scenarios/shapes/dr-handbook/${given.name}.conf`)
   const deadline = startDeadline(60, new AbortController().signal)
   const copy = await readCopy(path, given, world, deadline).finally(deadline.stop)
   if (!copy.ok) throw new Error(copy.text)

@@ -3,15 +3,15 @@ import { expect, test } from 'vitest'
 import { findStandbyScript } from '../../lib/checks/standby-script.ts'
 import type { Interface } from '../../lib/parsers/host/interface.ts'
 import { modelOf } from '../cluster/description/support.ts'
-import { askWhatIf, judgeAgain } from '../gallery/answers.ts'
-import { readRecording } from '../gallery/recording.ts'
+import { askWhatIf, judgeAgain } from '../lab/runner/answers.ts'
+import { readRecording } from '../lab/runner/recordings.ts'
 import { type Edit, known } from './lvs-director/edits.ts'
 
 const vip: string = '192.0.2.10'
 
 async function judgeStandby(shape: string, ...edits: readonly Edit[]): Promise<string> {
-  const call = readRecording(shape).healthy?.calls.find(
-    ({ host, user, call }) => host === 'lvs2' && user === 'root' && call === 'check_lvs_director',
+  const call = readRecording(`shapes/${shape}/healthy`).answers?.find(
+    ({ by, user }) => by === 'lvs2: check_lvs_director' && user === 'root',
   )
   if (call === undefined) throw new Error(`${shape} lacks the call`)
   for (const edit of edits) edit((call.facts as { local: Parameters<Edit>[0] }).local)
@@ -55,7 +55,7 @@ test.each([
   ['dr-table-on-master', 'Only a failover shows whether notify_master'],
   ['dr-redirect-on-standby', 'may remove that rule'],
 ])('what-if cannot tell for %s, until the user has tested a failover', async (shape, reason) => {
-  const look: string = readRecording(shape).healthy?.looks.ssh ?? ''
+  const look: string = readRecording(`shapes/${shape}/healthy`).looks.ssh ?? ''
   const saved = JSON.parse(look)
   const tested: string = JSON.stringify({ ...saved, look: { ...saved.look, failoverTested: [vip] } })
   const ask = (text: string): Promise<string> => askWhatIf(text, ['--fail', 'lvs1'])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { indexCalls } from '../../lib/cluster/site/plan/plan-layout.ts'
-import { directorConfig } from '../lab/config.ts'
-import { addressOf, directors } from '../lab/network.ts'
+import { directorConfig } from '../lab/topologies/lvs/config.ts'
+import { addressOf, directors } from '../lab/topologies/lvs/network.ts'
 import { planOf, sourceOf } from '../support/plan.ts'
 
 /** The option --expect of the first call that asks for a page. */

@@ -20,7 +20,7 @@ import {
   stopped,
   tracking,
 } from '../checks/lvs-failover/cluster.ts'
-import { openLook } from '../lab/status/look-files.ts'
+import { openLook } from '../lab/runner/look-files.ts'
 import { makeTimedStore } from '../support/probes.ts'
 import { bySweep } from '../support/sweep.ts'
 import { listAllWords } from './agreement/decisions.ts'

@@ -4,7 +4,8 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
-import { openLook } from '../lab/status/look-files.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
 import { bySweep } from '../support/sweep.ts'
 import { loadRecordings, type Recording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
@@ -122,17 +123,16 @@ test('-v and JSON keep what a mail and status omit', () => {
 
 test.each([
   [
-    'status/lab/brace-lost-in-virtual-server',
+    'lvs/configuration/brace-lost-in-virtual-server',
     'redundancy',
     /line 83\. Then: Load .*: systemctl reload keepalived/,
   ],
-  ['status/pairs/notify-did-not-start-proxy', 'clients', /cannot load certificate/],
-  ['status/pairs/default-zone-blocks-adverts', 'clients', /^d1 and d2 both answer/m],
-  ['gallery/changes/4-nginx-looks/nginx-1/changed/look', 'clients', /ARP of eth0 from on to off/],
-  ['gallery/changes/6-nat-looks/nat-fault-with-changes/changed/look', 'clients', /so clients get 502/],
+  ['pairs/notify-did-not-start-proxy', 'clients', /cannot load certificate/],
+  ['pairs/default-zone-blocks-adverts', 'clients', /^d1 and d2 both answer/m],
+  ['random-changes/nginx/arp-3', 'clients', /ARP of eth0 from on to off/],
+  ['random-changes/nat/application', 'clients', /so clients get 502/],
 ])('the mail keeps what the repair needs: %s', (scene, about, expected) => {
-  const { text = '' } = recordings.find(({ name }) => name === scene) ?? {}
-  expect(ask(openLook(text), '--about', about).mail).toMatch(expected)
+  expect(ask(openLook(readLook(scene)), '--about', about).mail).toMatch(expected)
 })
 
 test('a healthy status counts the gaps that it has no room for', () => {
@@ -143,8 +143,7 @@ test('a healthy status counts the gaps that it has no room for', () => {
 })
 
 test('status omits a weakness of UDP if a missing protocol has caused it', () => {
-  const { text = '' } =
-    recordings.find(({ name }) => name === 'gallery/changes/2-nat-looks/nat-3/changed/look') ?? {}
+  const text: string = readLook('random-changes/nat/protocol')
   const listRemarks = (saved: string): string => makeStatus(openLook(saved)).remarks.join()
 
   expect(listRemarks(text)).not.toContain('UDP clients')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { labRecordings, pairRecordings } from '../lab/status/recordings.ts'
+import { labRecordings, pairRecordings } from '../lab/runner/recorded.ts'
 import { isHardToRead } from '../support/lines.ts'
 import { diagnose } from './diagnose.ts'
 import { ask } from './pager/support.ts'

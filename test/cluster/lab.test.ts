@@ -1,33 +1,19 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
-import { findMismatch } from '../lab/status/expectation.ts'
-import { renderStatusChapters, splitPage } from '../lab/status/page.ts'
-import { listRecorded, recorded } from '../lab/status/recordings.ts'
-import { listScenes } from '../lab/status/scenes.ts'
-import { versionOfPage } from '../lab/versions.ts'
+import { loadScenarios } from '../lab/runner/catalog.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 import { diagnose } from './diagnose.ts'
 import { listDecisions, shuffle } from './generated/distort.ts'
 
-// These are the looks that `npm run lab -- status --write` has saved in a real cluster.
+const scenarios = (await loadScenarios('lvs')).map(({ name, expect: { rule, second } }) => ({
+  name: name.replace(/.*\//, ''),
+  faults: [rule, second].filter(Boolean),
+}))
 
-const read = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
-const page = read('test/lab/faults.md')
-const scenes = await listScenes(versionOfPage(page))
-
-test('there is a recording for each scene, and for no other one', () => {
-  expect(listRecorded().toSorted()).toEqual(scenes.map(({ name }) => name).toSorted())
-  expect(scenes.filter(({ faults }) => faults.length === 2).length).toBeGreaterThanOrEqual(30)
-})
-
-describe.each(scenes)('$name', ({ name, faults }) => {
+describe.each(scenarios)('$name', ({ name, faults }) => {
   let status: ReturnType<typeof makeStatus> | undefined
   const getStatus = () => (status ??= makeStatus(recorded(name)))
-
-  test('has one sentence for each fault, which names it', () => {
-    expect(findMismatch(faults, recorded(name))).toBeUndefined()
-  })
 
   test('has a picture that fits 80 columns and 24 lines, with a mark for each fault', () => {
     const { picture, causes } = getStatus()
@@ -47,8 +33,4 @@ describe.each(scenes)('$name', ({ name, faults }) => {
     const expected = listDecisions(getStatus())
     expect(listDecisions(diagnose(shuffle(facts, name.length)))).toEqual(expected)
   })
-})
-
-test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
-  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes, page))
 })

@@ -9,8 +9,8 @@ import {
   shopText,
   siteFile,
   vip,
-} from '../lab/pairs/configs.ts'
-import { Pair, pairNeeds } from '../lab/pairs/pair.ts'
+} from '../lab/topologies/pair/configs.ts'
+import { Pair, pairNeeds } from '../lab/topologies/pair/pair.ts'
 import { hosts } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'

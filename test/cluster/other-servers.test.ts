@@ -15,8 +15,8 @@ import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Deadline } from '../../lib/probe/deadline.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { titles } from '../checks/ipvs-drift/situations.ts'
-import { readRecording } from '../gallery/recording.ts'
-import { openLook } from '../lab/status/look-files.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { readRecording } from '../lab/runner/recordings.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeStore } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
@@ -174,7 +174,7 @@ test.each([
   ['port-changed', 'CRITICAL', 'CRITICAL'],
 ])('with real IPVS, the scene %s is %s, and %s for clients', (scene, state, ofClients) => {
   for (const way of ['nrpe', 'ssh'] as const) {
-    const views = new Views(openLook(readRecording('keepalived-for-vip')[scene]?.looks[way] ?? ''))
+    const views = new Views(openLook(readRecording(`shapes/keepalived-for-vip/${scene}`).looks[way] ?? ''))
     expect([views.check().state, views.check('clients').state]).toEqual([state, ofClients])
   }
 })
@@ -183,7 +183,7 @@ test.each([
   ['vip-not-bound', 'WARNING'],
   ['arp-answers', 'CRITICAL'],
 ] as const)('%s on the real server of an unused entry is %s, if its VIP has other clients', (rule, state) => {
-  const look = openLook(readRecording('keepalived-for-vip')['left-over']?.looks.ssh ?? '')
+  const look = openLook(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? '')
   const problem = {
     rule,
     state: 'CRITICAL' as const,
@@ -206,7 +206,7 @@ test.each([
 })
 
 describe('what-if, with a table that an unknown program fills', () => {
-  const look = openLook(readRecording('keepalived-for-vip').healthy?.looks.ssh ?? '')
+  const look = openLook(readRecording('shapes/keepalived-for-vip/healthy').looks.ssh ?? '')
   const predict = (changed: Partial<Snapshot>, event: string) =>
     new Views({ ...look, ...changed }).failures.filter(({ condition }) => condition === event).map(stateOf)
 
@@ -300,7 +300,7 @@ describe('a host without keepalived.conf', () => {
 })
 
 test('the step for the retired VIP of an unused entry is its removal', () => {
-  const { status } = new Views(openLook(readRecording('keepalived-for-vip')['left-over']?.looks.ssh ?? ''))
+  const { status } = new Views(openLook(readRecording('shapes/keepalived-for-vip/left-over').looks.ssh ?? ''))
   const fault = status.causes.find(({ cause }) => cause.host === '192.0.2.99') ?? expect.fail()
   expect(status.explain(fault).steps[0]?.text).toContain('remove it from the IPVS table')
 })

@@ -1,10 +1,17 @@
 /** `npm run record-shared-causes`: breaks the ways from a pair with HAProxy to its back ends, and saves a look of each scene. */
 
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { authority, certificateFile, directors, keepalivedFile, shopText, vip } from '../lab/pairs/configs.ts'
-import { Pair } from '../lab/pairs/pair.ts'
-import { askHaproxy, reloadHaproxy, section, untilStat, withHaproxy } from '../lab/pairs/proxies.ts'
-import { writeTexts } from '../lab/status/look-files.ts'
+import { writeTexts } from '../lab/runner/look-files.ts'
+import {
+  authority,
+  certificateFile,
+  directors,
+  keepalivedFile,
+  shopText,
+  vip,
+} from '../lab/topologies/pair/configs.ts'
+import { Pair } from '../lab/topologies/pair/pair.ts'
+import { askHaproxy, reloadHaproxy, section, untilStat, withHaproxy } from '../lab/topologies/pair/proxies.ts'
 import { makeIdentity } from '../support/certificate.ts'
 
 /** Each pool has the website NAME.example.com. r1 has all these addresses. */

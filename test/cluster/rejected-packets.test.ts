@@ -7,7 +7,7 @@ import { stateOf } from '../../lib/cluster/predict/prediction.ts'
 import { group } from '../../lib/core/finding.ts'
 import { master } from '../checks/lvs-director/edits.ts'
 import { withRejections } from '../checks/lvs-director/path-problems.ts'
-import { recorded } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 import { Views } from './agreement/views.ts'
 
 /** A healthy cluster of the lab, whose MASTER rejects large packets. */

@@ -23,10 +23,9 @@ import {
   siteFile,
   vip,
 } from '../checks/lvs-failover/cluster.ts'
-import { askWhatIf } from '../gallery/answers.ts'
-import type { Scene } from '../gallery/booted/scene.ts'
-import { readRecording } from '../gallery/recording.ts'
-import { openLook } from '../lab/status/look-files.ts'
+import { askWhatIf } from '../lab/runner/answers.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
 import { makeStore } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
 import { ask as askPager } from './pager/support.ts'
@@ -145,8 +144,7 @@ test('a stopped standby and the commits that wait for it are one fault', async (
   expect(askPager(look, '--about', 'clients', '--planned', 'lvs2').state).toBe('CRITICAL')
 })
 
-const recall = (shape: string): Snapshot =>
-  openLook(readRecording<Scene>(shape)['replication-stopped']?.after ?? '')
+const recall = (shape: string): Snapshot => openLook(readLook(`booted/${shape}/replication-stopped`))
 
 test.each([
   ['mariadb-pair', 'db1', 'CRITICAL'],
@@ -156,7 +154,7 @@ test.each([
 })
 
 test('what-if shows that clients get answers after the failover, although with old data', async () => {
-  const look: string = readRecording<Scene>('mariadb-pair')['replication-stopped']?.after ?? ''
+  const look: string = readLook('booted/mariadb-pair/replication-stopped')
   expect(await askWhatIf(look, [])).toMatch(/^db1 dies +not safe .* 3\.6 s$/m)
 })
 

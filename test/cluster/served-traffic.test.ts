@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import type { Served } from '../../lib/cluster/wire/traffic.ts'
-import { openLook } from '../lab/status/look-files.ts'
+import { openLook } from '../lab/runner/look-files.ts'
 import { Views } from './agreement/views.ts'
 import { healthy, show } from './support.ts'
 

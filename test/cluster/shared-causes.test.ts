@@ -5,8 +5,9 @@ import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
-import { openLook, readTexts } from '../lab/status/look-files.ts'
-import { findRecording } from './laws/support/recordings.ts'
+import { showStatus } from '../lab/runner/answers.ts'
+import { openLook, readTexts } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
@@ -40,7 +41,7 @@ describe('pools that fail together', () => {
   })
 
   it('are one fault with IPVS too, together with the lost pings', () => {
-    const snapshot: Snapshot = openLook(findRecording('gallery/changes/5-dr-looks', 'dr-3/changed/look'))
+    const snapshot: Snapshot = openLook(readLook('random-changes/dr/output-policy-2'))
     expect(listKinds(snapshot)).toEqual(['all'])
     expect(ask(snapshot, '--about', 'clients').line).toContain(
       'none of their real servers since their packet filter',
@@ -164,4 +165,13 @@ describe('the mails about a shared cause', () => {
     expect(monitor.settle(open('filter'))).toEqual([])
     expect(readMemory(monitor.services[0]?.output ?? '')?.seen).toEqual(seen)
   })
+})
+
+it.each([
+  ['random-changes/nat/forwarding', /^fault.*no answer.*200 kbit/m],
+  ['random-changes/dr/lb-kind-3', /^(?:fault|fix).*ip_forward/m],
+])('%s has no false second cause', (name, cause) => {
+  const output: string = showStatus(openLook(readLook(name)))
+  expect(output).toContain('fault 2')
+  expect(output).not.toMatch(cause)
 })

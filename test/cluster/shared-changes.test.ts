@@ -3,19 +3,14 @@ import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { readMemory } from '../../lib/cluster/wire/memory.ts'
 import type { Change } from '../../lib/cluster/wire/settings/pack.ts'
-import { openLook } from '../lab/status/look-files.ts'
-import { findRecording } from './laws/support/recordings.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
+import { readRecording } from '../lab/runner/recordings.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
 import { reportOf, withReports } from './support.ts'
 
-/** @param name the seed and the scene of a random change, such as `9-dr-3` */
-function open(name: string, moment = 'changed'): Snapshot {
-  const [seed, shape, number] = name.split('-')
-  return openLook(
-    findRecording(`gallery/changes/${seed}-${shape}-looks`, `${shape}-${number}/${moment}/look`),
-  )
-}
+const open = (name: string): Snapshot => openLook(readLook(`random-changes/${name}`))
 
 /** Without the director that the scene has stopped, and without its harmless edits of the IPVS table. */
 const listCauses = (snapshot: Snapshot) =>
@@ -25,14 +20,14 @@ const listCauses = (snapshot: Snapshot) =>
 
 describe('one change is one fault', () => {
   test.each([
-    ['a removed line also makes the directors differ', '9-dr-3', 'no-protocol'],
-    ['a wrong VIP also fails ping', '7-nat-2', 'vip-in-no-instance'],
-    ['a rule of the real servers also drops large pings', '9-dr-11', 'firewall-limit'],
-    ['a real server without ARP also fails ping', '9-dr-1', 'no-real-server'],
-    ['the standby has lost the same port', '8-haproxy-2', 'service-down'],
-    ['too few file descriptors also fail the health checks', '7-haproxy-7', 'no-files'],
-    ['a shaper also delays ping', '9-nginx-8', 'no-answer'],
-    ['a website has moved to another port', '9-nginx-6', 'website-failed'],
+    ['a removed line also makes the directors differ', 'dr/protocol-4', 'no-protocol'],
+    ['a wrong VIP also fails ping', 'nat/address-3', 'vip-in-no-instance'],
+    ['a rule of the real servers also drops large pings', 'dr/prerouting-drop-3', 'firewall-limit'],
+    ['a real server without ARP also fails ping', 'dr/arp-8', 'no-real-server'],
+    ['the standby has lost the same port', 'haproxy/bind-3', 'service-down'],
+    ['too few file descriptors also fail the health checks', 'haproxy/nofile-of-haproxy-2', 'no-files'],
+    ['a shaper also delays ping', 'nginx/qdisc-3', 'no-answer'],
+    ['a website has moved to another port', 'nginx/listen-6', 'website-failed'],
   ])('if %s', (_, name, rule) => {
     const withoutLint = (rules: string[]) => rules.filter(each => each !== 'pair-vip-prefix')
     expect(withoutLint(listCauses(open(name)))).toEqual([rule])
@@ -40,19 +35,23 @@ describe('one change is one fault', () => {
   })
 
   test('and only Clients notifies about it', () => {
-    expect(ask(open('8-haproxy-2'), '--about', 'redundancy').state).toBe('OK')
+    expect(ask(open('haproxy/bind-3'), '--about', 'redundancy').state).toBe('OK')
   })
 })
 
 describe('two faults stay two', () => {
   test.each([
-    ['each has its own change', '4-dr-6', ['no-route-back', 'invalid-setting']],
+    ['each has its own change', 'dr/gateway-2', ['no-route-back', 'invalid-setting']],
     [
       'a change may explain a fault whose rule knows its cause',
-      '4-nat-4',
+      'nat/ip-forward-3',
       ['ip-forward-off', 'director-address-twice'],
     ],
-    ['a change cannot explain a split brain', '4-nat-7', ['requests-failing', 'split-brain']],
+    [
+      'a change cannot explain a split brain',
+      'nat/ip-local-port-range-2',
+      ['requests-failing', 'split-brain'],
+    ],
   ])('if %s', (_, name, rules) => {
     expect(listCauses(open(name))).toEqual(rules)
   })
@@ -64,12 +63,15 @@ describe('two faults stay two', () => {
           ? [each, { ...each, name: 'priority', before: '150', after: '160', place: undefined }]
           : each,
       )
-    expect(listCauses(open('8-dr-9'))).toEqual(['vrrp-stops'])
-    expect(listCauses(editJournals(open('8-dr-9'), addOther))).toEqual(['vrrp-stops', 'vrrp-value'])
+    expect(listCauses(open('dr/virtual-router-id-4'))).toEqual(['vrrp-stops'])
+    expect(listCauses(editJournals(open('dr/virtual-router-id-4'), addOther))).toEqual([
+      'vrrp-stops',
+      'vrrp-value',
+    ])
   })
 
   test('if the file that has changed has a typo in another line', () => {
-    const snapshot: Snapshot = open('7-dr-1')
+    const snapshot: Snapshot = open('dr/lb-kind-6')
     const values = { file: '/etc/keepalived/keepalived.conf', line: 2 }
     const typo = reportOf({ host: 'lvs1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
       state: 'WARNING',
@@ -79,7 +81,7 @@ describe('two faults stay two', () => {
   })
 
   test('without a good snapshot before them', () => {
-    expect(listCauses({ ...open('9-dr-1'), sightings: undefined })).toHaveLength(2)
+    expect(listCauses({ ...open('dr/arp-8'), sightings: undefined })).toHaveLength(2)
   })
 })
 
@@ -88,7 +90,9 @@ test('Redundancy keeps the alarm of a fault that another one absorbs', () => {
     const { mail } = ask(snapshot, '--about', 'redundancy', '--previous', 'HARD,0,OK,OK,OK,')
     return [...(readMemory(mail)?.seen.keys() ?? [])].sort()
   }
-  const joined: Snapshot = open('5-nat-3', 'beforeFailover')
+  const joined: Snapshot = openLook(
+    readRecording('random-changes/nat/protocol-3').others?.['before-failover'] ?? '',
+  )
   const apart: Snapshot = editJournals(joined, () => [])
   expect([listCauses(joined).length, listCauses(apart).length]).toEqual([1, 2])
   expect(listKeys(joined).length).toBeGreaterThan(1)
@@ -96,22 +100,26 @@ test('Redundancy keeps the alarm of a fault that another one absorbs', () => {
 })
 
 test.each([
-  ['a closed port', '8-haproxy-2', /^fix it on lb1 and lb2: Undo this change/m],
-  ['a gateway that is gone', '8-nat-6', /^fix it on lvs1 and lvs2: Undo this change/m],
-  ['a standby with the same rule', '5-haproxy-16', /^fix it on lb1 and lb2: .*iptables/m],
+  ['a closed port', 'haproxy/bind-3', /^fix it on lb1 and lb2: Undo this change/m],
+  ['a gateway that is gone', 'nat/address-4', /^fix it on lvs1 and lvs2: Undo this change/m],
+  ['a standby with the same rule', 'haproxy/prerouting-drop', /^fix it on lb1 and lb2: .*iptables/m],
   [
     'a mistake whose fix would not restore the port',
-    '10-dr-5',
+    'dr/virtual-server-2',
     /^fix it on lvs1 and lvs2: Undo this change\. Then: .*reload keepalived/m,
   ],
-  ['one of two changes of a director', '10-haproxy-3', /^fix it on lb1: Remove this rule/m],
+  ['one of two changes of a director', 'haproxy/input-reject-4', /^fix it on lb1: Remove this rule/m],
   [
     'the edit of a standby that has taken over',
-    '10-nat-2',
+    'nat/protocol-4',
     /protocol .* from TCP to UDP.*\nfix it on lvs2: Undo this change.* on lvs2: systemctl reload/,
   ],
-  ['a policy that blocks adverts and answers', '10-nginx-1', /^fix it on lb1 and lb2: Undo this change/m],
-  ['a rule with a command', '9-dr-9', /ip link set eth0 up/],
+  [
+    'a policy that blocks adverts and answers',
+    'nginx/output-policy-5',
+    /^fix it on lb1 and lb2: Undo this change/m,
+  ],
+  ['a rule with a command', 'dr/state-4', /ip link set eth0 up/],
 ])('the step undoes the change unless the rule knows better: %s', (_, name, step) => {
   const { line, rest } = ask(open(name), '--about', 'clients')
   expect([line, ...rest.slice(0, 2)].join('\n')).toMatch(step)

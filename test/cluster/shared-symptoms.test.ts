@@ -2,13 +2,12 @@ import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { identifyProblem } from '../../lib/cluster/model/sightings/troubles.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
-import { openLook } from '../lab/status/look-files.ts'
-import { findRecording } from './laws/support/recordings.ts'
+import { openLook } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 
-const open = (name: string): Snapshot =>
-  openLook(findRecording(`gallery/changes/7-${name.split('-')[0]}-looks`, `${name}/changed/look`))
+const open = (name: string): Snapshot => openLook(readLook(`random-changes/${name}`))
 const listCauses = (snapshot: Snapshot) =>
   makeCluster(snapshot).faults.flatMap(({ hurtsUsers, cause }) => (hurtsUsers ? cause.rule : []))
 
@@ -20,24 +19,24 @@ function withStatusOfWebsites(snapshot: Snapshot, status: number): Snapshot {
 }
 
 test.each([
-  ['a service and its websites give 502', 'nginx-fault-alone', 'status'],
-  ['a service and its websites do not answer', 'nginx-10', 'no-answer'],
-  ['the clients of three pools get 500', 'nginx-fault-after-changes', 'requests-failing'],
-  ['a real server fails on two ports', 'dr-fault-alone', 'server-outlier'],
-  ['our request meets the dead back end of its website', 'nginx-3', 'back-end-down'],
-  ['one of two filtered directors has another change too', 'dr-3', 'real-server-filtered'],
-  ['keepalived leaves its VIPs behind after a mistake in its file', 'dr-11', 'vrrp-stops'],
-  ['a director stops using ARP', 'haproxy-8', 'no-back-end'],
+  ['a service and its websites give 502', 'nginx/application', 'status'],
+  ['a service and its websites do not answer', 'nginx/tcp-notsent-lowat-6', 'no-answer'],
+  ['the clients of three pools get 500', 'nginx/application-3', 'requests-failing'],
+  ['a real server fails on two ports', 'dr/application', 'server-outlier'],
+  ['our request meets the dead back end of its website', 'nginx/input-policy-6', 'back-end-down'],
+  ['one of two filtered directors has another change too', 'dr/input-policy-3', 'real-server-filtered'],
+  ['keepalived leaves its VIPs behind after a mistake in its file', 'dr/virtual-router-id-3', 'vrrp-stops'],
+  ['a director stops using ARP', 'haproxy/arp-5', 'no-back-end'],
 ])('there is one fault if %s', (_, name, rule) => {
   expect(listCauses(open(name))).toEqual([rule])
 })
 
 test('websites with another status stay a fault of their own', () => {
-  expect(listCauses(withStatusOfWebsites(open('nginx-fault-alone'), 500))).toHaveLength(2)
+  expect(listCauses(withStatusOfWebsites(open('nginx/application'), 500))).toHaveLength(2)
 })
 
 test('websites that have failed for an hour stay a fault of their own', () => {
-  const snapshot = open('nginx-fault-alone')
+  const snapshot = open('nginx/application')
   const { run, list } = snapshot.sightings as NonNullable<Snapshot['sightings']>
   const first = snapshot.ended - 3_600_000
   const old = makeCluster(snapshot)
@@ -54,7 +53,7 @@ test('websites that have failed for an hour stay a fault of their own', () => {
 
 test('websites that join a fault still notify', () => {
   const monitor = new Monitor('clients', 1)
-  const snapshot = open('nginx-fault-alone')
+  const snapshot = open('nginx/application')
   for (const each of [withStatusOfWebsites(snapshot, 200), snapshot])
     for (let run = 0; run < 5; run++) monitor.run(each)
   expect(monitor.mails).toEqual([
@@ -64,8 +63,8 @@ test('websites that join a fault still notify', () => {
 })
 
 test.each([
-  ['dr-1', /^Clients get no answer from \S+ A setting has changed on lvs1 and lvs2$/],
-  ['nginx-8', /^Clients reject the certificate/],
+  ['dr/lb-kind-6', /^Clients get no answer from \S+ A setting has changed on lvs1 and lvs2$/],
+  ['nginx/server-name-4', /^Clients reject the certificate/],
 ])('the step undoes a clear change: %s', (name, expected) => {
   const { line, rest } = ask(open(name), '--about', 'clients')
   expect(line).toMatch(expected)

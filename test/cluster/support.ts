@@ -6,7 +6,7 @@ import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import type { RuleId } from '../../lib/core/rule.ts'
-import { recorded } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 
 export { recorded }
 

@@ -7,10 +7,11 @@ import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { parts } from '../../plugins/parts.ts'
 import { ask } from '../cluster/pager/support.ts'
-import { judgeAgain } from '../gallery/answers.ts'
-import { type Call, type Recording, readRecording } from '../gallery/recording.ts'
-import { openLook, readTexts } from '../lab/status/look-files.ts'
-import { readWallScene } from '../lab/status/wall.ts'
+import { judgeAgain } from '../lab/runner/answers.ts'
+import { openLook, readTexts } from '../lab/runner/look-files.ts'
+import { readLook } from '../lab/runner/recorded.ts'
+import { readRecording } from '../lab/runner/recordings.ts'
+import { readWallScene } from '../lab/wall/wall.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 // Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
@@ -18,14 +19,11 @@ import { makeFolder } from '../support/temporary.ts'
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
 looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
-looks.set(
-  'database-full',
-  readTexts(new URL('../fixtures/status/pairs.txt.zst', import.meta.url)).get('postgresql-is-full') ?? '',
-)
+looks.set('database-full', readLook('pairs/postgresql-is-full'))
 
-const handbook: Recording = readRecording('dr-handbook')
-looks.set('handbook', handbook.healthy?.looks.ssh ?? '')
-looks.set('handbook-service-stopped', handbook['service-stopped']?.looks.ssh ?? '')
+const readHandbook = (scenario: string) => readRecording(`shapes/dr-handbook/${scenario}`)
+looks.set('handbook', readHandbook('healthy').looks.ssh ?? '')
+looks.set('handbook-service-stopped', readHandbook('service-stopped').looks.ssh ?? '')
 
 /** Gets the first line of a block, and returns the whole block. */
 type Example = (firstLine: string) => string | Promise<string>
@@ -55,7 +53,7 @@ const mail =
 const checked =
   (scene: string): Example =>
   async command => {
-    const call: Call | undefined = handbook[scene]?.calls.find(each => `$ ${each.call}` === command)
+    const call = readHandbook(scene).answers?.find(({ by }) => by.endsWith(`: ${command.slice(2)}`))
     return `${command}\n${call && (await judgeAgain(call)).text.split('\n')[0]}\n`
   }
 

@@ -65,7 +65,7 @@ test $(ipvsadm -Sn | grep -c -- '-w 1') = 2`
 }
 
 const readFile = (name: string): string =>
-  readFileSync(new URL(`../gallery/shapes/dr-handbook/${name}`, import.meta.url), 'utf8')
+  readFileSync(new URL(`../scenarios/shapes/dr-handbook/${name}`, import.meta.url), 'utf8')
 
 /** The script of the shape needs net-tools. BusyBox stands in for them. */
 const startRealServer: string = `cat >/usr/sbin/lvs_real <<'END'

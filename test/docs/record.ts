@@ -1,5 +1,5 @@
 /** `npm run record-examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
-import { writeTexts } from '../lab/status/look-files.ts'
+import { writeTexts } from '../lab/runner/look-files.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { defaultSystem } from '../support/systems.ts'
 import { until } from '../support/until.ts'

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { directorConfig } from '../lab/config.ts'
+import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { runBinary } from '../support/binary.ts'
 import { makeFolder } from '../support/temporary.ts'
 

@@ -3,11 +3,11 @@
  * It writes what keepalived has logged and built.
  */
 import { writeFileSync } from 'node:fs'
-import { certificate } from '../lab/certificates.ts'
-import { shell, startService, write } from '../lab/cluster.ts'
 import { bootGuest, type Guest } from '../lab/machine/guest.ts'
-import { configFile } from '../lab/network.ts'
-import { makeLabHosts } from '../lab/topology.ts'
+import { certificate } from '../lab/topologies/lvs/certificates.ts'
+import { shell, startService, write } from '../lab/topologies/lvs/cluster.ts'
+import { makeLabHosts } from '../lab/topologies/lvs/hosts.ts'
+import { configFile } from '../lab/topologies/lvs/network.ts'
 import { applyHabit, harmless, mistakes } from './habits.ts'
 import { type Recording, readRecordings, recordingsFile } from './recordings.ts'
 

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
-import { askClients } from '../gallery/clients.ts'
-import { perform } from '../gallery/cluster.ts'
-import { startHealthy } from '../gallery/play.ts'
 import { need } from '../support/need.ts'
 import { bootGuest } from './machine/guest.ts'
+import { perform } from './runner/work.ts'
+import { askClients } from './topologies/shape/clients.ts'
+import { loadShape } from './topologies/shape/shape.ts'
+import { startHealthy } from './topologies/shape/topology.ts'
 
 need('lab', 'binaries')('a switch port behind a router drops large packets', () => {
   test('the director names its real server, and one that works', { timeout: 600_000 }, async () => {
     await using guest = await bootGuest()
-    const [cluster] = await startHealthy(guest, 'tun-ipip')
+    const cluster = await startHealthy(guest, await loadShape('tun-ipip'))
     const check = (): Promise<string> => cluster.host('lvs1').shell('check_lvs_director -t 40 || :')
     expect(await check()).toMatch(/^LVS DIRECTOR OK/)
     await perform(cluster, {

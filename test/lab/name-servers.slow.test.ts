@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { need } from '../support/need.ts'
-import { type Cluster, startCluster } from './cluster.ts'
 import { bootGuest } from './machine/guest.ts'
 import {
   askAboutNames,
@@ -9,6 +8,7 @@ import {
   serveNames,
   stopNameServer,
 } from './name-servers.ts'
+import { type Cluster, startCluster } from './topologies/lvs/cluster.ts'
 
 need(
   'lab',

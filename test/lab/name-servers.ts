@@ -1,9 +1,9 @@
 /** Turns the cluster into one for DNS: NSD on r1 and r2, over UDP and TCP, and the echo of the lab beside it. */
 import { unfold } from '../support/lines.ts'
-import { type Cluster, reloadKeepalived, waitForDirector, write } from './cluster.ts'
-import { directorHead, vrrpInstance } from './config.ts'
-import { addressOf, configFile, type DirectorName, directors, vips } from './network.ts'
-import { type Extras, makeSite, setUp, showStatus } from './status/site.ts'
+import { type Cluster, reloadKeepalived, waitForDirector, write } from './topologies/lvs/cluster.ts'
+import { directorHead, vrrpInstance } from './topologies/lvs/config.ts'
+import { addressOf, configFile, type DirectorName, directors, vips } from './topologies/lvs/network.ts'
+import { type Extras, makeSite, setUp, showStatus } from './topologies/lvs/site.ts'
 
 const nameServers = ['r1', 'r2'] as const
 type NameServer = (typeof nameServers)[number]

@@ -1,8 +1,8 @@
 /** `npm run record-readers [-- PATTERN]`: plays each situation with a matching title, and saves what the check reads. */
 import { writeFileSync } from 'node:fs'
-import { settle, startCluster } from '../lab/cluster.ts'
 import { buildGuest } from '../lab/machine/build.ts'
 import { bootGuest } from '../lab/machine/guest.ts'
+import { settle, startCluster } from '../lab/topologies/lvs/cluster.ts'
 import { hosts, makeLan, vips } from '../support/lan.ts'
 import { bundleRecorder } from './bundle.ts'
 import { type Recording, readRecordings, writeRecordings } from './recording.ts'

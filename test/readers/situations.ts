@@ -1,4 +1,4 @@
-import type { HostName } from '../lab/network.ts'
+import type { HostName } from '../lab/topologies/lvs/network.ts'
 
 /** One run of a check as root in the lab. After a change here, run `npm run record-readers`. */
 export interface Situation {

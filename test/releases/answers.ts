@@ -1,6 +1,6 @@
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import { recorded } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 
 /** What the agent of one host has gathered in a scene of the lab. */
 export function factsOfHost(facts: Snapshot, name: string): Snapshot {

@@ -15,7 +15,7 @@ import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { run } from '../../lib/runtime/run.ts'
 import { measured, withRareSeries } from '../cluster/metrics/scenes.ts'
-import { listRecorded, recorded } from '../lab/status/recordings.ts'
+import { listRecorded, recorded } from '../lab/runner/recorded.ts'
 import { listKeys } from './keys.ts'
 import { describeLabels } from './labels.ts'
 

@@ -5,7 +5,7 @@ import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { addLastingSteps, type Hint } from '../../lib/core/action.ts'
 import { state } from '../../lib/core/finding.ts'
-import { recorded } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 
 const actions: Hint = addLastingSteps([setSysctls([['net.ipv4.ip_forward', 1]])])
 const reports = [toOwnReport('d1', state('CRITICAL', 'forwarding is off', { actions }))]

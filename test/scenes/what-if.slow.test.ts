@@ -1,7 +1,13 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { type Design, keepalivedConfig, keepalivedFile, trackProcess, vip } from '../lab/pairs/configs.ts'
-import { Pair, pairNeeds } from '../lab/pairs/pair.ts'
+import {
+  type Design,
+  keepalivedConfig,
+  keepalivedFile,
+  trackProcess,
+  vip,
+} from '../lab/topologies/pair/configs.ts'
+import { Pair, pairNeeds } from '../lab/topologies/pair/pair.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 

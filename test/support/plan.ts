@@ -5,7 +5,7 @@ import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import type { Plan } from '../../lib/cluster/site/plan/plan.ts'
 import { readConfig } from '../../lib/parsers/keepalived/read.ts'
 import { registry } from '../../plugins/index.ts'
-import { directorConfig } from '../lab/config.ts'
+import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { sourcesOf } from './config-sources.ts'
 
 /** All checks by name. */

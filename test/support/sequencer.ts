@@ -21,7 +21,7 @@ const longest: readonly string[] = [
     'commands/door/door',
     'scenes/harmless',
     'packages/deb',
-    'lab/pairs/pairs',
+    'scenarios/pairs/live',
     'commands/serve/nagios',
     'hostile/limits',
     // Otherwise these files would come last, and the processors would be idle at the end.

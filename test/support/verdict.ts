@@ -46,21 +46,18 @@ export async function ask(
   const printed = `${host.name}$ ${check} ${argv.join(' ')}\n${stdout}${stderr}(exit ${exitCode})`
   if (stderr !== '') throw new Error(`unexpected output on stderr: ${printed}`)
   const { state, text, finding, facts } = readJson(stdout, printed)
-  // Other tests may stall keepalived too: while the kernel removes thousands of interfaces, each call of netlink waits.
-  const problems = problemsOf(finding).filter(({ variant }) => variant !== 'timer-late')
-  if (state === 'WARNING' && problems.length === 0 && problemsOf(finding).length > 0)
-    return {
-      exitCode: 0,
-      state: 'OK',
-      text: finding.text,
-      rules: [],
-      problems,
-      stdout: printed,
-      finding,
-      facts,
-    }
-  const rules = [...new Set(problems.flatMap(({ rule }) => rule ?? []))]
-  return { exitCode, state, text, rules, problems, stdout: printed, finding, facts }
+  const verdict = readVerdict(finding)
+  const told = verdict.state === state ? { exitCode, text } : { exitCode: 0, text: finding.text }
+  return { ...verdict, ...told, stdout: printed, finding, facts }
+}
+
+/** Other tests may stall keepalived: while the kernel removes thousands of interfaces, each call of netlink waits. That does not count. */
+export function readVerdict(finding: PublishedFinding): Pick<Verdict, 'state' | 'problems' | 'rules'> {
+  const all: PublishedFinding[] = problemsOf(finding)
+  const problems: PublishedFinding[] = all.filter(({ variant }) => variant !== 'timer-late')
+  const rules: string[] = [...new Set(problems.flatMap(({ rule }) => rule ?? []))]
+  const isExcused: boolean = finding.state === 'WARNING' && problems.length === 0 && all.length > 0
+  return { state: isExcused ? 'OK' : finding.state, problems, rules }
 }
 
 /** Everything that is wrong, worst first. */

@@ -1,6 +1,6 @@
-import { shell, write } from '../lab/cluster.ts'
 import { bootGuest } from '../lab/machine/guest.ts'
-import { makeLabHosts } from '../lab/topology.ts'
+import { shell, write } from '../lab/topologies/lvs/cluster.ts'
+import { makeLabHosts } from '../lab/topologies/lvs/hosts.ts'
 import { validCases } from '../oracle/configurations.ts'
 import type { DumpFile, Dumps } from '../oracle/dumps.ts'
 import { configId } from '../oracle/keepalived.ts'

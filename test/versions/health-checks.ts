@@ -1,8 +1,8 @@
-import { certificate } from '../lab/certificates.ts'
-import { shell, startService, stopService, write } from '../lab/cluster.ts'
 import { bootGuest, type Guest } from '../lab/machine/guest.ts'
-import { addressOf, configFile, vips } from '../lab/network.ts'
-import { makeLabHosts } from '../lab/topology.ts'
+import { certificate } from '../lab/topologies/lvs/certificates.ts'
+import { shell, startService, stopService, write } from '../lab/topologies/lvs/cluster.ts'
+import { makeLabHosts } from '../lab/topologies/lvs/hosts.ts'
+import { addressOf, configFile, vips } from '../lab/topologies/lvs/network.ts'
 import { normalize } from './normalize.ts'
 import { seconds } from './scene.ts'
 

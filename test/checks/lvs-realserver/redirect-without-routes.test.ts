@@ -4,11 +4,11 @@ import { gatherRedirects } from '../../../lib/checks/lvs-realserver/redirect/gat
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
-import { readRecording } from '../../gallery/recording.ts'
+import { readRecording } from '../../lab/runner/recordings.ts'
 
 function readFacts(check: string): unknown {
-  const found = readRecording('dr-redirect-on-standby').healthy?.calls.find(
-    ({ host, user, call }) => host === 'lvs2' && user === 'root' && call === check,
+  const found = readRecording('shapes/dr-redirect-on-standby/healthy').answers?.find(
+    ({ by, user }) => by === `lvs2: ${check}` && user === 'root',
   )
   return (found?.facts as { local: unknown } | undefined)?.local
 }

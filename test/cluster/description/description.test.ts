@@ -19,7 +19,7 @@ import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import { withoutSecrets } from '../../../lib/parsers/keepalived/without-secrets.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import { makeOutline } from '../../../lib/simulation/reload/make-outline.ts'
-import { directorConfig } from '../../lab/config.ts'
+import { directorConfig } from '../../lab/topologies/lvs/config.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { describeConfig, instance, irregularConfig, modelOf, repack, unpack } from './support.ts'
 

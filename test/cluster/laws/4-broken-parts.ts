@@ -13,8 +13,8 @@ export const brokenParts: Law = {
   needs: [
     '"rule":"standby-unready"',
     '"rule":"vip-not-bound"',
-    'gallery/dr-handbook/vip-off/looks/nrpe',
-    'gallery/dr-handbook/vip-off/looks/ssh',
+    'shapes/dr-handbook/vip-off/looks/nrpe',
+    'shapes/dr-handbook/vip-off/looks/ssh',
   ],
   minTrials: { director: [2, 100], server: [2, 100], 'health check': [1, 100], tracker: [1, 100] },
   async *tryOn(output, { dice }) {

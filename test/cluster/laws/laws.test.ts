@@ -1,5 +1,5 @@
 // The laws hold for each recording, and for seeded changes of it. TEST_SEED=N tries other samples and changes.
-// This repeats a violation: LAW=3 RECORDING=status/lab/ npm run test:slow -- cluster/laws
+// This repeats a violation: LAW=3 RECORDING=lvs/ npm run test:slow -- cluster/laws
 
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'

@@ -5,7 +5,7 @@ import { listIpvsSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { VirtualService } from '../../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/look.ts'
-import { readWallScene } from '../../lab/status/wall.ts'
+import { readWallScene } from '../../lab/wall/wall.ts'
 import { healthy, recorded } from '../support.ts'
 import { addMeasurements, measured, planned, renderMetrics, tookOver, unreadable } from './scenes.ts'
 

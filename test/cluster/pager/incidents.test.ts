@@ -4,10 +4,8 @@ import { follows, isBroken, type Replication } from '../../../lib/core/replicati
 import type { StoredText } from '../../../lib/probe/files/store.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
-import type { Scene } from '../../gallery/booted/scene.ts'
-import { readRecording } from '../../gallery/recording.ts'
-import { openLook } from '../../lab/status/look-files.ts'
-import { pairRecordings } from '../../lab/status/recordings.ts'
+import { openLook } from '../../lab/runner/look-files.ts'
+import { pairRecordings, readLook } from '../../lab/runner/recorded.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
@@ -92,7 +90,7 @@ describe('a lost real server', () => {
 })
 
 describe.each(['mariadb-pair', 'postgresql-patroni'])('a replica of %s', shape => {
-  const look: Snapshot = openLook(readRecording<Scene>(shape)['replication-stopped']?.after ?? '')
+  const look: Snapshot = openLook(readLook(`booted/${shape}/replication-stopped`))
   const withReplica = (replication: Replication): Snapshot => ({
     ...look,
     replicas: look.replicas?.map(each =>

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Plan, PlanService } from '../../../lib/cluster/site/plan/plan.ts'
 import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
-import { directorConfig } from '../../lab/config.ts'
-import { addressOf } from '../../lab/network.ts'
+import { directorConfig } from '../../lab/topologies/lvs/config.ts'
+import { addressOf } from '../../lab/topologies/lvs/network.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../support/plan.ts'
 
 const ends = (name: string) => (each: PlanService) => each.name === name

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import { askClients } from '../../gallery/clients.ts'
-import { perform } from '../../gallery/cluster.ts'
-import { setUpMonitoring } from '../../gallery/monitoring.ts'
-import { startHealthy } from '../../gallery/play.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
+import { perform } from '../../lab/runner/work.ts'
+import { askClients } from '../../lab/topologies/shape/clients.ts'
+import { setUpMonitoring } from '../../lab/topologies/shape/monitoring.ts'
+import { loadShape } from '../../lab/topologies/shape/shape.ts'
+import { startHealthy } from '../../lab/topologies/shape/topology.ts'
 import { need } from '../../support/need.ts'
 
 const edit = (script: string): string => `sed -i '${script}' /etc/keepalived/keepalived.conf`
@@ -15,7 +16,7 @@ need('lab', 'binaries')('changes in a cluster with direct routing', () => {
     timeout: 1_800_000,
   }, async () => {
     await using guest = await bootGuest()
-    const [cluster] = await startHealthy(guest, 'dr-handbook')
+    const cluster = await startHealthy(guest, await loadShape('dr-handbook'))
     await setUpMonitoring(cluster)
     const ask = (words: string): Promise<string> =>
       cluster.host('monitor').shell(`lvs-checks ${words} -t 70 2>/dev/null || :`)

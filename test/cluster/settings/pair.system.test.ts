@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { directors } from '../../lab/pairs/configs.ts'
-import { Pair, pairNeeds } from '../../lab/pairs/pair.ts'
-import { withNginx } from '../../lab/pairs/proxies.ts'
-import { backEnds, stopWebServers } from '../../lab/pairs/servers.ts'
+import { directors } from '../../lab/topologies/pair/configs.ts'
+import { Pair, pairNeeds } from '../../lab/topologies/pair/pair.ts'
+import { withNginx } from '../../lab/topologies/pair/proxies.ts'
+import { backEnds, stopWebServers } from '../../lab/topologies/pair/servers.ts'
 import { need } from '../../support/need.ts'
 
 const { app1: first, app2: second } = backEnds

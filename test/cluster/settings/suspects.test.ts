@@ -1,31 +1,29 @@
 /** Recorded faults, each with an invented journal. */
 import { expect, test } from 'vitest'
 import { type Change, packChanges } from '../../../lib/cluster/wire/settings/pack.ts'
-import { readScenes, shapes } from '../../gallery/changes/plan.ts'
-import { openLook } from '../../lab/status/look-files.ts'
+import { openLook } from '../../lab/runner/look-files.ts'
+import { readLook } from '../../lab/runner/recorded.ts'
 import { explainAll } from '../diagnose.ts'
 import { show } from '../support.ts'
 
-const scenes = new Map(shapes.flatMap(shape => Object.entries(readScenes('looks', 5, shape))))
-
 const faults = {
-  'silence of the clients': ['dr-5', 'lvs1'],
-  'silence, but on the standby': ['dr-5', 'lvs2'],
-  'usual traffic': ['dr-harmless-1', 'lvs1'],
-  'silent back end of the API': ['nginx-17', 'lb1', 'lb2'],
-  'loss of all back ends': ['nginx-2', 'lb1', 'lb2'],
-  '404 of the blog': ['nginx-1', 'lb1', 'lb2'],
-  '413 behind IPVS': ['dr-2', 'lvs1'],
-  'proven lack of a route': ['nginx-10', 'lb1'],
-  'wrong certificate after a failover': ['nginx-11', 'lb2'],
-  'wrong certificate, on both directors': ['nginx-11', 'lb1', 'lb2'],
+  'silence of the clients': ['dr/output-mark', 'lvs1'],
+  'silence, but on the standby': ['dr/output-mark', 'lvs2'],
+  'usual traffic': ['dr/harmless-8', 'lvs1'],
+  'silent back end of the API': ['nginx/neighbour-192-0-2-14', 'lb1', 'lb2'],
+  'loss of all back ends': ['nginx/arp-4', 'lb1', 'lb2'],
+  '404 of the blog': ['nginx/proxy-pass-2', 'lb1', 'lb2'],
+  '413 behind IPVS': ['dr/client-max-body-size-4', 'lvs1'],
+  'proven lack of a route': ['nginx/no-route-default', 'lb1'],
+  'wrong certificate after a failover': ['nginx/listen-3', 'lb2'],
+  'wrong certificate, on both directors': ['nginx/listen-3', 'lb1', 'lb2'],
 } as const
 
 type Edit = Pick<Change, 'kind' | 'name'> & Partial<Change>
 
 function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) {
   const [scene, ...hosts] = faults[fault]
-  const look = openLook(scenes.get(scene)?.changed.look ?? '')
+  const look = openLook(readLook(`random-changes/${scene}`))
   const until: number = Math.floor(look.ended) - minutes * 60_000
   const usual = {
     section: 'any',

@@ -8,9 +8,9 @@ import { weak } from '../../cluster/metrics/scenes.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { makePair, virtualServer } from '../../cluster/predict/services/pair.ts'
 import { healthy, recorded, show, withReports } from '../../cluster/support.ts'
-import { readRecording } from '../../gallery/recording.ts'
-import { openLook } from '../../lab/status/look-files.ts'
-import { readWallScene } from '../../lab/status/wall.ts'
+import { openLook } from '../../lab/runner/look-files.ts'
+import { readLook } from '../../lab/runner/recorded.ts'
+import { readWallScene } from '../../lab/wall/wall.ts'
 import { boardOf, readTwoVips, renderClusters, renderRuns } from './pages.ts'
 import { addThirdDirector, makeLarge, rename } from './variants.ts'
 
@@ -100,7 +100,7 @@ describe('websites on two VIPs', () => {
   })
 
   test('if one director has both VIPs, each card names the other one beside their common numbers', () => {
-    const { after = '' } = readRecording<{ after: string }>('haproxy-websites')['fail-lb1'] ?? {}
+    const after: string = readLook('booted/haproxy-websites/fail-lb1')
     expect(readText(openLook(after)).match(/(?<=shared pools include )\S+/g)).toEqual([
       '192.0.2.11:443',
       '192.0.2.10:443',

@@ -4,7 +4,7 @@ import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { addRuns, type Board, makeBoard, type Runs } from '../../../lib/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/commands/status/page/page.ts'
 import { findProgram } from '../../../lib/probe/programs/command.ts'
-import { openLook, readTexts } from '../../lab/status/look-files.ts'
+import { openLook, readTexts } from '../../lab/runner/look-files.ts'
 
 /** Two directors with HAProxy and one VIP each. The certificate of the shop has 40 days left, and the default one 90. */
 export function readTwoVips(name: 'healthy' | 'shop-down'): Snapshot {

@@ -1,11 +1,11 @@
 /** Failures that only the counters and the connections of the director show, each after the harmless traffic that looks like it. */
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { type Cluster, perform, startCluster } from '../../gallery/cluster.ts'
-import type { Work } from '../../gallery/shape.ts'
 import { need } from '../../support/need.ts'
 import { until } from '../../support/until.ts'
 import { bootGuest, type Guest } from '../machine/guest.ts'
+import { perform, type Work } from '../runner/work.ts'
+import { type Cluster, startCluster } from '../topologies/shape/cluster.ts'
+import { shape } from './shape/shape.ts'
 
 const families = [
   {
@@ -41,7 +41,7 @@ const families = [
 const timeout: number = 600_000
 
 function start(guest: Guest): Promise<Cluster> {
-  return startCluster(guest, join(import.meta.dirname, 'shape'))
+  return startCluster(guest, shape)
 }
 
 /**

@@ -1,8 +1,7 @@
-import { type Change, load, remove } from '../changes.ts'
-import { write } from '../cluster.ts'
-import { directorConfig } from '../config.ts'
-import type { Step } from '../fault.ts'
-import { addressOf, configFile, type DirectorName, type HostName } from '../network.ts'
+import { type Change, load, remove } from '../topologies/lvs/changes.ts'
+import { type Step, write } from '../topologies/lvs/cluster.ts'
+import { directorConfig } from '../topologies/lvs/config.ts'
+import { addressOf, configFile, type DirectorName, type HostName } from '../topologies/lvs/network.ts'
 
 /** The real server that is removed and added again. */
 export const replaced: HostName = 'r2'
@@ -68,13 +67,13 @@ export const raised: Change = config => config.replaceAll('priority 100', 'prior
 
 /** Changes the file, but does not load it. */
 export function edit(on: DirectorName, change: Change): Step {
-  return { on, run: write(configFile, change(directorConfig(on))) }
+  return { [on]: write(configFile, change(directorConfig(on))) }
 }
 
 /** Loads the file on a director, and copies it to the hosts whose checks read it. */
 export function loadAndCopy(of: DirectorName, change: Change, to: readonly HostName[] = ['m']): Step[] {
   const copied = write(`/run/lvs/${of}.conf`, change(directorConfig(of)))
-  return [load(of, change), ...to.map(on => ({ on, run: copied }))]
+  return [load(of, change), ...to.map(on => ({ [on]: copied }))]
 }
 
 export const reloadKeepalived = 'systemctl reload keepalived'
@@ -91,5 +90,5 @@ export function listOpen(pattern: string): string {
 
 /** Waits on d1 until none of them has had a packet for five seconds. A client that disappears leaves its connection open for 15 minutes. */
 export function untilSilent(pattern: string): Step {
-  return { on: 'd1', run: `while ${listOpen(pattern)} | grep -E ' (15:00|14:5[5-9]) '; do sleep 0.5; done` }
+  return { d1: `while ${listOpen(pattern)} | grep -E ' (15:00|14:5[5-9]) '; do sleep 0.5; done` }
 }

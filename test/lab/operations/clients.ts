@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { type Cluster, write } from '../cluster.ts'
-import type { Step } from '../fault.ts'
-import { markPort, vips } from '../network.ts'
+import { type Cluster, type Step, write } from '../topologies/lvs/cluster.ts'
+import { markPort, vips } from '../topologies/lvs/network.ts'
 
 /** `sh` sends this client to the real server that is replaced, but not the monitoring host itself. */
 const other = '192.0.2.102'
@@ -63,11 +62,11 @@ export async function endClients({ hosts: { m } }: Cluster): Promise<readonly As
 
 /** Adds a service to those that the clients use, or removes it. */
 export function offer(url: string): Step {
-  return { on: 'm', run: `echo '${url}' >>/run/clients/urls` }
+  return { m: `echo '${url}' >>/run/clients/urls` }
 }
 export function withdraw(url: string): Step {
   const rest = `grep -vF '${url}' /run/clients/urls >/run/clients/urls.new`
-  return { on: 'm', run: `${rest}\nmv /run/clients/urls.new /run/clients/urls` }
+  return { m: `${rest}\nmv /run/clients/urls.new /run/clients/urls` }
 }
 
 function rows(text: string): [number, string][] {

@@ -1,8 +1,14 @@
-import { load, restartKeepalived } from '../changes.ts'
-import { isMaster, isStandby, startService, stopService } from '../cluster.ts'
-import type { Step } from '../fault.ts'
-import { fault as vipFirst } from '../faults/removed-in-wrong-order.ts'
-import { directors, vips } from '../network.ts'
+import { scenario as vipFirst } from '../../scenarios/lvs/real-server/removed-in-wrong-order.ts'
+import { load, restartKeepalived } from '../topologies/lvs/changes.ts'
+import {
+  awaitDirector,
+  isMaster,
+  isStandby,
+  type Step,
+  startService,
+  stopService,
+} from '../topologies/lvs/cluster.ts'
+import { directors, vips } from '../topologies/lvs/network.ts'
 import {
   complete,
   newVip,
@@ -18,11 +24,9 @@ const rip = '192.0.2.21'
 const untilRemoved = `until [ "$(ipvsadm -Ln | grep -c '${rip}:80 ')" = 0 ]; do sleep 0.2; done`
 
 const holding = (all: readonly string[]) => ({ vips: { all, held: all.length } })
-const clearLog: Step = { on: 'd2', run: 'sleep 2\n: >/var/log/messages\nrm -f /var/log/messages.0' }
+const clearLog: Step = { d2: 'sleep 2\n: >/var/log/messages\nrm -f /var/log/messages.0' }
 /** Its timer runs out after 3.6 s. */
-const staysStandby: readonly Step[] = [
-  { on: 'd2', run: `sleep 8\n! ip address | grep -F ' ${vips.web}/' || exit 1` },
-]
+const staysStandby: readonly Step[] = [{ d2: `sleep 8\n! ip address | grep -F ' ${vips.web}/' || exit 1` }]
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -30,26 +34,22 @@ export const mistakes: readonly Mistake[] = [
     why: 'The health checks use the own address of the real server, and they still pass. So the directors still forward clients to it, but it drops their packets. Only adding the VIP again helps. Always stop the service first.',
     on: ['r1'],
     commands: ['ip address del 192.0.2.10/32 dev lo'],
-    inLab: [...vipFirst.cause, { on: 'm', run: 'sleep 2' }],
-    expects: vipFirst.seen.map(({ by, state, rule }) => ({ by, state, rule })),
+    inLab: [vipFirst.cause ?? [], { m: 'sleep 2' }],
+    expects: (vipFirst.expect.alarms ?? []).map(({ by, state, rule }) => ({ by, state, rule })),
     // Clients that still wait try again, the last ones after four seconds.
-    fixes: [...vipFirst.fix, { on: 'm', run: 'sleep 4' }],
+    fixes: [vipFirst.repair ?? [], { m: 'sleep 4' }],
   },
   {
     title: 'Stopping the service while it still has clients',
     why: 'The order is right, but the weight was not set to 0 before. Open connections break, and new ones are refused until a health check has failed. Do this only if you must remove the real server at once.',
     on: ['r1'],
     commands: ['systemctl stop nginx'],
-    inLab: [
-      { on: 'r1', run: stopService },
-      { on: 'd1', run: untilRemoved },
-      { on: 'd2', run: untilRemoved },
-    ],
+    inLab: [{ r1: stopService }, { d1: untilRemoved }, { d2: untilRemoved }],
     expects: [
       { by: 'real server r1', state: 'CRITICAL', rule: 'service-down' },
       { by: 'drift d1', state: 'WARNING', rule: 'real-server-missing' },
     ],
-    fixes: [{ on: 'r1', run: startService() }],
+    fixes: [{ r1: startService() }],
   },
   {
     title: 'Adding a new VIP to virtual_ipaddress',
@@ -58,15 +58,15 @@ export const mistakes: readonly Mistake[] = [
     commands: [reloadKeepalived],
     inLab: [
       ...directors.map(name => load(name, config => ungrouped(complete(config)))),
-      { on: 'd2', run: 'sleep 2' },
+      { d2: 'sleep 2' },
       load('d2', config => ungrouped(withAdvertisedVip(config))),
-      { on: 'd2', until: holding([vips.web, newVip]) },
-      { on: 'd1', until: isMaster },
+      awaitDirector('d2', holding([vips.web, newVip])),
+      awaitDirector('d1', isMaster),
     ],
     expects: [{ by: 'conflict of the VIP', state: 'CRITICAL', rule: 'split-brain' }],
     fixes: [
       load('d2', config => ungrouped(complete(config))),
-      { on: 'd2', until: isStandby },
+      awaitDirector('d2', isStandby),
       ...directors.map(name => load(name, complete)),
       clearLog,
     ],
@@ -88,7 +88,7 @@ export const mistakes: readonly Mistake[] = [
     commands: [reloadKeepalived],
     inLab: [
       ...directors.map(name => load(name, withNopreempt)),
-      { on: 'd2', run: 'sleep 2' },
+      { d2: 'sleep 2' },
       load('d2', config => raised(withNopreempt(config))),
       ...staysStandby,
     ],
@@ -96,7 +96,7 @@ export const mistakes: readonly Mistake[] = [
     // Without nopreempt, the same priority moves them.
     fixes: [
       load('d2', config => raised(complete(config))),
-      { on: 'd2', until: isMaster },
+      awaitDirector('d2', isMaster),
       ...directors.map(name => load(name, complete)),
     ],
   },
@@ -105,7 +105,7 @@ export const mistakes: readonly Mistake[] = [
     why: 'A restart removes the IPVS table and the VIPs. No director holds the VIPs until the other one has taken over, and then they move back: clients may have to wait twice. A connection breaks if the sync daemon has not sent it to the other director yet. A reload keeps the table and the VIPs.',
     on: ['d1'],
     commands: ['systemctl restart keepalived'],
-    inLab: [{ on: 'd1', run: restartKeepalived }],
+    inLab: [{ d1: restartKeepalived }],
     expects: [],
     fixes: [],
   },

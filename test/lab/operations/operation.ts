@@ -1,7 +1,7 @@
 import type { State } from '../../../lib/core/state.ts'
-import type { Change } from '../changes.ts'
-import type { Step } from '../fault.ts'
-import type { HostName } from '../network.ts'
+import type { Change } from '../topologies/lvs/changes.ts'
+import type { Step } from '../topologies/lvs/cluster.ts'
+import type { HostName } from '../topologies/lvs/network.ts'
 
 /** Work on a pair of directors that no client notices. */
 export interface Operation {
@@ -71,5 +71,5 @@ export function runOn(
   on: readonly HostName[],
   commands: readonly string[],
 ): Pick<OperationStep, 'on' | 'commands' | 'inLab'> {
-  return { on, commands, inLab: on.map(host => ({ on: host, run: commands.join('\n') })) }
+  return { on, commands, inLab: on.map(host => ({ [host]: commands.join('\n') })) }
 }

@@ -1,5 +1,5 @@
-import { startService, stopService } from '../cluster.ts'
-import { outerVips, prefixed, vips } from '../network.ts'
+import { startService, stopService } from '../topologies/lvs/cluster.ts'
+import { outerVips, prefixed, vips } from '../topologies/lvs/network.ts'
 import {
   complete,
   drained,
@@ -24,7 +24,7 @@ export const addRealServer: Operation = {
       on: [replaced],
       text: 'Start the service, and test it on the own address of the real server.',
       commands: ['systemctl start nginx'],
-      inLab: [{ on: replaced, run: startService() }],
+      inLab: [{ [replaced]: startService() }],
       expects: [isOk('r2 by its own address')],
     },
     {
@@ -144,7 +144,7 @@ export const removeRealServer: Operation = {
       on: [replaced],
       text: 'Stop the service, but keep the VIPs for now: the health checks of the directors fail, and the directors remove r2.',
       commands: ['systemctl stop nginx'],
-      inLab: [{ on: replaced, run: stopService }],
+      inLab: [{ [replaced]: stopService }],
       expects: [
         { by: 'real server r2', state: 'CRITICAL', rule: 'service-down' },
         { by: 'drift d1', state: 'WARNING', rule: 'real-server-missing' },

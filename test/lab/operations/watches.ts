@@ -1,5 +1,5 @@
-import { addressOf, outerVips, vips } from '../network.ts'
-import { conflictOf, pingOf, type Watch, watches } from '../watches.ts'
+import { addressOf, outerVips, vips } from '../topologies/lvs/network.ts'
+import { conflictOf, pingOf, type Watch, watches } from '../topologies/lvs/watches.ts'
 import { newVip, replaced } from './changes.ts'
 
 /** Watches for what the operations add and remove. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { type Cluster, write } from '../cluster.ts'
+import { type Cluster, write } from '../topologies/lvs/cluster.ts'
 
 /** Connections of the monitoring host to one virtual server. */
 export interface Bundle {

@@ -9,9 +9,9 @@ import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { renderText } from '../../../lib/commands/what-if/output/text.ts'
 import { clusterOf } from '../../cluster/model.ts'
 import { planOf, siteOf } from '../../support/plan.ts'
-import type { Cluster } from '../cluster.ts'
-import { addressOf, type DirectorName, directors, type HostName, vips } from '../network.ts'
-import { siteYaml } from '../status/site.ts'
+import type { Cluster } from '../topologies/lvs/cluster.ts'
+import { addressOf, type DirectorName, directors, type HostName, vips } from '../topologies/lvs/network.ts'
+import { siteYaml } from '../topologies/lvs/site.ts'
 
 const onDirector = ['check_lvs_director --no-ping -t 30', 'check_ipvs_drift -t 30']
 const onRealServer = [

@@ -4,11 +4,19 @@ import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../lib/cluster/predict/services/server.ts'
 import type { State } from '../../../lib/core/state.ts'
-import { type Change, load, remove, stopKeepalived } from '../changes.ts'
-import { isComplete, isMaster, isStandby, startKeepalived, stopService, write } from '../cluster.ts'
-import { directorConfig } from '../config.ts'
-import type { Step } from '../fault.ts'
-import { configFile, directors, markPort, vips } from '../network.ts'
+import { type Change, load, remove, stopKeepalived } from '../topologies/lvs/changes.ts'
+import {
+  awaitDirector,
+  isComplete,
+  isMaster,
+  isStandby,
+  type Step,
+  startKeepalived,
+  stopService,
+  write,
+} from '../topologies/lvs/cluster.ts'
+import { directorConfig } from '../topologies/lvs/config.ts'
+import { configFile, directors, markPort, vips } from '../topologies/lvs/network.ts'
 import type { Bundle } from './clients.ts'
 import { findServer } from './observe.ts'
 
@@ -40,18 +48,15 @@ const toMark = (number: number): Bundle => ({
   key: 'FWM 1',
 })
 
-const stopFirst: readonly Step[] = [
-  { on: 'd1', run: stopKeepalived },
-  { on: 'd2', until: isMaster },
-]
+const stopFirst: readonly Step[] = [{ d1: stopKeepalived }, awaitDirector('d2', isMaster)]
 const startFirst: readonly Step[] = [
-  { on: 'd1', run: startKeepalived },
-  { on: 'd1', until: { ...isMaster, ...isComplete } },
-  { on: 'd2', until: isStandby },
+  { d1: startKeepalived },
+  awaitDirector('d1', { ...isMaster, ...isComplete }),
+  awaitDirector('d2', isStandby),
 ]
 
 /** The sync daemon collects copies for up to 3 s. */
-const untilSent: Step = { on: 'm', run: 'sleep 4' }
+const untilSent: Step = { m: 'sleep 4' }
 
 const withoutSync: Change = config => config.replace(/ +lvs_sync_daemon .*\n/, '')
 const stopDaemons =
@@ -62,11 +67,11 @@ export const scenes: readonly Scene[] = [
     title: 'the active director stops, and the sync daemons have copied all but the silent connections',
     // The directors forget the connections of earlier work when their real servers are removed.
     before: [
-      { on: 'd2', run: stopKeepalived },
-      { on: 'd1', run: stopKeepalived },
+      { d2: stopKeepalived },
+      { d1: stopKeepalived },
       ...startFirst.slice(0, 2),
-      { on: 'd2', run: startKeepalived },
-      { on: 'd2', until: isComplete },
+      { d2: startKeepalived },
+      awaitDirector('d2', isComplete),
       untilSent,
     ],
     old: [to(vips.web, 80, 6), to(vips.web, 8081, 3), to(vips.web6, 80, 2), to(vips.web6, 80, 3, true)],
@@ -90,12 +95,9 @@ export const scenes: readonly Scene[] = [
     before: [
       load('d1', withoutSync),
       // After a start, the real servers are in the order of the file.
-      {
-        on: 'd2',
-        run: stopKeepalived + write(configFile, withoutSync(directorConfig('d2'))) + startKeepalived,
-      },
-      { on: 'd2', until: isComplete },
-      ...directors.map(on => ({ on, run: stopDaemons })),
+      { d2: stopKeepalived + write(configFile, withoutSync(directorConfig('d2'))) + startKeepalived },
+      awaitDirector('d2', isComplete),
+      ...directors.map(on => ({ [on]: stopDaemons })),
     ],
     old: [],
     young: [to(vips.web6, 8081, 3), toMark(2)],
@@ -106,7 +108,7 @@ export const scenes: readonly Scene[] = [
   },
   {
     title: 'it stops without sync daemons, but sloppy_tcp saves the connections of sh',
-    before: [...startFirst, { on: 'd2', run: 'sysctl -qw net.ipv4.vs.sloppy_tcp=1' }],
+    before: [...startFirst, { d2: 'sysctl -qw net.ipv4.vs.sloppy_tcp=1' }],
     old: [],
     young: [toMark(4)],
     predict: cluster => predictStop(cluster, 'd1'),
@@ -116,7 +118,7 @@ export const scenes: readonly Scene[] = [
   },
   {
     title: 'a real server is removed from the file',
-    before: [{ on: 'd2', run: 'sysctl -qw net.ipv4.vs.sloppy_tcp=0' }],
+    before: [{ d2: 'sysctl -qw net.ipv4.vs.sloppy_tcp=0' }],
     old: [],
     young: [to(vips.web, 80, 8)],
     predict: cluster => predictServerStop(cluster, findServer(cluster, 'r4')),
@@ -131,7 +133,7 @@ export const scenes: readonly Scene[] = [
     predict: cluster => predictServerFailure(cluster, findServer(cluster, 'r1')),
     state: 'OK',
     concerns: [],
-    event: [{ on: 'r1', run: stopService }],
+    event: [{ r1: stopService }],
   },
   {
     title:
@@ -141,6 +143,6 @@ export const scenes: readonly Scene[] = [
     predict: cluster => predictServerFailure(cluster, findServer(cluster, 'r2')),
     state: 'CRITICAL',
     concerns: ['no-server-would-remain', 'quorum-would-be-lost', 'sorry-server-would-answer'],
-    event: [{ on: 'r2', run: stopService }],
+    event: [{ r2: stopService }],
   },
 ]

@@ -1,14 +1,15 @@
 /** One real server dies in virtual servers with all schedulers, and with all ways to get weight 0. Real clients judge the model. */
+
 import { readFileSync } from 'node:fs'
 import { judgeSchedulers } from '../../../lib/cluster/predict/services/schedulers.ts'
 import { findScheduler, schedulers } from '../../../lib/parsers/ipvs/schedulers.ts'
 import { loseServer } from '../../../lib/simulation/ipvs/lose-server.ts'
 import { poolsOf } from '../../../lib/simulation/ipvs/pool.ts'
 import type { Director } from '../../../lib/simulation/situation.ts'
-import { load, stopKeepalived } from '../changes.ts'
-import { type Cluster, isMaster, write } from '../cluster.ts'
-import { addressOf, type HostName, vips } from '../network.ts'
-import { pause, perform } from '../play.ts'
+import { pause, perform } from '../runner/work.ts'
+import { load, stopKeepalived } from '../topologies/lvs/changes.ts'
+import { awaitDirector, type Cluster, isMaster, write } from '../topologies/lvs/cluster.ts'
+import { addressOf, type HostName, vips } from '../topologies/lvs/network.ts'
 import type { Plan } from './ends.ts'
 import { observe } from './observe.ts'
 
@@ -65,11 +66,11 @@ export async function proveSchedulers(cluster: Cluster, say?: (text: string) => 
 echo $! >/run/ends.pid
 until [ -e /run/ends.ready ]; do sleep 0.2; done`
   await perform(cluster, [
-    ...(['r3', 'r4'] as const).map(on => ({ on, run: serve })),
-    { on: 'm', run: program },
-    { on: 'd1', run: `[ -e /run/keepalived.pid ] || exit 0\n${stopKeepalived}` },
-    { on: 'd2', until: isMaster },
-    { on: 'd2', run: 'sysctl -qw net.ipv4.vs.expire_nodest_conn=0' },
+    ...(['r3', 'r4'] as const).map(on => ({ [on]: serve })),
+    { m: program },
+    { d1: `[ -e /run/keepalived.pid ] || exit 0\n${stopKeepalived}` },
+    awaitDirector('d2', isMaster),
+    { d2: 'sysctl -qw net.ipv4.vs.expire_nodest_conn=0' },
     load(
       'd2',
       config => config.replace('lb_algo rr', `lb_algo ${absent}`) + services.map(renderService).join(''),

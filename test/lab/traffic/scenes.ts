@@ -1,5 +1,5 @@
 /** What real clients get through IPVS. The scenes of a shape follow each other in one cluster of the gallery. */
-import type { Work } from '../../gallery/shape.ts'
+import type { Work } from '../runner/work.ts'
 
 export interface TrafficScene {
   readonly name: string

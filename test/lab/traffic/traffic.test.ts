@@ -8,8 +8,8 @@ import { type Connection, parseConnections } from '../../../lib/parsers/ipvs/con
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import { describeVerdict, lookAt } from '../../balancers/ipvs/director.ts'
 import { ask } from '../../cluster/pager/support.ts'
-import { showStatus } from '../../gallery/answers.ts'
-import { openLook, readTexts } from '../status/look-files.ts'
+import { showStatus } from '../runner/answers.ts'
+import { openLook, readTexts } from '../runner/look-files.ts'
 import { nameRecording, recordings } from './recording.ts'
 import { scenesOfShapes } from './scenes.ts'
 

@@ -3,10 +3,12 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readerStore } from '../../../lib/core/door.ts'
 import { systemFolder } from '../../../lib/probe/files/store.ts'
-import { type Cluster, perform, pluginFolder, startCluster } from '../../gallery/cluster.ts'
-import { saveLook, setUpMonitoring } from '../../gallery/monitoring.ts'
-import { write } from '../../lab/cluster.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
+import { perform } from '../../lab/runner/work.ts'
+import { write } from '../../lab/topologies/lvs/cluster.ts'
+import { type Cluster, pluginFolder, startCluster } from '../../lab/topologies/shape/cluster.ts'
+import { saveLook, setUpMonitoring } from '../../lab/topologies/shape/monitoring.ts'
+import { loadShape } from '../../lab/topologies/shape/shape.ts'
 import { scenesOfShapes } from '../../lab/traffic/scenes.ts'
 import { until } from '../../support/until.ts'
 import { siteFile } from '../stored/scene.ts'
@@ -22,7 +24,7 @@ exec /run/check_nrpe "$@"
 
 export async function recordIpvs(folder: string): Promise<void> {
   await using guest = await bootGuest()
-  const cluster: Cluster = await startCluster(guest, shape)
+  const cluster: Cluster = await startCluster(guest, await loadShape(shape))
   const { host } = cluster
   await setUpMonitoring(cluster)
   await host('monitor').shell(`cp ${pluginFolder}/check_nrpe /run

@@ -2,7 +2,7 @@
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemFolder } from '../../../lib/probe/files/store.ts'
-import { write } from '../../lab/cluster.ts'
+import { write } from '../../lab/topologies/lvs/cluster.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { prepareForSsh } from '../../support/sshd.ts'
 import { siteFile } from '../stored/scene.ts'

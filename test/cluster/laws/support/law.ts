@@ -1,6 +1,6 @@
 /** Runs laws over the recordings, and reports their violations. */
 
-import { openLook } from '../../../lab/status/look-files.ts'
+import { openLook } from '../../../lab/runner/look-files.ts'
 import { Dice } from './dice.ts'
 import { Output } from './output.ts'
 import { loadRecordings, type Recording } from './recordings.ts'

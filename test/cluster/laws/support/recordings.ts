@@ -1,18 +1,25 @@
 import { globSync, readFileSync } from 'node:fs'
 import { zstdDecompressSync } from 'node:zlib'
-import { readTexts } from '../../../lab/status/look-files.ts'
+import { readTexts } from '../../../lab/runner/look-files.ts'
+import { findRecordings } from '../../../lab/runner/recorded.ts'
+import { readRecording } from '../../../lab/runner/recordings.ts'
 
 export interface Recording {
-  /** Its file, and its keys in that file: `gallery/changes/1-dr-looks/dr-1/good/look`. */
+  /** Its scenario or its file, and its keys there: `shapes/dr-handbook/vip-off/looks/ssh`. */
   readonly name: string
   readonly text: string
 }
 
 const fixtures = new URL('../../../fixtures/', import.meta.url)
 
-/** Loads each snapshot that the lab, the gallery and the virtual machines have saved. */
-export function loadRecordings(pattern: string = '{status,gallery,vm}/**/*.zst'): Recording[] {
-  const paths: string[] = globSync(pattern, { cwd: fixtures })
+/** Loads each snapshot that the scenarios, the other tests of the lab and the virtual machines have saved. */
+export function loadRecordings(): Recording[] {
+  const ofScenarios: Recording[] = findRecordings().flatMap(name => findSnapshots(name, readRecording(name)))
+  return [...ofScenarios, ...loadFixtures()]
+}
+
+function loadFixtures(): Recording[] {
+  const paths: string[] = globSync('{status,vm}/**/*.zst', { cwd: fixtures })
   return paths.toSorted().flatMap(path => {
     const file = new URL(path, fixtures)
     const content: unknown = path.endsWith('.txt.zst')
@@ -20,10 +27,6 @@ export function loadRecordings(pattern: string = '{status,gallery,vm}/**/*.zst')
       : JSON.parse(zstdDecompressSync(readFileSync(file)).toString())
     return findSnapshots(path.replace(/\..*/, ''), content)
   })
-}
-
-export function findRecording(file: string, keys: string): string {
-  return loadRecordings(`${file}.*.zst`).find(({ name }) => name === `${file}/${keys}`)?.text ?? ''
 }
 
 function findSnapshots(name: string, value: unknown): Recording[] {

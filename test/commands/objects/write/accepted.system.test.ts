@@ -5,7 +5,7 @@ import { renderNagiosCommands } from '../../../../lib/commands/objects/write/nag
 import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
 import { verifyIcinga } from '../../../daemons/icinga.ts'
 import { verifyNagios } from '../../../daemons/nagios.ts'
-import { vips } from '../../../lab/network.ts'
+import { vips } from '../../../lab/topologies/lvs/network.ts'
 import { need } from '../../../support/need.ts'
 import { checks, pair, siteOf } from '../../../support/plan.ts'
 

@@ -13,8 +13,8 @@ import { measured, planned, renderMetrics, unreadable, weak } from '../../../clu
 import { lookWithTraffic } from '../../../cluster/metrics/traffic.ts'
 import { healthy, recorded } from '../../../cluster/support.ts'
 import { freePort, startDaemon } from '../../../daemons/daemon.ts'
-import { readRecording } from '../../../gallery/recording.ts'
-import { openLook } from '../../../lab/status/look-files.ts'
+import { openLook } from '../../../lab/runner/look-files.ts'
+import { readRecording } from '../../../lab/runner/recordings.ts'
 import { runBinary, runProgram } from '../../../support/binary.ts'
 import { need } from '../../../support/need.ts'
 import { siteOf } from '../../../support/plan.ts'
@@ -29,7 +29,7 @@ const scenes: Readonly<Record<string, readonly [Snapshot, ...alerts: string[]]>>
   healthy: [measured],
   'failed-over': [recorded('failover')],
   planned: [planned],
-  database: [openLook(readRecording('dr-primary-only').healthy?.looks.nrpe ?? '')],
+  database: [openLook(readRecording('shapes/dr-primary-only/healthy').looks.nrpe ?? '')],
   outage: [recorded('no-master'), 'LvsClientsNotServed'],
   expired: [recorded('certificate-expired'), 'LvsCertificateExpires', 'LvsClientsNotServed'],
   expiring: [

@@ -1,4 +1,4 @@
-import { director, realServer, router, type Shape } from '../../../gallery/shape.ts'
+import { director, realServer, router, type Shape } from '../../topologies/shape/shape.ts'
 
 const lan = (number: number) => ({ addresses: [`192.0.2.${number}/24`, `2001:db8::${number}/64`] })
 const inner = (number: number) => ({
@@ -20,6 +20,7 @@ const forwarding: string[] = ['net.ipv4.ip_forward=1', 'net.ipv6.conf.all.forwar
 const withoutOffloading: string = 'ethtool -K eth0 tso off gso off >/dev/null'
 
 export const shape: Shape = {
+  folder: import.meta.dirname,
   title: 'DR, TUN and NAT with both families, and a client with many addresses',
   hosts: {
     lvs1: director('', { links: [lan(2), inner(2)], sysctls: forwarding, ip: toRouter }),
@@ -59,5 +60,4 @@ busybox httpd -p 83 -h /run/www`,
   },
   urls: [80, 81, 82].flatMap(port => [`http://192.0.2.10:${port}/`, `http://[2001:db8::10]:${port}/`]),
   fromOutside: [],
-  faults: {},
 }

@@ -1,8 +1,0 @@
-import { differing } from '../difference.ts'
-
-export const fault = differing({
-  title: 'the VRRP version differs between the directors, and both become MASTER',
-  lines: { d1: ['version 3'], d2: ['version 2'] },
-  names: ['version 2', 'version 3'],
-  pair: 'pair-version',
-})

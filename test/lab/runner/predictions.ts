@@ -1,0 +1,51 @@
+/** What `what-if` predicts for a saved look. */
+import type { Step } from '../../../lib/cluster/predict/prediction.ts'
+import { askWhatIf } from './answers.ts'
+
+/** The part of `what-if --output json` that clients can prove wrong. */
+export interface Predicted {
+  readonly question: {
+    readonly host: string
+    readonly tracker?: { readonly kind: string; readonly name: string }
+    readonly program?: string
+  }
+  readonly condition: string
+  readonly verdict: 'safe' | 'degraded' | 'not safe' | 'cannot tell'
+  readonly outcome?: string
+  readonly concerns: readonly {
+    readonly text: string
+    readonly state: string
+    readonly values?: { readonly cause?: string }
+  }[]
+  readonly vips: readonly {
+    readonly vips: readonly string[]
+    readonly before: readonly string[]
+    readonly after?: readonly string[]
+    readonly oneOf?: readonly string[]
+    readonly secondsWithoutAnswer?: { readonly most: number }
+  }[]
+  readonly services: readonly { readonly secondsUntilNoticed?: { readonly most: number } }[]
+  readonly brokenConnections?: number
+  readonly steps?: readonly Step[]
+}
+
+export function parsePredictions(output: string): Predicted[] {
+  return JSON.parse(output).predictions
+}
+
+/** Every single failure, by its host and its part: `lb1`, `lb1-eth0`. */
+export async function listFailures(look: string): Promise<Map<string, Predicted>> {
+  const all: Predicted[] = parsePredictions(await askWhatIf(look, ['--output', 'json']))
+  const nameFailure = ({ question: { host, tracker, program } }: Predicted): string =>
+    [host, tracker?.name ?? program].filter(Boolean).join('-').replaceAll('/', '-')
+  return new Map(all.filter(({ question }) => question.host !== '').map(each => [nameFailure(each), each]))
+}
+
+export async function predictStop(look: string, subject: string): Promise<Predicted | undefined> {
+  return parsePredictions(await askWhatIf(look, ['--stop', subject, '--output', 'json']))[0]
+}
+
+/** The longest announced time without an answer from a VIP, in seconds. */
+export function findGap({ vips }: Predicted): number {
+  return Math.max(0, ...vips.map(({ secondsWithoutAnswer }) => secondsWithoutAnswer?.most ?? 0))
+}

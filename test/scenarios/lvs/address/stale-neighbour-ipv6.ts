@@ -1,0 +1,34 @@
+import { meetMonitor, moveBack, moveToSecond } from '../../../lab/topologies/lvs/move.ts'
+import { hosts, vips } from '../../../lab/topologies/lvs/network.ts'
+import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
+import { near } from '../../../lab/topologies/lvs/watches.ts'
+
+export const scenario: LvsScenario = {
+  title:
+    'the VIPs move to the standby director and back, but a switch drops the unsolicited neighbour advertisements to the monitoring host',
+  topology: lvs(),
+  cause: [
+    meetMonitor(6),
+    ...moveToSecond,
+    // A fresh answer: the kernel trusts this entry for at least 15 s.
+    { m: `ip -6 neigh flush to ${vips.web6}\nping -q -c 1 ${vips.web6} >/dev/null` },
+    { lab: 'bridge link set dev outer-m mcast_flood off' },
+    ...moveBack,
+  ],
+  expect: {
+    state: 'WARNING',
+    rule: 'stale-neighbour',
+    alarms: [
+      {
+        by: 'conflict',
+        rule: 'stale-neighbour',
+        endsFault: true,
+        state: 'WARNING',
+        names: [vips.web6, `d2 (${hosts.d2.mac})`, `d1 (${hosts.d1.mac})`],
+        within: 10,
+      },
+    ],
+    quiet: near.address,
+  },
+  repair: [{ lab: 'bridge link set dev outer-m mcast_flood on' }],
+}

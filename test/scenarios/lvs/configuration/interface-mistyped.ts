@@ -1,0 +1,35 @@
+import { edit, restore } from '../../../lab/topologies/lvs/edits.ts'
+import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
+import { near } from '../../../lab/topologies/lvs/watches.ts'
+
+/** Until the file is loaded, keepalived continues with the old configuration. */
+export const scenario: LvsScenario = {
+  title: 'the interface of an instance is misspelled, but the file is not loaded yet',
+  topology: lvs(),
+  cause: [edit('d1', '/^vrrp_instance VI_WEB {/,/^}/s/interface eth0$/interface eht0/')],
+  expect: {
+    state: 'CRITICAL',
+    rule: 'interface-missing',
+    on: 'd1',
+    alarms: [
+      {
+        by: 'config d1',
+        rule: 'interface-missing',
+        state: 'CRITICAL',
+        names: ['eht0', 'VI_WEB'],
+        advice: 'eth0',
+        within: 3,
+      },
+      {
+        by: 'director d1',
+        rule: 'interface-down',
+        state: 'WARNING',
+        names: ['eht0', 'VI_WEB', '/etc/keepalived/keepalived.conf'],
+        within: 5,
+      },
+    ],
+    quiet: near.configuration,
+  },
+  reader: { byHand: 'repair' },
+  repair: restore('d1'),
+}
