@@ -1,6 +1,5 @@
 /** `npm run bench` measures the start-up of the checks, compared with an idle Node and with plugins written in C. */
 import { execFile, spawn } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
 import { cpus, loadavg, release } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
@@ -40,7 +39,6 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --what-if    only the time for every single failure of a large cluster, in half a minute
   --websites   only the time of lvs-checks status for 300 websites and for one, in a minute; needs root
   --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
-  --write      write the figures to scripts/bench/results.md
   --help       this text
 
 With --footprint:
@@ -49,9 +47,6 @@ With --footprint:
   --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
   --release FILE   the built program of release 0.11.0; by default, the first run builds it from git
 `
-const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
-/** The last chapter of a run: whether it has reached our own goals for speed. The page has only the results. */
-const targetsHeading: string = '## Reached?'
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 
 stayOffline()
@@ -69,18 +64,13 @@ async function main(words: string[]): Promise<number> {
       only: { type: 'string', multiple: true },
       minutes: { type: 'string' },
       release: { type: 'string' },
-      write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     } as const
     const { values } = parseArgs({ args: words, options })
     const rounds = Number(values.rounds ?? (values.short ? 201 : 31))
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
-    if (values.short && values.write) throw new Error('--write needs all results: remove --short')
-    if (values.write && (values.status || values.footprint))
-      throw new Error('remove --write, and copy the figures to docs/reference/figures.md')
     if (values.short && values.status) throw new Error('use only one of --short and --status')
-    if (values['what-if'] && (values.short || values.status || values.write))
-      throw new Error('use --what-if alone')
+    if (values['what-if'] && (values.short || values.status)) throw new Error('use --what-if alone')
     if (values.websites && words.length > 1) throw new Error('use --websites alone')
     if (values.footprint && (values.short || values.status || values['what-if']))
       throw new Error('use --footprint without --short, --status and --what-if')
@@ -91,11 +81,7 @@ async function main(words: string[]): Promise<number> {
     else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
     else if (values.status) await benchStatus()
-    else {
-      const text = await (values.short ? benchShort : bench)(rounds)
-      process.stdout.write(text)
-      if (values.write) writeFileSync(page, text.slice(0, text.indexOf(`\n${targetsHeading}`)))
-    }
+    else process.stdout.write(await (values.short ? benchShort : bench)(rounds))
     return 0
   } catch (error) {
     process.stderr.write(`bench: ${error instanceof Error ? error.message : String(error)}\n`)
@@ -188,7 +174,7 @@ function renderPage(
   const lines = [
     '# Results of the benchmark',
     '',
-    'Written by `npm run bench -- --write`. Compare only the ratios: times differ between machines, and from hour to hour.',
+    'Compare only the ratios: times differ between machines, and from hour to hour.',
     '',
     machine,
     `${rounds} rounds after a warm-up. Each round runs every command once, in random order, so that changes in speed affect all of them.`,
@@ -230,7 +216,7 @@ function renderPage(
     'The memory of a child includes pages of the Perl program, so values as low as that of /bin/true have a ≤.',
     'The servers run on the loopback, in another process.',
     '',
-    targetsHeading,
+    '## Reached?',
     '',
     ...renderTargets(plan, costs, served),
     '',

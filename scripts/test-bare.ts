@@ -1,5 +1,5 @@
 /**
- * `npm run test:bare` proves that `npm test` needs no package, no capability and no namespace. It runs the tests that use the system
+ * This step of the gate proves that `npm test` needs no package, no capability and no namespace. It runs the tests that use the system
  * as root in a bare Debian without git, Perl and IPv6. Further words replace the list of these tests, and --all runs all of `npm test`.
  * It first builds the program there. With --built, it uses the program in dist/ instead.
  */

@@ -1,4 +1,4 @@
-/** `npm run test:seeds` runs the fuzzer and each test with random values, with a new seed. The gate always uses the same one. */
+/** `npm run oracle -- seeds` runs the fuzzer and each test with random values, with a new seed. The gate always uses the same one. */
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { globSync, readFileSync } from 'node:fs'
@@ -19,5 +19,5 @@ const statuses = [
       env: { ...process.env, TEST_SEED: seed, NIGHT_EVENTS: '6' },
     }).status,
 )
-console.log(`To repeat this run: TEST_SEED=${seed} npm run test:seeds`)
+console.log(`To repeat this run: TEST_SEED=${seed} npm run oracle -- seeds`)
 process.exitCode = statuses.every(status => status === 0) ? 0 : 1

@@ -65,7 +65,7 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'bare',
       about: 'the part of npm test that uses the system, as root on a bare Debian',
-      script: 'npm run test:bare -- --built',
+      script: 'node scripts/test-bare.ts --built',
       needs: ['prepare', 'build'],
       isSlow: true,
     },
@@ -103,7 +103,7 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'bare-all',
       about: 'the build and all of npm test, as root on a bare Debian',
-      script: 'npm run test:bare -- --all',
+      script: 'node scripts/test-bare.ts --all',
       needs: ['prepare'],
       isSlow: true,
     },

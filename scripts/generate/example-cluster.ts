@@ -35,7 +35,7 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
   })
 }
 
-/** The gallery plays the same cluster, so its files replace the answers of the directors. */
+/** The lab plays the same cluster, so its files replace the answers of the directors. */
 async function readDirector(given: SiteDirector): Promise<DirectorSource> {
   const path: string = join(root, `test/scenarios/shapes/dr-handbook/${given.name}.conf`)
   const deadline = startDeadline(60, new AbortController().signal)

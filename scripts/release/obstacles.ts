@@ -17,7 +17,7 @@ export function findObstacles(folder: string): string[] {
     !/^\d{4}-\d\d-\d\d$/.test(section.date) &&
       `Write the date of the release into CHANGELOG.md: ## ${version} (${new Date().toISOString().slice(0, 10)})`,
     !existsSync(join(folder, 'test/fixtures/releases', version)) &&
-      'Keep what this version writes, for the tests of later ones: npm run record-release',
+      'Keep what this version writes, for the tests of later ones: npm run record -- release',
     !git('tag', '--points-at', 'HEAD').split('\n').includes(tag) &&
       `Tag this commit, after everything else is done: git tag ${tag}`,
   ]

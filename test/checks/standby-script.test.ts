@@ -1,4 +1,4 @@
-/** The gallery shows that such a standby is quiet. Here, its facts lose what excuses it. */
+/** The scenarios show that such a standby is quiet. Here, its facts lose what excuses it. */
 import { expect, test } from 'vitest'
 import { findStandbyScript } from '../../lib/checks/standby-script.ts'
 import type { Interface } from '../../lib/parsers/host/interface.ts'

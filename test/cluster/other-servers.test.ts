@@ -1,4 +1,4 @@
-/** From the IPVS table of a director to the services of its cluster. The gallery plays the same with real IPVS. */
+/** From the IPVS table of a director to the services of its cluster. The lab plays the same with real IPVS. */
 
 import { describe, expect, test } from 'vitest'
 import { describeSelf } from '../../lib/cluster/agent/describe/describe-self.ts'

@@ -1,4 +1,4 @@
-/** `npm run record-shared-causes`: breaks the ways from a pair with HAProxy to its back ends, and saves a look of each scene. */
+/** `npm run record -- shared-causes`: breaks the ways from a pair with HAProxy to its back ends, and saves a look of each scene. */
 
 import { appendFileSync, writeFileSync } from 'node:fs'
 import { writeTexts } from '../lab/runner/look-files.ts'

@@ -1,4 +1,4 @@
-/** Databases on the directors and behind IPVS, with given answers. The gallery has the recorded ones behind HAProxy. */
+/** Databases on the directors and behind IPVS, with given answers. test/scenarios/booted/ has the recorded ones behind HAProxy. */
 
 import { expect, test } from 'vitest'
 import { listReplicas } from '../../lib/cluster/look/replicas.ts'

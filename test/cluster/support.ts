@@ -10,7 +10,7 @@ import { recorded } from '../lab/runner/recorded.ts'
 
 export { recorded }
 
-/** The cluster of the lab after a quiet day: d1 is MASTER. */
+/** The cluster of the lab after planned work: d1 is MASTER. */
 export const healthy = recorded('reload')
 
 /** The output for a terminal without colours. */

@@ -1,4 +1,4 @@
-/** `npm run record-examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
+/** `npm run record -- examples`: saves the looks from which examples.test.ts makes the examples of the manual. */
 import { writeTexts } from '../lab/runner/look-files.ts'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { defaultSystem } from '../support/systems.ts'

@@ -5,7 +5,7 @@ import { expect } from 'vitest'
 
 const root: string = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Runs `npm run verify-binary` with these options. */
+/** Runs scripts/verify-binary.ts with these options. */
 export async function expectNoProblems(...options: readonly string[]): Promise<void> {
   const words: string[] = ['scripts/verify-binary.ts', ...options]
   const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: root }).catch(error => error)

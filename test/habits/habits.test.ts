@@ -22,7 +22,7 @@ const peerPath: string = '/var/backups/lvs2.conf'
 
 function recordingOf(name: string): Recording {
   const found: Recording | undefined = recordings[name]
-  if (found === undefined) throw new Error(`${name} is not recorded: npm run record-habits`)
+  if (found === undefined) throw new Error(`${name} is not recorded: npm run record -- habits`)
   return found
 }
 

@@ -1,4 +1,4 @@
-/** What tutorials and sample files write into keepalived.conf. `npm run record-habits` plays each with the real keepalived. */
+/** What tutorials and sample files write into keepalived.conf. `npm run record -- habits` plays each with the real keepalived. */
 
 /** One change of the plain file. */
 export type Habit = readonly [from: string | RegExp, to: string]

@@ -1,5 +1,5 @@
 /**
- * `npm run record-habits -- [NAME...]` starts and reloads the keepalived of the lab with each habit, or only with these.
+ * `npm run record -- habits [NAME...]` starts and reloads the keepalived of the lab with each habit, or only with these.
  * It writes what keepalived has logged and built.
  */
 import { writeFileSync } from 'node:fs'

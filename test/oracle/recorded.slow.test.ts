@@ -4,7 +4,7 @@ import { describeUnexplained } from './explain.ts'
 import { readOurs } from './ours.ts'
 import { replay } from './recording.ts'
 
-/** `npm run record` has written their messages. CI runs only the version of Debian 12: see oracle.system.test.ts. */
+/** `npm run record -- keepalived` has written their messages. CI runs only the version of Debian 12: see oracle.system.test.ts. */
 const versions = [
   ['2.0.19', 100],
   ['2.1.5', 100],

@@ -42,7 +42,7 @@ need('git')('the obstacles to a release', () => {
         git('commit', '--quiet', '--message', 'Less')
         git('tag', '--force', 'v1.2.0')
       },
-      /npm run record-release$/,
+      /npm run record -- release$/,
     ],
     ['a changed file', write => write('package.json', '{ "version": "1.2.0"}'), /^Commit your changes/],
     [

@@ -59,7 +59,7 @@ function listNew({ title, recording }: Played): string[] {
 describe.concurrent.each(all)('$title', { timeout: 180_000 }, situation => {
   const { call, recording, evidence } = situation
 
-  test('has a complete recording: npm run record-readers', async ({ expect }) => {
+  test('has a complete recording: npm run record -- readers', async ({ expect }) => {
     const result = await replay(call, recording)
     const unknown = result.unknown.filter(question => Object.keys(distortionsOf(question)).length > 0)
     expect(unknown.length, unknown.join('\n')).toBe(0)

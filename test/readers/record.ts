@@ -1,4 +1,4 @@
-/** `npm run record-readers [-- PATTERN]`: plays each situation with a matching title, and saves what the check reads. */
+/** `npm run record -- readers [PATTERN]`: plays each situation with a matching title, and saves what the check reads. */
 import { writeFileSync } from 'node:fs'
 import { buildGuest } from '../lab/machine/build.ts'
 import { bootGuest } from '../lab/machine/guest.ts'

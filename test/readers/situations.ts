@@ -1,6 +1,6 @@
 import type { HostName } from '../lab/topologies/lvs/network.ts'
 
-/** One run of a check as root in the lab. After a change here, run `npm run record-readers`. */
+/** One run of a check as root in the lab. After a change here, run `npm run record -- readers`. */
 export interface Situation {
   /** `namespace`: a real server on the kernel of this machine. That of the lab lacks parts of nftables. */
   readonly on: HostName | 'namespace'

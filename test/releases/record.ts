@@ -1,4 +1,4 @@
-/** `npm run record-release` keeps what this version writes, so that the tests can compare each later version with it. */
+/** `npm run record -- release` keeps what this version writes, so that the tests can compare each later version with it. */
 
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'

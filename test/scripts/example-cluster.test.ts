@@ -18,7 +18,7 @@ test.each(Object.entries({ ...objects, nrpe: 'example/nrpe/lvs1.cfg' }))(
   'lvs-checks objects %s prints the file of the example',
   async (format, path) => {
     using folder = makeFolder()
-    const copy = `{ name: $1, config: ${root}/test/gallery/shapes/dr-handbook/$1.conf,`
+    const copy = `{ name: $1, config: ${root}/test/scenarios/shapes/dr-handbook/$1.conf,`
     const site = folder.write(
       'shop.yaml',
       read('nagios-cfg/example/shop.yaml').replace(/\{ name: (lvs\d),/g, copy),

@@ -7,7 +7,7 @@ import { record } from './play.ts'
 import { versionOf } from './program.ts'
 import { scenes } from './scenes/index.ts'
 
-const help = `npm run record -- PROGRAM [WHAT...]
+const help = `npm run record -- keepalived PROGRAM [WHAT...]
 
 Writes what a keepalived reports to test/fixtures/versions/VERSION. It needs root.
 

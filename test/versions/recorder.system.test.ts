@@ -16,7 +16,9 @@ need(
   const version = versionOf('keepalived')
 
   test.concurrent.each(samples)(`keepalived ${version} logs the recorded messages: %s`, async name => {
-    expect(versions, 'record this version: npm run record -- keepalived').toContain(version)
+    expect(versions, 'record this version: npm run record -- keepalived /usr/sbin/keepalived').toContain(
+      version,
+    )
     const scene = scenes[name]
     if (scene === undefined) throw new Error(`${name} is not a scene`)
     expect(messagesOf(await record(scene, 'keepalived'))).toEqual(messagesOf(readLog(version, name)))

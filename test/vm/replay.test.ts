@@ -21,6 +21,6 @@ test.each(Object.entries<Situation>(situations))("Debian's kernel: %s", async (t
   const call = situation.call.replace('check_ipvs_drift', '$& --no-health-checks')
   const { stdout, unknown } = await replay(call, recording)
   const unexpected = unknown.filter(question => !notRecorded.test(question))
-  expect(unexpected, 'record again: npm run test:vm -- --record').toEqual([])
+  expect(unexpected, 'record again: npm run oracle -- qemu --record').toEqual([])
   assertResult(situation, stdout.replace(withoutRoot, ''))
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-/** One run of a check as root in the guest. After a change here, run `npm run test:vm -- --record`. */
+/** One run of a check as root in the guest. After a change here, run `npm run oracle -- qemu --record`. */
 export interface Situation {
   readonly on: 'd1' | 'd2' | 'r1' | 'n1'
   readonly call: string

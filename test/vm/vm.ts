@@ -1,5 +1,5 @@
 /**
- * `npm run test:vm [-- --record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped.
+ * `npm run oracle -- qemu [--record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped.
  * With `--boot`, it plays boot.ts instead.
  */
 

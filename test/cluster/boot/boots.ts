@@ -1,4 +1,4 @@
-/** `npm run boots -- [COUNT] [--seed N] [--verbose]` lets real boots judge `what-if --reboot`. It needs root. */
+/** `npm run oracle -- boots [COUNT] [--seed N] [--verbose]` lets real boots judge `what-if --reboot`. It needs root. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { stayOffline } from '../../support/offline.ts'

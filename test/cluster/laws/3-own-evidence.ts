@@ -9,9 +9,12 @@ import { isAlarm, Output, readMail } from './support/output.ts'
 import { listHolders } from './support/snapshots.ts'
 
 /** These get the alarm of each rule. All their requests were answered, and their logs show clients without a failure. */
-const healthy: readonly string[] = ['dr', 'nat', 'haproxy', 'nginx'].map(
-  shape => `gallery/changes/1-${shape}-looks/${shape}-1/good/look`,
-)
+const healthy: readonly string[] = [
+  'dr/ip-local-port-range',
+  'nat/arp-ignore',
+  'haproxy/output-reject',
+  'nginx/ip-local-port-range',
+].map(name => `random-changes/${name}/before/status`)
 
 export const ownEvidence: Law = {
   title: '3: no verdict contradicts the evidence',

@@ -1,12 +1,11 @@
 /*
  * server VIP [ADDRESS]: the service of a real server in the lab. It has pages over HTTP and HTTPS, and an echo over UDP.
- * It answers health checks all the time, so it is in C: with Node.js they take a fifth of all processor time of the matrix.
+ * It answers health checks all the time, so it is in C: with Node.js they take a fifth of all processor time of the lab.
  *
  * It reads its mode from /run/mode for every request: `well`, `500`, `wrong` (another page), `slow` (4 s) or `hang` (never
  * answers). The mode changes the health page only if `+health` follows it. A number such as `404` is the status of the health
  * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens, and after a reload.
  *
- * With WORKERS=N in its environment, it closes all connections beyond N of a port. With NO_TLS, port 443 speaks plain HTTP.
  * With PORTS=80,443, it serves only these ports: 53 stands for the echo.
  * It includes no headers, so that tcc can compile it without libc6-dev.
  */
@@ -44,7 +43,7 @@ static struct socket {
     void *tls;
     char *request;
 } sockets[MOST];
-static int count, workers = MOST, spare, has_tls;
+static int count, spare;
 static char name[65], requests[MOST][2048];
 static void *context;
 static volatile int must_reload = 1;
@@ -98,7 +97,7 @@ static void echo(int fd)
 
 static void admit(int listener, int port)
 {
-    int fd = accept4(listener, 0, 0, NONBLOCK), busy = 0, at;
+    int fd = accept4(listener, 0, 0, NONBLOCK);
     if (fd < 0 && *__errno_location() == EMFILE) {
         /* Like libuv, it frees a descriptor to close the connection. */
         close(spare);
@@ -106,8 +105,7 @@ static void admit(int listener, int port)
         spare = open("/", 0);
     }
     if (fd < 0) return;
-    for (at = 0; at < count; at++) busy += sockets[at].state >= READS && sockets[at].port == port;
-    if (busy >= workers || fd >= MOST) close(fd);
+    if (fd >= MOST) close(fd);
     else add(fd, READS, port);
 }
 
@@ -176,7 +174,7 @@ static int receive(int fd, struct socket *it, char *to, int room)
 {
     int length;
     /* Most connections are health checks that send nothing: they need no TLS. */
-    if (it->port == 443 && has_tls && !it->tls && recvfrom(fd, to, 1, MSG_PEEK, 0, 0) > 0) {
+    if (it->port == 443 && !it->tls && recvfrom(fd, to, 1, MSG_PEEK, 0, 0) > 0) {
         it->tls = SSL_new(context);
         SSL_set_fd(it->tls, fd);
         SSL_set_accept_state(it->tls);
@@ -223,8 +221,6 @@ void run(long *stack)
     int at, is_delaying = 0;
     spare = open("/", 0);
     gethostname(name, sizeof name - 1);
-    if (getenv("WORKERS")) workers = atoi(getenv("WORKERS"));
-    has_tls = !getenv("NO_TLS");
     signal(SIGPIPE, note_signal);
     signal(SIGHUP, note_signal);
     /* SIGHUP arrives only in ppoll, so none is missed just before it. */

@@ -38,7 +38,7 @@ const packages = [
   ...['iputils-ping', 'iputils-arping', 'ndisc6', 'tcpdump', 'curl', 'monitoring-plugins-basic'],
   ...['nagios-nrpe-server', 'nagios-nrpe-plugin'],
   ...['libstdc++6', 'libatomic1'],
-  // For the gallery: the programs of public recipes, and the ways to an agent. Dropbear is a server for ssh that needs no PAM.
+  // For the shapes: the programs of public recipes, and the ways to an agent. Dropbear is a server for ssh that needs no PAM.
   ...['arptables', 'net-tools', 'sudo', 'openssh-client', 'dropbear-bin'],
 ]
 

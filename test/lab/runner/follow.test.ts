@@ -3,7 +3,7 @@ import { diagnoseFaults } from '../../cluster/diagnose.ts'
 import { type Console, findPlaceholder, follow } from './follow.ts'
 import { labRecordings, pairRecordings, recorded } from './recorded.ts'
 
-/** This recording has a step that the checks no longer print. To renew it: npm run lab -- status --write service-frozen */
+/** This recording has a step that the checks no longer print. To renew it: npm run lab -- --record service-frozen */
 const outdated: string = 'service-frozen: ps -o pid,stat,wchan,cmd -p PID'
 
 test.each([

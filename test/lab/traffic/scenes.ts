@@ -1,4 +1,4 @@
-/** What real clients get through IPVS. The scenes of a shape follow each other in one cluster of the gallery. */
+/** What real clients get through IPVS. The scenes of a shape follow each other in one cluster. */
 import type { Work } from '../runner/work.ts'
 
 export interface TrafficScene {

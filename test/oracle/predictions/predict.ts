@@ -1,4 +1,4 @@
-/** `npm run predictions -- [COUNT] [--seed N] [--keepalived PATH] [--verbose]` lets the real keepalived judge the model. It needs root. */
+/** `npm run oracle -- predictions [COUNT] [--seed N] [--keepalived PATH] [--verbose]` lets the real keepalived judge the model. It needs root. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { stayOffline } from '../../support/offline.ts'

@@ -1,4 +1,4 @@
-/** `npm run rulesets -- [COUNT] [--seed N] [--verbose]` lets the kernel judge what check_lvs_realserver says about random rules. It needs root. */
+/** `npm run oracle -- rulesets [COUNT] [--seed N] [--verbose]` lets the kernel judge what check_lvs_realserver says about random rules. It needs root. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { createSocket } from 'node:dgram'

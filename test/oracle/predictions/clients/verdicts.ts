@@ -1,4 +1,4 @@
-/** `npm run verdicts -- [COUNT] [--seed N] [--lanes N] [--proxies PERCENT] [--verbose]` lets real clients judge the built what-if. It needs root. */
+/** `npm run oracle -- verdicts [COUNT] [--seed N] [--lanes N] [--proxies PERCENT] [--verbose]` lets real clients judge the built what-if. It needs root. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { stayOffline } from '../../../support/offline.ts'

@@ -1,0 +1,27 @@
+/** `npm run oracle` lets a real program judge random cases. Most need root. */
+import { runSubcommand } from './subcommand.ts'
+
+runSubcommand('oracle', {
+  boots: { about: '40 real boots judge what-if --reboot', file: 'test/cluster/boot/boots.ts' },
+  changes: {
+    about: 'real clients find random changes of settings that hurt',
+    file: 'test/lab/random-changes/command.ts',
+  },
+  predictions: {
+    about: 'keepalived judges 2,000 predicted holders',
+    file: 'test/oracle/predictions/predict.ts',
+  },
+  qemu: { about: "Debian's kernel judges the hints for firewalld and ufw", file: 'test/vm/vm.ts' },
+  rulesets: {
+    about: 'the kernel judges 1,000 rule sets of the packet filter',
+    file: 'test/oracle/rulesets/play.ts',
+  },
+  seeds: {
+    about: 'the fuzzer and all random tests get a new seed; TEST_SEED=N repeats one',
+    file: 'scripts/test-seeds.ts',
+  },
+  verdicts: {
+    about: 'real clients judge the verdicts of what-if',
+    file: 'test/oracle/predictions/clients/verdicts.ts',
+  },
+})
