@@ -11,7 +11,9 @@ import { compareStatus } from './status.ts'
 /** Returns nothing if the recording is right, or if it has exactly the flaws of a known miss. */
 export async function listProblems(scenario: Scenario, recording: Recording): Promise<string[]> {
   const flaws: Flaw[] = await listFlaws(scenario, recording)
-  const { knownMiss } = scenario
+  // A known miss is one of `status`.
+  const knownMiss: string | undefined =
+    Object.keys(recording.looks).length > 0 ? scenario.knownMiss : undefined
   if (summarizeFlaws(flaws) === (knownMiss ?? '')) return []
   const lines: string[] = flaws.map(({ text, detail }) =>
     detail === undefined ? text : `${text}:\n${detail}`,
