@@ -30,7 +30,7 @@ const measured = ['test/lab/matrix.*.test.ts']
 
 /** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
 const stateful =
-  /\b(?:vi\.|leftBehind|leftForGood|keepBusy|process\.(?:on\(|once\(|[\w.]+ = ))|kill-children|force-gc/
+  /\b(?:vi\.(?!fn\b)|leftBehind|leftForGood|keepBusy|process\.(?:on\(|once\(|[\w.]+ = ))|kill-children|force-gc/
 
 const files: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname, exclude: notPlain })
 const contains = (path: string, pattern: RegExp): boolean =>
@@ -45,6 +45,9 @@ const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|
 /** Node.js imports these files itself, and runs them faster than Vitest does. But `vi.mock` cannot replace them then. */
 const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugins)/`)
 
+/** The same for the helpers of the tests. Vitest still loads the test files and its setup files. */
+const helpers = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:scripts|test)/(?!.*\\.test\\.ts$)`)
+
 export default defineConfig({
   test: {
     // These limits only end a test that hangs. A busy machine must not reach them.
@@ -54,7 +57,7 @@ export default defineConfig({
     pool: 'forks',
     allowOnly: false,
     env: noCache,
-    setupFiles: ['test/support/refuse-network.ts', 'test/support/seed.ts'],
+    setupFiles: ['test/support/refuse-network.ts', 'test/support/seed.ts', 'test/support/share-compiled.ts'],
     // More workers than a small machine has processors, because many tests only wait for timeouts, daemons and guests.
     maxWorkers: 3,
     reporters: ['default', new TallyReporter()],
@@ -69,7 +72,7 @@ export default defineConfig({
           setupFiles: noResolver,
           include: isolated,
           exclude: [...notPlain, ...mocking],
-          server: { deps: { external: [product] } },
+          server: { deps: { external: [product, helpers] } },
         },
       },
       {
@@ -89,7 +92,7 @@ export default defineConfig({
           include: ['test/**/*.test.ts'],
           exclude: [...notPlain, ...isolated],
           isolate: false,
-          server: { deps: { external: [product] } },
+          server: { deps: { external: [product, helpers] } },
           // The collection of garbage takes less time with more room for young objects.
           execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-parallel-scavenge'],
         },
@@ -100,7 +103,7 @@ export default defineConfig({
           name: 'system',
           include: system,
           maxWorkers: 5,
-          server: { deps: { external: [product] } },
+          server: { deps: { external: [product, helpers] } },
           sequence: { groupOrder: 1 },
         },
       },
