@@ -1,7 +1,15 @@
-import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Explanation } from '../../lib/cluster/tell/explanation.ts'
 import { type Summary, summarizeCluster } from '../../lib/cluster/tell/summary.ts'
 import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+
+/** Returns a copy whose model is built only once, as in a real run. Use it to ask many questions about one snapshot. */
+export function withModel(snapshot: Snapshot): Snapshot {
+  // The product finds the model by this list, and other tests may have the same recording.
+  const copy: Snapshot = { ...snapshot, views: [...snapshot.views] }
+  keepCluster(copy)
+  return copy
+}
 
 /** What `status` tells about a look. */
 export function diagnose(look: Snapshot): Summary {

@@ -1,28 +1,36 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { labRecordings, pairRecordings } from '../lab/status/recordings.ts'
 import { isHardToRead } from '../support/lines.ts'
-import { diagnose } from './diagnose.ts'
+import { withModel } from './diagnose.ts'
 import { ask } from './pager/support.ts'
-import { show } from './support.ts'
+import { healthy, recorded } from './support.ts'
 
-const looks = [labRecordings, pairRecordings].flatMap(all =>
-  all.list().map(name => ({ name, look: all.open(name) })),
-)
-const scenes = looks.map(({ name, look }) => {
-  const mails = ['clients', 'redundancy'].flatMap(about => {
-    const { state, line, rest } = ask(look, '--about', about)
-    return state === 'OK' ? [] : [[`LVS CLUSTER ${state} - ${line}`, ...rest]]
-  })
+/** Computes the answers for a scene once, for all tests of this file. */
+function judgeScene(name: string, recording: Snapshot) {
+  const look: Snapshot = withModel(recording)
+  const summary = makeStatus(look)
+  const answers = ['clients', 'redundancy'].map(about => ask(look, '--about', about))
   const whole = ask(look)
   return {
     name,
-    look,
-    status: show(look).split('\n'),
-    mails,
+    state: summary.state,
+    causes: summary.causes,
+    isOneHost: summary.cluster.isOneHost,
+    status: renderStatus(summary, { colour: false, isVerbose: false }).split('\n'),
+    answers,
+    mails: answers.flatMap(({ state, line, rest }) =>
+      state === 'OK' ? [] : [[`LVS CLUSTER ${state} - ${line}`, ...rest]],
+    ),
     whole: `LVS CLUSTER ${whole.state} - ${whole.line}`,
   }
-})
-const alarms = scenes.filter(({ look }) => diagnose(look).state !== 'OK')
+}
+
+const ofLab = labRecordings.list().map(name => judgeScene(name, labRecordings.open(name)))
+const scenes = [...ofLab, ...pairRecordings.list().map(name => judgeScene(name, pairRecordings.open(name)))]
+const alarms = scenes.filter(({ state }) => state !== 'OK')
 
 test('first-lines.txt has the beginning of status and the mails of each scene: read a change aloud', async () => {
   const texts = alarms
@@ -49,8 +57,7 @@ test('each first line has at most 160 characters', () => {
 })
 
 test('each first line begins with the clients or with what is CRITICAL, and names the host of the cause', () => {
-  for (const { name, look, status, mails } of alarms) {
-    const { causes, cluster } = diagnose(look)
+  for (const { name, causes, isOneHost, status, mails } of alarms) {
     const { host, peer, place } = causes[0]?.cause ?? {}
     const isUnfelt = causes[0]?.state === 'CRITICAL' && causes[0].harms.length === 0
     if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (our own|clients are|\w+ still)/)
@@ -59,7 +66,7 @@ test('each first line begins with the clients or with what is CRITICAL, and name
         /^shop is [A-Z]+: (?:(?:some )?clients |our own requests |.* accepts? connections\. )/,
       )
     if (place !== 'director' && place !== 'real server') continue
-    const hosts = [host, peer, 'both directors', ...(cluster.isOneHost ? [''] : [])].filter(
+    const hosts = [host, peer, 'both directors', ...(isOneHost ? [''] : [])].filter(
       each => each !== undefined,
     )
     for (const line of [status[0] ?? '', mails[0]?.[0] ?? '']) {
@@ -80,4 +87,46 @@ test('no line begins with a path, and none has brackets in a row', () => {
     isHardToRead('shop is WARNING: on d1, /etc/keepalived/keepalived.conf:2:1: a brace is missing'),
   ).toBe(true)
   expect(scenes.flatMap(({ status, mails }) => [...status, ...mails.flat()]).filter(isHardToRead)).toEqual([])
+})
+
+describe('each scene of the lab', () => {
+  test('has one alarm for one incident, and none without', () => {
+    for (const { name, causes, answers } of ofLab) {
+      // These scenes also remove the sync group, so the gateway would part from the VIP.
+      const isWeak: boolean = /(advert-interval|auth-\w+|vrrp-version)-differs/.test(name)
+      const expected = [causes.some(each => each.hurtsUsers), isWeak || causes.some(each => !each.hurtsUsers)]
+      expect(
+        answers.map(({ state }) => state !== 'OK'),
+        name,
+      ).toEqual(expected)
+      expect(answers[1]?.state, name).not.toBe('CRITICAL')
+    }
+  })
+
+  test('has a first line that Nagios does not change or cut, and that no later line repeats', () => {
+    for (const { name, answers } of ofLab)
+      for (const { state, line, rest } of answers) {
+        expect(line, name).not.toMatch(/[`~$&|'"<>;\\]/)
+        expect(rest.join().replaceAll('\\_', ''), name).not.toMatch(/[`~$&|'"<>;\\]/)
+        expect(`LVS CLUSTER ${state} - ${line}`.slice(0, 160), name).toMatch(
+          state === 'OK'
+            ? / - (?:Our own requests work|Nothing is broken beyond)/
+            : / - (?:Some clients|Clients|Our own requests) .*?\. \S+/,
+        )
+        for (const other of rest)
+          expect(line, name).not.toContain(other.replace(/^ *(?:hint: |\\_ \[\w+\] )/, ''))
+      }
+  })
+
+  test('whatever is planned, clients that are hurt alarm in the same way', () => {
+    const everybody = [...healthy.layout.directors, ...healthy.layout.realServers].flatMap(({ name }) => [
+      '--planned',
+      name,
+    ])
+    for (const { name, answers } of ofLab) {
+      const planned = ask(recorded(name), '--about', 'clients', ...everybody)
+      const [usual] = answers
+      expect([planned.state, planned.line], name).toEqual([usual?.state, usual?.line])
+    }
+  })
 })

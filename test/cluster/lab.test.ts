@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
 import { findMismatch } from '../lab/status/expectation.ts'
@@ -7,7 +8,7 @@ import { renderStatusChapters, splitPage } from '../lab/status/page.ts'
 import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { listScenes } from '../lab/status/scenes.ts'
 import { versionOfPage } from '../lab/versions.ts'
-import { diagnose } from './diagnose.ts'
+import { diagnoseFaults, withModel } from './diagnose.ts'
 import { listDecisions, shuffle } from './generated/distort.ts'
 
 // These are the looks that `npm run lab -- status --write` has saved in a real cluster.
@@ -22,11 +23,17 @@ test('there is a recording for each scene, and for no other one', () => {
 })
 
 describe.each(scenes)('$name', ({ name, faults }) => {
+  let snapshot: Snapshot | undefined
   let status: ReturnType<typeof makeStatus> | undefined
-  const getStatus = () => (status ??= makeStatus(recorded(name)))
+  const getSnapshot = () => (snapshot ??= withModel(recorded(name)))
+  const getStatus = () => (status ??= makeStatus(getSnapshot()))
+  // Otherwise the collector would search all models again and again.
+  afterAll(() => {
+    snapshot = status = undefined
+  })
 
   test('has one sentence for each fault, which names it', () => {
-    expect(findMismatch(faults, recorded(name))).toBeUndefined()
+    expect(findMismatch(faults, getSnapshot())).toBeUndefined()
   })
 
   test('has a picture that fits 80 columns and 24 lines, with a mark for each fault', () => {
@@ -45,7 +52,7 @@ describe.each(scenes)('$name', ({ name, faults }) => {
   test('does not depend on the order in which the checks end', () => {
     const facts = recorded(name)
     const expected = listDecisions(getStatus())
-    expect(listDecisions(diagnose(shuffle(facts, name.length)))).toEqual(expected)
+    expect(listDecisions(diagnoseFaults(shuffle(facts, name.length)))).toEqual(expected)
   })
 })
 

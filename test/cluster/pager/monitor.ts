@@ -13,6 +13,15 @@ interface Service {
   isTold?: boolean
 }
 
+/** A judge only reads its facts and its words. Most rounds of a monitor repeat both. */
+const answers = new WeakMap<Snapshot, Map<string, ReturnType<typeof ask>>>()
+
+function askOnce(facts: Snapshot, ...words: readonly string[]): ReturnType<typeof ask> {
+  return answers
+    .getOrInsert(facts, new Map())
+    .getOrInsertComputed(words.join('\0'), () => ask(facts, ...words))
+}
+
 /** The rules by which Nagios notifies, with sticky acknowledgements. test/night plays the real one. */
 export class Monitor {
   /** `PROBLEM 2 CRITICAL: …`, with the number of the service. */
@@ -42,7 +51,7 @@ export class Monitor {
       const stamp = `${main.number}${main.isTold && main.state !== 'CRITICAL' ? '/CRITICAL' : ''}`
       const previous = [main.isHard ? 'HARD' : 'SOFT', stamp, ...this.services.map(each => each.state)]
       const words = [...this.words, '--about', this.#about, '--previous', `${previous},${main.output}`]
-      const { state, line, rest } = ask(facts, ...words, ...(at === 1 ? [] : ['--alarm', `${at}`]))
+      const { state, line, rest } = askOnce(facts, ...words, ...(at === 1 ? [] : ['--alarm', `${at}`]))
       this.accept(at, state, line, rest.join('\\n'))
     }
   }

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { writeStep } from '../../../lib/cluster/tell/pager/mail.ts'
 import { fix } from '../../../lib/core/action.ts'
-import { listRecorded } from '../../lab/status/recordings.ts'
 import { diagnose, explainAll } from '../diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { ask, withPorts } from './support.ts'
@@ -10,39 +9,6 @@ import { ask, withPorts } from './support.ts'
 const both = (facts: Parameters<typeof ask>[0], ...words: readonly string[]) =>
   ['clients', 'redundancy'].map(about => ask(facts, '--about', about, ...words))
 const statesOf = (...given: Parameters<typeof both>) => both(...given).map(({ state }) => state)
-
-describe('each scene of the lab', () => {
-  const scenes = listRecorded().map(name => ({ name, facts: recorded(name), answers: both(recorded(name)) }))
-
-  test('has one alarm for one incident, and none without', () => {
-    for (const { name, facts, answers } of scenes) {
-      const { causes } = diagnose(facts)
-      // These scenes also remove the sync group, so the gateway would part from the VIP.
-      const isWeak: boolean = /(advert-interval|auth-\w+|vrrp-version)-differs/.test(name)
-      const expected = [causes.some(each => each.hurtsUsers), isWeak || causes.some(each => !each.hurtsUsers)]
-      expect(
-        answers.map(({ state }) => state !== 'OK'),
-        name,
-      ).toEqual(expected)
-      expect(answers[1]?.state, name).not.toBe('CRITICAL')
-    }
-  })
-
-  test('has a first line that Nagios does not change or cut, and that no later line repeats', () => {
-    for (const { name, answers } of scenes)
-      for (const { state, line, rest } of answers) {
-        expect(line, name).not.toMatch(/[`~$&|'"<>;\\]/)
-        expect(rest.join().replaceAll('\\_', ''), name).not.toMatch(/[`~$&|'"<>;\\]/)
-        expect(`LVS CLUSTER ${state} - ${line}`.slice(0, 160), name).toMatch(
-          state === 'OK'
-            ? / - (?:Our own requests work|Nothing is broken beyond)/
-            : / - (?:Some clients|Clients|Our own requests) .*?\. \S+/,
-        )
-        for (const other of rest)
-          expect(line, name).not.toContain(other.replace(/^ *(?:hint: |\\_ \[\w+\] )/, ''))
-      }
-  })
-})
 
 describe('the two questions', () => {
   test.each([
@@ -155,19 +121,6 @@ describe('planned work', () => {
     const [{ reason } = expect.fail()] = explainAll(facts)
     expect(reason.some(each => whole.rest.join().includes(`planned: ${each.slice(0, 30)}`))).toBe(true)
     expect(statesOf(facts, '--planned', 'n1')).toEqual(['OK', 'WARNING'])
-  })
-
-  test('whatever is planned, clients that are hurt alarm in the same way', () => {
-    const everybody = [...healthy.layout.directors, ...healthy.layout.realServers].flatMap(({ name }) => [
-      '--planned',
-      name,
-    ])
-    for (const name of listRecorded()) {
-      const [planned, usual] = [everybody, []].map(words =>
-        ask(recorded(name), '--about', 'clients', ...words),
-      )
-      expect([planned?.state, planned?.line], name).toEqual([usual?.state, usual?.line])
-    }
   })
 
   test('a fault of another host still alarms, and names only that host', () => {
