@@ -1,11 +1,17 @@
-/** The paths of all keys in a JSON value: `causes[].rule`. */
-export function listKeys(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap(each => listKeys(each, `${path}[]`))
-  if (typeof value !== 'object' || value === null) return []
-  return Object.entries(value).flatMap(([key, each]) => {
-    const own = path === '' ? key : `${path}.${key}`
-    return [own, ...listKeys(each, own)]
-  })
+/** The paths of all keys in a JSON value, each once: `causes[].rule`. */
+export function listKeys(whole: unknown): string[] {
+  const paths = new Set<string>()
+  const visit = (value: unknown, path: string): void => {
+    if (Array.isArray(value)) for (const each of value) visit(each, `${path}[]`)
+    else if (typeof value === 'object' && value !== null)
+      for (const [key, each] of Object.entries(value)) {
+        const own: string = path === '' ? key : `${path}.${key}`
+        paths.add(own)
+        visit(each, own)
+      }
+  }
+  visit(whole, '')
+  return [...paths]
 }
 
 export interface Schema {

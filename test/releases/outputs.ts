@@ -111,7 +111,7 @@ export function describeStatusOutput(): string[] {
   const lines = [...scenes, ...scenes.slice(0, 1).flatMap(addRareFacts)].flatMap(facts => {
     const status = makeStatus(facts, 3600)
     return [
-      ...[...new Set(listKeys(JSON.parse(renderStatusJson(status, []))))]
+      ...listKeys(JSON.parse(renderStatusJson(status, [])))
         .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
         .map(key => `json status: ${key}`),
       ...listMetrics(renderStatusMetrics(status)).map(line => `metric status: ${line}`),
