@@ -79,7 +79,7 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'system',
-      about: 'hosts and daemons, and a short path through the guide and the packages',
+      about: 'hosts and daemons, the short night, and a short path through the guide and the packages',
       script: 'npm run test:system',
       needs: ['prepare', 'build'],
     },
@@ -93,7 +93,8 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'slow',
-      about: 'the other faults of the lab, the night, the whole guide, all packages, and the long sweeps',
+      about:
+        'the other faults of the lab, the whole night, the whole guide, all packages, and the long sweeps',
       script: 'npm run test:prepare -- slow\nnpm run test:slow',
       needs: ['prepare', 'build'],
       isSlow: true,

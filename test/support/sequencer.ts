@@ -1,10 +1,11 @@
 import type { TestSpecification } from 'vitest/node'
 import { BaseSequencer } from 'vitest/node'
 
-/** Files that take longest. They come first, so that no worker waits for one of them at the end. `npm test` has no such file. */
+/** Files that take longest. They come first, so that no worker waits for one of them at the end. */
 const longest: readonly string[] = [
   ...[
     'docs/guide',
+    'night/short',
     // The setup keeps the processors busy, so the files beside it mostly wait.
     'daemons/pager',
     'e2e/build',
@@ -37,6 +38,14 @@ const longest: readonly string[] = [
     'cluster/boot/random-boot',
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
+  // These files of `npm test` are small, so Vitest would start them last.
+  ...[
+    'fuzz/fuzz',
+    'cluster/laws/laws',
+    'releases/surface',
+    'balancers/traffic/judge',
+    'cluster/one-model',
+  ].map(name => `/test/${name}.test.ts`),
 ]
 
 /**
