@@ -6,6 +6,7 @@ import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { bySweep } from '../support/sweep.ts'
+import { withModel } from './diagnose.ts'
 import { loadRecordings, type Recording } from './laws/support/recordings.ts'
 import { ask } from './pager/support.ts'
 import { healthy, recorded, show } from './support.ts'
@@ -25,15 +26,10 @@ interface Scene {
 function print(name: string, look: Snapshot): Scene {
   const status = makeStatus(look)
   const lines: string[] = renderStatus(status, { colour: false, isVerbose: false }).split('\n')
+  // The memory takes the line of "checked at". A shared look adds a note.
+  const shared: Snapshot = withModel({ ...look, age: 20 })
   const mails: string[][] = ['clients', 'redundancy'].map(about => {
-    // The memory takes the line of "checked at". A shared look adds a note.
-    const { state, line, rest } = ask(
-      { ...look, age: 20 },
-      '--about',
-      about,
-      '--previous',
-      'HARD,0,OK,OK,OK,',
-    )
+    const { state, line, rest } = ask(shared, '--about', about, '--previous', 'HARD,0,OK,OK,OK,')
     return [`${state} - ${line}`, ...rest]
   })
   const [first] = status.causes

@@ -22,8 +22,11 @@ export function loadRecordings(pattern: string = '{status,gallery,vm}/**/*.zst')
   })
 }
 
+const loaded = new Map<string, Recording[]>()
+
 export function findRecording(file: string, keys: string): string {
-  return loadRecordings(`${file}.*.zst`).find(({ name }) => name === `${file}/${keys}`)?.text ?? ''
+  const all: Recording[] = loaded.getOrInsertComputed(`${file}.*.zst`, loadRecordings)
+  return all.find(({ name }) => name === `${file}/${keys}`)?.text ?? ''
 }
 
 function findSnapshots(name: string, value: unknown): Recording[] {
