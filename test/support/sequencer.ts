@@ -39,13 +39,9 @@ const longest: readonly string[] = [
     'oracle/rulesets/rulesets',
   ].map(name => `/test/${name}.system.test.ts`),
   // These files of `npm test` are small, so Vitest would start them last.
-  ...[
-    'fuzz/fuzz',
-    'cluster/laws/laws',
-    'releases/surface',
-    'balancers/traffic/judge',
-    'cluster/one-model',
-  ].map(name => `/test/${name}.test.ts`),
+  ...['cluster/laws/laws', 'releases/surface', 'balancers/traffic/judge', 'cluster/one-model'].map(
+    name => `/test/${name}.test.ts`,
+  ),
 ]
 
 /**
