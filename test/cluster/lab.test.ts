@@ -1,9 +1,10 @@
-import { describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
+import type { Snapshot } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
 import { loadScenarios } from '../lab/runner/catalog.ts'
 import { recorded } from '../lab/runner/recorded.ts'
-import { diagnose } from './diagnose.ts'
+import { diagnoseFaults, withModel } from './diagnose.ts'
 import { listDecisions, shuffle } from './generated/distort.ts'
 
 const scenarios = (await loadScenarios('lvs')).map(({ name, expect: { rule, second } }) => ({
@@ -12,8 +13,14 @@ const scenarios = (await loadScenarios('lvs')).map(({ name, expect: { rule, seco
 }))
 
 describe.each(scenarios)('$name', ({ name, faults }) => {
+  let snapshot: Snapshot | undefined
   let status: ReturnType<typeof makeStatus> | undefined
-  const getStatus = () => (status ??= makeStatus(recorded(name)))
+  const getSnapshot = () => (snapshot ??= withModel(recorded(name)))
+  const getStatus = () => (status ??= makeStatus(getSnapshot()))
+  // Otherwise the collector would search all models again and again.
+  afterAll(() => {
+    snapshot = status = undefined
+  })
 
   test('has a picture that fits 80 columns and 24 lines, with a mark for each fault', () => {
     const { picture, causes } = getStatus()
@@ -31,6 +38,6 @@ describe.each(scenarios)('$name', ({ name, faults }) => {
   test('does not depend on the order in which the checks end', () => {
     const facts = recorded(name)
     const expected = listDecisions(getStatus())
-    expect(listDecisions(diagnose(shuffle(facts, name.length)))).toEqual(expected)
+    expect(listDecisions(diagnoseFaults(shuffle(facts, name.length)))).toEqual(expected)
   })
 })

@@ -7,13 +7,15 @@ import { makeStatus } from '../../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../../lib/commands/status/output/text.ts'
 import { readCall } from '../../../../lib/runtime/run.ts'
 import { check } from '../../../../plugins/check_lvs_cluster.ts'
+import { withModel } from '../../../cluster/diagnose.ts'
 import type { Clients } from '../recordings.ts'
 import { type Cause, type Expected, listChoices, type Scenario } from '../scenario.ts'
 import type { Judging } from '../topology.ts'
 import { compareChanges } from './changes.ts'
 import type { Flaw } from './flaw.ts'
 
-export function compareStatus({ expect, topology }: Scenario, look: Snapshot, clients?: Clients): Flaw[] {
+export function compareStatus({ expect, topology }: Scenario, saved: Snapshot, clients?: Clients): Flaw[] {
+  const look: Snapshot = withModel(saved)
   const status = makeStatus(look)
   const output: string = renderStatus(status, { colour: false, isVerbose: false })
   const texts: string[] = [
