@@ -48,6 +48,9 @@ const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugin
 /** The same for the helpers of the tests. Vitest still loads the test files and its setup files. */
 const helpers = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:scripts|test)/(?!.*\\.test\\.ts$)`)
 
+/** `vitest run FOLDER` only runs the tests of `npm test`, because the others need root and can take hours. */
+const isTierNamed: boolean = process.argv.some(word => /^--project|\.(?:system|lab|slow)\b/.test(word))
+
 export default defineConfig({
   test: {
     // These limits only end a test that hangs. A busy machine must not reach them.
@@ -66,7 +69,7 @@ export default defineConfig({
     sharedViteServer: false,
     projects: [
       {
-        extends: true,
+        extends: true as const,
         test: {
           name: 'plain',
           setupFiles: noResolver,
@@ -76,7 +79,7 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
+        extends: true as const,
         test: {
           name: 'plain-mocking',
           setupFiles: noResolver,
@@ -85,7 +88,7 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
+        extends: true as const,
         test: {
           name: 'plain-shared',
           setupFiles: noResolver,
@@ -98,7 +101,7 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
+        extends: true as const,
         test: {
           name: 'system',
           include: system,
@@ -108,11 +111,11 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
+        extends: true as const,
         test: { name: 'slow', include: slow, exclude: measured, server: { deps: { external: [product] } } },
       },
       {
-        extends: true,
+        extends: true as const,
         test: { name: 'lab', include: lab, exclude: measured, server: { deps: { external: [product] } } },
       },
       ...['lab', 'slow'].map(tier => ({
@@ -130,6 +133,6 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
         },
       })),
-    ],
+    ].filter(({ test }) => isTierNamed || test.name.startsWith('plain')),
   },
 })

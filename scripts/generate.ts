@@ -39,7 +39,7 @@ export async function generateFromTables(): Promise<Map<string, string>> {
   )
   files.set('docs/site.schema.json', renderSiteSchema())
   const reference: [name: string, source: string, page: string][] = [
-    ['peers', 'test/peers/', renderPeersPage()],
+    ['peers', 'test/integration/other-plugins/', renderPeersPage()],
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
     ['keepalived-values', 'the keywords', renderValuesPage()],
     ['permissions', 'lib/core/permissions.ts', renderPermissionsPage()],

@@ -11,7 +11,7 @@ runSubcommand('oracle', {
     about: 'keepalived judges 2,000 predicted holders',
     file: 'test/oracle/predictions/predict.ts',
   },
-  qemu: { about: "Debian's kernel judges the hints for firewalld and ufw", file: 'test/vm/vm.ts' },
+  qemu: { about: "Debian's kernel judges the hints for firewalld and ufw", file: 'test/oracle/qemu/vm.ts' },
   rulesets: {
     about: 'the kernel judges 1,000 rule sets of the packet filter',
     file: 'test/oracle/rulesets/play.ts',

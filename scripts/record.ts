@@ -9,18 +9,18 @@ runSubcommand('record', {
   },
   habits: {
     about: 'what keepalived does with the lines of tutorials',
-    file: 'test/habits/record.ts',
+    file: 'test/checks/habits/record.ts',
     needsOffline: true,
   },
   keepalived: {
     about: 'the logs and the answers of one version of keepalived',
-    file: 'test/versions/record.ts',
+    file: 'test/oracle/versions/record.ts',
   },
   operations: {
     about: 'docs/reference/operations.md, with real clients',
     file: 'test/lab/operations/record.ts',
   },
-  readers: { about: 'the sources that the checks read', file: 'test/readers/record.ts' },
+  readers: { about: 'the sources that the checks read', file: 'test/checks/readers/record.ts' },
   release: {
     about: 'all that this version writes, for the tests of later ones',
     file: 'test/releases/record.ts',

@@ -12,8 +12,13 @@ import { describeMissing } from '../test/support/requirements.ts'
 
 /** These tests start other programs, or depend on their user or on the machine's network. */
 const usingSystem: readonly string[] = [
-  ...['commands/init/init', 'commands/objects/publish/', 'commands/serve/self', 'packages/'],
-  ...['e2e/build', 'e2e/demo', 'e2e/each-check', 'e2e/ipvs-drift'],
+  ...['commands/init/init', 'commands/objects/publish/', 'commands/serve/self', 'integration/packages/'],
+  ...[
+    'integration/binary/build',
+    'integration/binary/demo',
+    'integration/binary/each-check',
+    'integration/binary/ipvs-drift',
+  ],
   ...['probe/files/', 'probe/host/log', 'probe/http/http', 'probe/net/', 'probe/programs/'],
   ...['runtime/extra-opts', 'runtime/print'],
 ].map(place => `test/${place}`)

@@ -11,7 +11,7 @@ const statuses = [
   ['scripts/test.ts', 'plain', ...files],
   ['scripts/test.ts', 'system', ...files],
   ['scripts/test.ts', 'slow', ...files],
-  ['test/fuzz/fuzz.ts', '1', '--seed', seed],
+  ['test/security/fuzz/fuzz.ts', '1', '--seed', seed],
 ].map(
   words =>
     spawnSync(process.execPath, words, {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { startBusyNagios } from '../../test/daemons/busy-nagios.ts'
-import { startServe } from '../../test/daemons/serve.ts'
+import { startBusyNagios } from '../../test/integration/monitoring-systems/busy-nagios.ts'
+import { startServe } from '../../test/integration/monitoring-systems/serve.ts'
 import type { Comparison } from './commands.ts'
 import type { Command } from './launch.ts'
 

@@ -6,8 +6,8 @@ import { constants } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { styleText } from 'node:util'
-import { readRecordings } from '../../test/readers/recording.ts'
-import { replay } from '../../test/readers/replay.ts'
+import { readRecordings } from '../../test/checks/readers/recording.ts'
+import { replay } from '../../test/checks/readers/replay.ts'
 
 interface Result {
   readonly stdout: string
@@ -40,7 +40,7 @@ export async function showCheck(command: string): Promise<number> {
   return showResult(await run(command, 'pipe'))
 }
 
-/** Runs a check in this process. A recording of test/readers answers all that it asks its host. */
+/** Runs a check in this process. A recording of test/checks/readers answers all that it asks its host. */
 export async function showReplay(command: string, title: string): Promise<void> {
   const recording = readRecordings().get(title)
   if (recording === undefined) throw new Error(`the recording '${title}' is missing`)

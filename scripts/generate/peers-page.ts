@@ -1,6 +1,6 @@
-import type { Peer } from '../../test/peers/case.ts'
-import { cases } from '../../test/peers/cases.ts'
-import { type Difference, differences, type Row } from '../../test/peers/differences.ts'
+import type { Peer } from '../../test/integration/other-plugins/case.ts'
+import { cases } from '../../test/integration/other-plugins/cases.ts'
+import { type Difference, differences, type Row } from '../../test/integration/other-plugins/differences.ts'
 import { escapeCell } from './cell.ts'
 
 const sections: readonly (readonly [title: string, ...peers: readonly Peer[]])[] = [
@@ -9,7 +9,7 @@ const sections: readonly (readonly [title: string, ...peers: readonly Peer[]])[]
   ['check_icmp and check_ping', 'check_icmp', 'check_ping'],
 ]
 
-/** test/peers/stock/ tests these statements. */
+/** test/integration/other-plugins/stock/ tests these statements. */
 const stockCommands = `## The commands that you have
 
 Replace the program in the command, and keep all its arguments:

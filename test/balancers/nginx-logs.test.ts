@@ -8,7 +8,7 @@ import { sumStretches, type Traffic } from '../../lib/balancers/traffic/traffic.
 import { limits } from '../../lib/core/limits.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
-import { readFixtures } from '../fuzz/target.ts'
+import { readFixtures } from '../security/fuzz/target.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { probesThatAnswer } from '../support/probes.ts'
 

@@ -6,9 +6,9 @@ import { expect, test } from 'vitest'
 import { findOutput } from '../../lib/cluster/wire/outputs.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { splitWords } from '../../lib/core/shell-word.ts'
-import { readRecordings } from '../readers/recording.ts'
-import { replay } from '../readers/replay.ts'
-import { situations } from '../readers/situations.ts'
+import { readRecordings } from '../checks/readers/recording.ts'
+import { replay } from '../checks/readers/replay.ts'
+import { situations } from '../checks/readers/situations.ts'
 
 const recordings = readRecordings()
 const ofAgents = Object.entries(situations).filter(([, { call }]) => !call.startsWith('check_vip_ping'))

@@ -27,7 +27,7 @@ import { readOurs } from './ours.ts'
 
 const fixtures = fileURLToPath(new URL('../fixtures/keepalived/', import.meta.url))
 
-/** CI runs the first one. The dumps of the others are recorded too: see test/versions. */
+/** CI runs the first one. The dumps of the others are recorded too: see test/oracle/versions. */
 const versions = ['2.2.7', '2.3.3', '2.4.3']
 
 function modelOf(name: string, version?: string): Model {

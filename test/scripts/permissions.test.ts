@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { type Source, sources } from '../../lib/core/permissions.ts'
-import { readRecordings } from '../readers/recording.ts'
+import { readRecordings } from '../checks/readers/recording.ts'
 import { checks } from '../support/contract.ts'
 
 const rules = checks.flatMap(check =>

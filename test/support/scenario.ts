@@ -124,7 +124,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
 
 export const savedFacts = fileURLToPath(new URL('../fixtures/facts', import.meta.url))
 
-/** The scenarios that test/scenes has recorded on a real LAN. */
+/** The scenarios that test/integration/keepalived has recorded on a real LAN. */
 export function savedScenarios({ name }: Check): Scenarios {
   const files = readdirSync(`${savedFacts}/${name}`).filter(file => file.startsWith('lan-'))
   return Object.fromEntries(

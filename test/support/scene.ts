@@ -94,7 +94,7 @@ export async function see(
 }
 
 /**
- * `SAVE_SCENES=1 npm test -- test/scenes` writes each result as `lan-SCENE.json`: a scenario for the tests of the
+ * `SAVE_SCENES=1 npm test -- test/integration/keepalived` writes each result as `lan-SCENE.json`: a scenario for the tests of the
  * judge, with the facts of this run.
  */
 function save(scene: string, check: string, argv: readonly string[], verdict: Verdict): void {

@@ -3,7 +3,7 @@ import type { Option, Table } from './option.ts'
 
 /**
  * Options that have no effect in some calls, although the result is right. The output then has a note. If the result would
- * mislead, `validate` refuses the call instead. test/contract/pairs/ finds options that are in neither.
+ * mislead, `validate` refuses the call instead. test/checks/contract/pairs/ finds options that are in neither.
  */
 export interface Idle<Values> {
   readonly options: readonly (keyof Values & string)[]

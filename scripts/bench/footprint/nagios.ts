@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { type Checked, parseStatus } from '../../../test/daemons/status.ts'
+import { type Checked, parseStatus } from '../../../test/integration/monitoring-systems/status.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { until } from '../../../test/support/until.ts'
 import type { MonitoringSystem, Result } from './monitoring.ts'

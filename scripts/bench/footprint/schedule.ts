@@ -1,4 +1,4 @@
-import type { Checked } from '../../../test/daemons/status.ts'
+import type { Checked } from '../../../test/integration/monitoring-systems/status.ts'
 
 /** Seconds between the first looks at two clusters, and from a look to the next service of its cluster. */
 export const pause = { clusters: 2.5, afterLook: 5 } as const

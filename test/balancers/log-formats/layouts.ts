@@ -1,5 +1,5 @@
 import type { LogFormat } from '../../../lib/balancers/nginx/logs/layout.ts'
-import { readFixtures } from '../../fuzz/target.ts'
+import { readFixtures } from '../../security/fuzz/target.ts'
 
 /** The name of each format says where it is used. */
 export const layouts: readonly LogFormat[] = readFixtures('proxy/nginx-logs/layouts.txt')

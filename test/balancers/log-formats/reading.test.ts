@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { compileFormat } from '../../../lib/balancers/nginx/logs/compile.ts'
 import { type AccessLine, readLines } from '../../../lib/balancers/nginx/logs/format.ts'
-import { logFormat } from '../../fuzz/log-format.ts'
+import { logFormat } from '../../security/fuzz/log-format.ts'
 
 function read(text: string, lines: string, escaping = 'default'): AccessLine[] {
   const format = compileFormat({ name: 'main', text, escaping })

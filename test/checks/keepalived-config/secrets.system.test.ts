@@ -3,7 +3,7 @@ import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../../plugins/index.ts'
-import { quoteMatch } from '../../secrets/plant.ts'
+import { quoteMatch } from '../../security/secrets/plant.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
 import { makeFolder } from '../../support/temporary.ts'
 

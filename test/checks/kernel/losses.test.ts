@@ -7,9 +7,9 @@ import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
 import type { StoredText } from '../../../lib/probe/files/store.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
-import { decode, readRecordings } from '../../readers/recording.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeTimedStore, probesThatAnswer } from '../../support/probes.ts'
+import { decode, readRecordings } from '../readers/recording.ts'
 
 /** What the kernel shows in one run. */
 interface Run {

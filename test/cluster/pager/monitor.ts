@@ -22,7 +22,7 @@ function askOnce(facts: Snapshot, ...words: readonly string[]): ReturnType<typeo
     .getOrInsertComputed(words.join('\0'), () => ask(facts, ...words))
 }
 
-/** The rules by which Nagios notifies, with sticky acknowledgements. test/night plays the real one. */
+/** The rules by which Nagios notifies, with sticky acknowledgements. test/integration/night plays the real one. */
 export class Monitor {
   /** `PROBLEM 2 CRITICAL: …`, with the number of the service. */
   mails: string[] = []

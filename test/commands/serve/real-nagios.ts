@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { askNagios } from '../../../lib/commands/serve/nagios/query-socket.ts'
-import type { BusyNagios } from '../../daemons/busy-nagios.ts'
+import type { BusyNagios } from '../../integration/monitoring-systems/busy-nagios.ts'
 import { until } from '../../support/until.ts'
 
 export const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')

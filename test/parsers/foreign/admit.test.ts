@@ -15,7 +15,7 @@ import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
 import { phrases, splitList } from '../../../lib/parsers/foreign/known.ts'
 import { followTracking } from '../../../lib/parsers/log/tracking.ts'
 import { admitLine, findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../secrets/plant.ts'
+import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../security/secrets/plant.ts'
 
 test.each([
   [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readAnswer } from '../../fuzz/http.ts'
+import { readAnswer } from '../../security/fuzz/http.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
 
 const served = { status: 200, body: 'ok', isComplete: true, problem: '' }

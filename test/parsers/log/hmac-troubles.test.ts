@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { linesOf } from '../../versions/logs.ts'
+import { linesOf } from '../../oracle/versions/logs.ts'
 import { hmacLines } from './hmac-lines.ts'
 import { findTroubles, line } from './support.ts'
 

@@ -6,7 +6,7 @@ import { findServerChanges } from '../../../lib/parsers/log/server-changes.ts'
 import { stateLine } from '../../../lib/parsers/log/state-lines.ts'
 import { findTransitions } from '../../../lib/parsers/log/transitions.ts'
 import { findTroubles, troubleKinds } from '../../../lib/parsers/log/troubles.ts'
-import { linesOf, scenesOf, versions } from '../../versions/logs.ts'
+import { linesOf, scenesOf, versions } from '../../oracle/versions/logs.ts'
 import { line, timed } from './support.ts'
 
 /** `!` marks the beginning of a disturbance. */

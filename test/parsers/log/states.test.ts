@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
-import { linesOf, versions } from '../../versions/logs.ts'
+import { linesOf, versions } from '../../oracle/versions/logs.ts'
 import { findTroubles, line } from './support.ts'
 
 const hour = 3600

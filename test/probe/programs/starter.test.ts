@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { Starter } from '../../../lib/probe/programs/starter.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
-import { readOrNothing } from '../../daemons/daemon.ts'
+import { readOrNothing } from '../../integration/monitoring-systems/daemon.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 

@@ -6,7 +6,6 @@ import { icinga as icingaSetup } from '../../../scripts/bench/footprint/icinga.t
 import { askServe, startServe } from '../../../scripts/bench/footprint/monitoring.ts'
 import { nagios as nagiosSetup } from '../../../scripts/bench/footprint/nagios.ts'
 import { followSetup } from '../../../scripts/bench/footprint/setups.ts'
-import { readOrNothing } from '../../daemons/daemon.ts'
 import {
   askLivestatus,
   checkOnce,
@@ -15,6 +14,7 @@ import {
   nagios,
   readServices,
 } from '../../docs/monitoring-system.ts'
+import { readOrNothing } from '../../integration/monitoring-systems/daemon.ts'
 import { useCheapKeyExchange } from '../../support/booted-ssh.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'

@@ -1,6 +1,6 @@
 /**
  * The driver for hosts in a guest, whose kernel has IPVS. The guest is a user-mode Linux, with the scripts in test/lab/guest/,
- * or QEMU, with the units in test/vm/guest/.
+ * or QEMU, with the units in test/oracle/qemu/guest/.
  */
 import { realpathSync } from 'node:fs'
 import { Turns } from '../../../lib/probe/turns.ts'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Run } from '../binary.ts'
 
-/** The files from which QEMU boots. The image needs the units in test/vm/guest/. */
+/** The files from which QEMU boots. The image needs the units in test/oracle/qemu/guest/. */
 export interface Disk {
   readonly image: string
   readonly kernel: string

@@ -9,7 +9,7 @@ import { greetings, mysqlAnswers } from '../../../support/greetings.ts'
 import { type Behaviour, behaviours, startTcp } from '../../../support/tcp-server.ts'
 import { startVipService } from '../../../support/vip-service.ts'
 
-// test/scenes/harmless has the real servers. These give the answers that are hard to get from them.
+// test/integration/keepalived/harmless has the real servers. These give the answers that are hard to get from them.
 
 const folder: string = mkdtempSync(`${tmpdir()}/exchange-`)
 const login: string[] = ['--auth-file', `${folder}/login`]

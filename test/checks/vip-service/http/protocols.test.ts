@@ -19,7 +19,7 @@ async function ask({ host, port }: { host: string; port: number }, ...more: stri
 describe('the PROXY protocol', () => {
   const signature = '0d0a0d0a000d0a515549540a'
   const hex = (port = 0) => port.toString(16).padStart(4, '0')
-  // e2e/vip-proxy.system.test.ts tests IPv6, which not every machine has.
+  // integration/binary/vip-proxy.system.test.ts tests IPv6, which not every machine has.
   test('the header names both ends', async () => {
     const [host, addresses] = ['127.0.0.1', `11000c${'7f000001'.repeat(2)}`]
     await using server = await startTcp(

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { serve } from '../../../daemons/scene.ts'
+import { serve } from '../../../integration/monitoring-systems/scene.ts'
 import { hosts, makeLan } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'
 import { sceneNeeds } from '../../../support/scene.ts'

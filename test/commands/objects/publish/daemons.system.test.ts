@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { startIcinga } from '../../../daemons/icinga.ts'
-import { startNagios } from '../../../daemons/nagios.ts'
+import { startIcinga } from '../../../integration/monitoring-systems/icinga.ts'
+import { startNagios } from '../../../integration/monitoring-systems/nagios.ts'
 import { need } from '../../../support/need.ts'
 import { host, publicationOf, run, service } from './support.ts'
 

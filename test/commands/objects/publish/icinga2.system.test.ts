@@ -1,7 +1,11 @@
 import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { aloneInItsZone, makeAuthority, writeNode } from '../../../daemons/icinga-config.ts'
+import {
+  aloneInItsZone,
+  makeAuthority,
+  writeNode,
+} from '../../../integration/monitoring-systems/icinga-config.ts'
 import { runProgram } from '../../../support/binary.ts'
 import { hintWith } from '../../../support/hint.ts'
 import { need } from '../../../support/need.ts'

@@ -1,5 +1,5 @@
 import { isNewer } from '../../../../lib/parsers/keepalived/version.ts'
-import { versionOf } from '../../../versions/program.ts'
+import { versionOf } from '../../../oracle/versions/program.ts'
 import { addressOf, type DirectorName, type HostName, markPort, vips } from './network.ts'
 
 /** The settings that differ between the directors. */

@@ -1,0 +1,30 @@
+/**
+ * `node look-often.ts COUNT CHECK WORD...` runs a check many times in one process, and prints the first line of each result.
+ * All connections are real. But it starts neither ping nor ssh, because the agents would need ten times as long.
+ */
+
+import { waitForClosing } from '../../../lib/probe/net/closing.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+import { runCheck } from '../../../plugins/index.ts'
+import { good } from '../../checks/vip-ping/replies.ts'
+
+const atOnce = 4
+const [count, ...words] = process.argv.slice(2)
+const probes: Probes = {
+  ...world,
+  ping: async () => success(good),
+  command: async program => failure('missing', `${program} is not installed`),
+}
+let left = Number(count)
+
+async function keepLooking(): Promise<void> {
+  while (left-- > 0) {
+    const { stdout } = await runCheck(words, new AbortController().signal, { probes, colour: false })
+    console.log(stdout.split('\n', 1)[0])
+  }
+}
+
+await Promise.all(Array.from({ length: atOnce }, keepLooking))
+await waitForClosing()

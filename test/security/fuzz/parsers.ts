@@ -1,0 +1,270 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { deflateSync } from 'node:zlib'
+import { parseHaproxyConfig } from '../../../lib/balancers/haproxy/config.ts'
+import { readMessages } from '../../../lib/balancers/haproxy/log.ts'
+import { compileFormats, parseRequestLine } from '../../../lib/balancers/haproxy/log-format.ts'
+import { listNameFiles } from '../../../lib/balancers/haproxy/websites.ts'
+import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
+import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
+import { compareDirectors } from '../../../lib/cluster/look/compare-directors.ts'
+import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
+import { emptySite } from '../../../lib/cluster/site/file/site.ts'
+import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
+import { Refusal } from '../../../lib/cluster/site/options/refusal.ts'
+import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
+import { memoryLabel } from '../../../lib/cluster/wire/memory.ts'
+import { admitOlder } from '../../../lib/cluster/wire/older-text.ts'
+import { findRights } from '../../../lib/commands/door/fixed-commands.ts'
+import { parseRequest } from '../../../lib/commands/door/reader.ts'
+import { decodeSavedText } from '../../../lib/core/saved-text.ts'
+import { admitCommand, admitMessage, admitStatus, admitUrl } from '../../../lib/parsers/foreign/admit.ts'
+import { nameError } from '../../../lib/parsers/foreign/errors.ts'
+import { admitOfKeepalived } from '../../../lib/parsers/foreign/keepalived.ts'
+import { findMismatch, formats } from '../../../lib/parsers/host/formats.ts'
+import { findDroppingSetting, kernelCommandLine } from '../../../lib/parsers/host/journald-config.ts'
+import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
+import { removePasted } from '../../../lib/parsers/ipvs/pasted.ts'
+import { isRulesFile, parseRulesFile } from '../../../lib/parsers/ipvs/rules-file.ts'
+import { describeConfig, repack, unpack } from '../../cluster/description/support.ts'
+import { directorConfig } from '../../lab/topologies/lvs/config.ts'
+import { errors, keepalivedLines } from '../secrets/plant.ts'
+import { accessLog } from './access-log.ts'
+import { dnsAnswer } from './dns.ts'
+import { exchange } from './exchange.ts'
+import { extraOpts } from './extra-opts.ts'
+import { greeting } from './greeting.ts'
+import { historyTargets } from './history.ts'
+import { httpAnswer } from './http.ts'
+import { logFormat } from './log-format.ts'
+import { predictionTargets } from './predictions.ts'
+import { resources } from './resources.ts'
+import { savedLookTarget } from './saved-looks.ts'
+import { settings } from './settings.ts'
+import { host, readFixtures, root, type Target } from './target.ts'
+import { typedHost } from './typed-host.ts'
+
+const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }
+
+/** The arguments after the text. */
+const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
+  parseDecimal: [65_535],
+  parseDmesg: [clock],
+  parseHex: [4],
+  parseIptablesSave: [4],
+  parsePingOutput: [3],
+  parseProcSockets: ['TCP'],
+  parseRouteSettings: [['192.0.2.0/24']],
+  parseRuleSettings: ['routing rule'],
+  parseSysctlFile: ['/etc/sysctl.conf'],
+  parseTcFilters: ['eth0', 'ingress'],
+  parseText: [clock],
+  parseTrackedScript: [{ name: 'check_nginx.sh', commandLine: '/etc/check_nginx.sh', isInline: false }],
+}
+
+/** Each function parseXxx() of lib/parsers, lib/balancers and lib/core. Its seeds are the fixtures in which it finds something. */
+export async function listParsers(): Promise<Target[]> {
+  const samples: string[] = JSON.parse(readFixtures('fuzz/samples.json').join(''))
+  const corpus = [
+    ...samples,
+    ...Object.values(host),
+    ...extraOpts.seeds,
+    ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
+  ]
+  const targets: Target[] = []
+  for (const path of globSync('lib/{parsers,balancers,core}/**/*.ts', { cwd: root }).sort()) {
+    for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
+      await import(join(root, path)),
+    )) {
+      if (!/^parse[A-Z]/.test(name)) continue
+      const run = (input: string) => parse(input, ...(moreArguments[name] ?? []))
+      const nothing = run('')
+      const seeds = corpus.filter(seed => {
+        const result: unknown = run(seed)
+        return !isDeepStrictEqual(result, nothing) && Object(result).ok !== false
+      })
+      targets.push({
+        name: `${path} ${name}`,
+        group: path.split('/', 3)[path.includes('core') ? 1 : 2] ?? '',
+        seeds,
+        run,
+      })
+    }
+  }
+  return [
+    ...targets,
+    site,
+    savedFile,
+    kernelTexts,
+    foreignText,
+    websites,
+    accessLog,
+    logFormat,
+    resources,
+    ...settings,
+    haproxyLog,
+    journaldConfig,
+    doorTexts,
+    httpAnswer,
+    dnsAnswer,
+    greeting,
+    typedHost,
+    exchange,
+    extraOpts,
+    ...descriptions,
+    ...macros,
+    ...predictionTargets,
+    savedLookTarget,
+    ...historyTargets,
+  ]
+}
+
+const site: Target = {
+  name: 'site file',
+  group: 'site file',
+  seeds: readFileSync(join(root, 'docs/site-file.md'), 'latin1').match(/(?<=```yaml\n)[^`]+/g) ?? [],
+  expands: true,
+  run(input) {
+    try {
+      readSite(input, 'site.yaml')
+    } catch (error) {
+      if (!(error instanceof Refusal) || /call stack/.test(error.message)) throw error
+    }
+  },
+}
+
+const kernelTexts: Target = {
+  name: 'formats of the kernel and of programs',
+  group: 'host',
+  seeds: Object.values(host),
+  run: input => Object.values(formats).map(format => findMismatch(input, format)),
+}
+
+const websites: Target = {
+  name: 'the websites of a proxy',
+  group: 'proxy',
+  seeds: readFixtures('proxy/{nginx,websites}.txt'),
+  run: text => [
+    readNginxConfig(parseNginxFile(text) ?? []),
+    parseHaproxyConfig(text, new Map(listNameFiles(text).map(path => [path, text]))),
+  ],
+}
+
+/** The first line is also the format of the others. */
+const haproxyLog: Target = {
+  name: 'the requests in the log of HAProxy',
+  group: 'proxy',
+  seeds: readFixtures('proxy/2.6/requests.txt')
+    .map(text => `%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %r\n${text}`)
+    .concat(
+      '%{+json}o %(l)hrl %(b)b %(c)ST %(u)HU\nJan  2 00:00:00 lb1 haproxy[1]: {"l": ["a"], "b": "web", "c": 500, "u": "/a"}',
+    ),
+  run(text) {
+    const [format = '', ...lines] = text.split('\n')
+    const patterns = compileFormats([format])
+    return readMessages(lines, undefined, clock.now).map(each => [
+      parseRequestLine(each.text),
+      parseRequestLine(each.text, patterns),
+    ])
+  },
+}
+
+const foreignText: Target = {
+  name: 'text of other programs',
+  group: 'proxy',
+  seeds: [...errors, ...keepalivedLines, ...readFixtures('proxy/*/{test,log}.txt')],
+  run: text => [
+    [nameError, admitMessage, admitCommand, admitUrl, admitStatus, admitOfKeepalived].map(door => door(text)),
+    admitOlder({ text }),
+  ],
+}
+
+const doorTexts: Target = {
+  name: 'requests and orders of the door',
+  group: 'host',
+  seeds: ['{"words":["check_lvs_director","-t","5"],"colour":false}', 'ping -n -c 1 -I eth0 -- 192.0.2.1'],
+  run(text) {
+    try {
+      return [findRights(text), parseRequest(text)]
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      return []
+    }
+  },
+}
+
+const journaldConfig: Target = {
+  name: 'settings of journald',
+  group: 'host',
+  seeds: ['[Journal]\nStorage=none\nMaxLevelStore=notice\n', 'ro systemd.journald.max_level_store=4\n'],
+  run: text =>
+    ['journald.conf', kernelCommandLine].map(path => findDroppingSetting('MaxLevelStore', [{ path, text }])),
+}
+
+const savedFile: Target = {
+  name: 'saved table or secret',
+  group: 'ipvs',
+  seeds: readFixtures('ipvs/running/{list,proc,save}.txt').map(
+    table => `a@b:~# ipvsadm -Ln\n${table}a@b:~# `,
+  ),
+  run(input) {
+    const bytes = Buffer.from(input, 'latin1')
+    findSecret(bytes, 'secret')
+    parseTable(removePasted(decodeSavedText(bytes)))
+    if (isRulesFile(input)) parseRulesFile(input)
+  },
+}
+
+const described = [directorConfig('d1'), ...readFixtures('keepalived/valid/*.conf')].map(each =>
+  describeConfig(each),
+)
+
+/** Whatever a description contains, the plan and the comparison must cope with it. */
+function useDescription(answer: string): void {
+  const [read, other] = [answer, described[0] ?? ''].map(each => readDescription(each))
+  if (!read?.ok || !other?.ok) return
+  const directors = [read, other].map(({ value }, at) => ({
+    name: `d${at}`,
+    model: value.model,
+    description: value,
+  }))
+  compareDirectors(directors, [])
+  try {
+    makePlan(
+      directors.map(({ name, ...source }) => ({ ...source, given: { name } })),
+      emptySite,
+    )
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+  }
+}
+
+const descriptions: readonly Target[] = [
+  { name: 'description', group: 'description', seeds: described, run: useDescription },
+  {
+    name: 'model of a description',
+    group: 'description',
+    seeds: described.map(unpack),
+    expands: true,
+    run: input => useDescription(repack(described[0] ?? '', input)),
+  },
+]
+
+const { previous, downtimes } = clusterOptions
+
+/** What the monitoring system passes to check_lvs_cluster. The memory is changed before it is packed. */
+const macros: readonly Target[] = [
+  { name: '--downtimes', group: 'macros', seeds: [downtimes.kind.example], run: downtimes.kind.parse },
+  { name: '--previous', group: 'macros', seeds: [previous.kind.example], run: previous.kind.parse },
+  {
+    name: 'memory of --previous',
+    group: 'macros',
+    seeds: [
+      '["1",[["FWM 1","CRITICAL"]],"CRITICAL","CRITICAL",[[["FWM 1","WARNING"]],[],[]],["a"],[["OK","b"],null]]',
+    ],
+    run: input =>
+      previous.kind.parse(`HARD,1,CRITICAL,OK,OK,${memoryLabel}${deflateSync(input).toString('base64url')}`),
+  },
+]
