@@ -87,7 +87,7 @@ mkdir -m 1777 /run/var-tmp/upper
 mount -t overlay overlay -o lowerdir=/var/tmp,upperdir=/run/var-tmp/upper,workdir=/run/var-tmp/work /var/tmp
 rm -rf /var/tmp/lvs-checks-*`
 
-/** `. scripts/path; SCENES=source vitest run test/integration/keepalived` runs the checks from their sources, without a build. */
+/** `. scripts/path; SCENES=source vitest run --project=system integration/keepalived` runs the checks from their sources, without a build. */
 const runCheck = process.env.SCENES === 'source' ? runSource : runBinary
 
 async function startHost(name: string, options: NamespaceOptions, setUp: string): Promise<NamespaceHost> {
