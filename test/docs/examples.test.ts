@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
@@ -10,14 +9,12 @@ import { ask } from '../cluster/pager/support.ts'
 import { judgeAgain } from '../gallery/answers.ts'
 import { type Call, type Recording, readRecording } from '../gallery/recording.ts'
 import { openLook, readTexts } from '../lab/status/look-files.ts'
-import { readWallScene } from '../lab/status/wall.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 // Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
 
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
-looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
 looks.set(
   'database-full',
   readTexts(new URL('../fixtures/status/pairs.txt.zst', import.meta.url)).get('postgresql-is-full') ?? '',
@@ -26,6 +23,8 @@ looks.set(
 const handbook: Recording = readRecording('dr-handbook')
 looks.set('handbook', handbook.healthy?.looks.ssh ?? '')
 looks.set('handbook-service-stopped', handbook['service-stopped']?.looks.ssh ?? '')
+looks.set('shop', handbook.healthy?.looks.nrpe ?? '')
+looks.set('shop-service-stopped', handbook['service-stopped']?.looks.nrpe ?? '')
 
 /** Gets the first line of a block, and returns the whole block. */
 type Example = (firstLine: string) => string | Promise<string>
@@ -66,15 +65,15 @@ const readme: readonly Example[] = [
 ]
 
 const guide: readonly Example[] = [
-  typed('healthy'),
+  typed('shop'),
   mail('standby-stopped', 'redundancy'),
-  mail('vip-stays', 'clients'),
+  mail('shop-service-stopped', 'redundancy'),
+  typed('shop-service-stopped'),
   typed('vip-stays'),
-  typed('real-server-down'),
   typed('database-full', /(?:.+\n)+/),
-  typed('weight-too-small'),
-  typed('healthy'),
-  typed('master-stopped', /.+\n/),
+  typed('shop'),
+  typed('shop'),
+  typed('shop'),
 ]
 
 test.each<[string, readonly Example[]]>([

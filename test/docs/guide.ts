@@ -29,17 +29,23 @@ function findBlock(text: string, title: number | string, word: string): string {
   return `set -o pipefail\n${blocks[0]?.replace('you@example.com', 'reader@localhost')}`
 }
 
-/** A block of the guide, for root without a terminal. */
+/** The guide for a pair with HAProxy, which has back ends instead of real servers. */
+const pairPage: string = page.replace(' --real-servers --', ' --').replaceAll('2 real servers', '2 back ends')
+
+/** A block of the guide, as it is printed. */
+export const printedStep = (title: number | string, word: string): string => findBlock(page, title, word)
+
+/** A block of the guide for a pair, for root without a terminal. */
 export const step = (title: number | string, word: string): string =>
-  findBlock(page, title, word).replace(/ssh -t (\S+) sudo/g, 'ssh -n $1')
+  findBlock(pairPage, title, word).replace(/ssh -t (\S+) sudo/g, 'ssh -n $1')
 
 /** A block of docs/setup.md. */
 export const byHand = (title: number | string, word: string): string =>
   findBlock(readPage('setup'), title, word)
 
-/** The administrator types a block of the guide. Returns the screen. */
+/** The administrator types a block of the guide for a pair. Returns the screen. */
 export async function typeStep(monitor: BootedHost, title: number, word: string): Promise<string> {
-  const { exitCode, screen } = await typeAsAdmin(monitor, findBlock(page, title, word))
+  const { exitCode, screen } = await typeAsAdmin(monitor, findBlock(pairPage, title, word))
   expect(exitCode, screen).toBe(0)
   expect(screen).not.toContain(password)
   return screen
@@ -93,7 +99,7 @@ export async function expectGreenAfterReboot(
 
 /** Types the first example with this command, and compares the first line of the answer. Only numbers may differ. */
 export async function expectExample(monitor: BootedHost, command: string): Promise<string> {
-  const [answer = ''] = page.split(`\n$ sudo ${command}\n`)[1]?.split('\n') ?? []
+  const [answer = ''] = pairPage.split(`\n$ sudo ${command}\n`)[1]?.split('\n') ?? []
   const output: string = await monitor.shell(`${command} || true`)
   const mask = (line: string = ''): string => line.replace(/\d+/g, 'N')
   expect(mask(output.split('\n')[0]), output).toBe(mask(answer))
