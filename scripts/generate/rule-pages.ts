@@ -132,10 +132,10 @@ function renderIndex(checks: readonly Check[]): string[] {
     '',
     `The rules, by check: ${checks.map(({ name }) => `[${name}](#${name})`).join(', ')}.`,
     '',
-    ...checks.flatMap(({ name, summary, rules }) => [
+    ...checks.flatMap(({ name, rules }) => [
       `## ${name}`,
       '',
-      `${escapeText(summary)}. [Its options](checks/${name}.md).`,
+      `[The page of the check](checks/${name}.md#rules) shows when each rule applies.`,
       '',
       ...Object.entries(rules).map(([id, rule]) => renderIndexLine(name, id, rule)),
       '',
@@ -143,11 +143,11 @@ function renderIndex(checks: readonly Check[]): string[] {
   ]
 }
 
-function renderIndexLine(check: string, id: string, { when, formerId }: Rule): string {
+function renderIndexLine(check: string, id: string, { formerId }: Rule): string {
   const former: readonly string[] = formerId === undefined ? [] : [formerId]
   const anchors: string = [id, ...former].map(each => renderAnchor(`${check}-${each}`)).join('')
   const also: string = former.map(each => ` (also \`${each}\`)`).join('')
-  return `- ${anchors}[\`${id}\`](${linkToRule(check, id)})${also}: ${escapeText(when)}`
+  return `- ${anchors}[\`${id}\`](${linkToRule(check, id)})${also}`
 }
 
 function renderAnchor(name: string): string {
