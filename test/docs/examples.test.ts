@@ -23,8 +23,6 @@ looks.set(
 const handbook: Recording = readRecording('dr-handbook')
 looks.set('handbook', handbook.healthy?.looks.ssh ?? '')
 looks.set('handbook-service-stopped', handbook['service-stopped']?.looks.ssh ?? '')
-looks.set('shop', handbook.healthy?.looks.nrpe ?? '')
-looks.set('shop-service-stopped', handbook['service-stopped']?.looks.nrpe ?? '')
 
 /** Gets the first line of a block, and returns the whole block. */
 type Example = (firstLine: string) => string | Promise<string>
@@ -65,15 +63,15 @@ const readme: readonly Example[] = [
 ]
 
 const guide: readonly Example[] = [
-  typed('shop'),
+  typed('healthy'),
   mail('standby-stopped', 'redundancy'),
-  mail('shop-service-stopped', 'redundancy'),
-  typed('shop-service-stopped'),
+  typed('real-server-down'),
   typed('vip-stays'),
-  typed('database-full', /(?:.+\n)+/),
-  typed('shop'),
-  typed('shop'),
-  typed('shop'),
+  typed('database-full', /(?:.+\n)+?fix it.+\n/),
+  typed('healthy'),
+  typed('healthy'),
+  typed('master-stopped', /.+\n/),
+  typed('healthy'),
 ]
 
 test.each<[string, readonly Example[]]>([
