@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { runWhatIf } from '../../lib/commands/what-if/command.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
@@ -11,14 +10,12 @@ import { judgeAgain } from '../lab/runner/answers.ts'
 import { openLook, readTexts } from '../lab/runner/look-files.ts'
 import { readLook } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
-import { readWallScene } from '../lab/wall/wall.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 // Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
 
 const root: string = join(import.meta.dirname, '../..')
 const looks: Map<string, string> = readTexts(new URL('../fixtures/docs/looks.txt.zst', import.meta.url))
-looks.set('real-server-down', writeSavedLook({ look: readWallScene().serverDown }))
 looks.set('database-full', readLook('pairs/postgresql-is-full'))
 
 const readHandbook = (scenario: string) => readRecording(`shapes/dr-handbook/${scenario}`)
@@ -66,13 +63,13 @@ const readme: readonly Example[] = [
 const guide: readonly Example[] = [
   typed('healthy'),
   mail('standby-stopped', 'redundancy'),
-  mail('vip-stays', 'clients'),
-  typed('vip-stays'),
   typed('real-server-down'),
-  typed('database-full', /(?:.+\n)+/),
-  typed('weight-too-small'),
+  typed('vip-stays'),
+  typed('database-full', /(?:.+\n)+?fix it.+\n/),
+  typed('healthy'),
   typed('healthy'),
   typed('master-stopped', /.+\n/),
+  typed('healthy'),
 ]
 
 test.each<[string, readonly Example[]]>([
