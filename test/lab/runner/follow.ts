@@ -66,7 +66,7 @@ const history: readonly string[] = ['log-errors', 'recent-failover', 'flapping']
 
 /** Words in capitals that programs expect. */
 const keywords =
-  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|REDIRECT|[DS]?NAT|MASQUERADE|TUN|NOTRACK|CONT|HUP|STATE|HTTP|_TRANSPORT)\b/g
+  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|REDIRECT|[DS]?NAT|MASQUERADE|TUN|NOTRACK|LOCAL|NEW|FIN|SYN|RST|ACK|CONT|HUP|STATE|HTTP|_TRANSPORT)\b/g
 
 /** In quotes, `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
 export function findPlaceholder(command: string): string | undefined {

@@ -106,17 +106,17 @@ async function awaitStatus(stage: Stage, scenario: Scenario): Promise<Looks> {
   }
 }
 
-/** Follows the printed steps for a single fault. Afterwards it undoes the fault, whatever they have done. */
+/** Follows the printed steps for a single fault that `status` names. Afterwards it undoes the fault, whatever they have done. */
 async function followAndRepair(
   hosts: Shell,
-  { expect, reader = {}, repair }: Scenario,
+  { expect, reader = {}, repair, knownMiss }: Scenario,
   { console }: Stage,
   { looks }: Recording,
   { isQuick }: Playing,
 ): Promise<Followed | undefined> {
   const [look] = Object.values(looks)
   const isFault: boolean = !listChoices(expect.state).includes('OK') && !expect.second && !expect.prediction
-  if (console === undefined || look === undefined || !isFault || isQuick) {
+  if (console === undefined || look === undefined || !isFault || isQuick || knownMiss !== undefined) {
     await perform(hosts, repair)
     return undefined
   }

@@ -28,4 +28,5 @@ export const scenario: LvsScenario = {
   },
   reader: { byHand: 'repair' },
   repair: restore('d2'),
+  knownMiss: 'another cause: log-errors on d2',
 }

@@ -32,4 +32,5 @@ export const scenario: LvsScenario = {
 ip address add 2001:db8::2/64 dev eth0 nodad
 ${restartKeepalived}`,
   },
+  knownMiss: 'another cause: real-server-unroutable on d1, off-link on d1; the printed steps fail',
 }

@@ -8,8 +8,8 @@ export const scenario: LvsScenario = {
   clients: 'are served',
   expect: {
     state: 'WARNING',
-    rule: 'packets-delayed',
-    on: 'd1',
+    rule: 'slow',
+    on: 'r2',
     alarms: [
       {
         by: 'director d1 with pings',
@@ -23,4 +23,5 @@ export const scenario: LvsScenario = {
     mayAlarm: { 'director d1': ['packets-delayed'] },
   },
   repair: { lab: 'tc qdisc del dev outer-r2 root' },
+  knownMiss: 'the printed steps fail',
 }

@@ -17,6 +17,7 @@ export const scenario: LvsScenario = {
     state: 'CRITICAL',
     rule: 'real-servers-full',
     on: 'd1',
+    besides: ['threshold-differs'],
     alarms: [
       {
         by: 'director d1 as root',
