@@ -52,8 +52,9 @@ export function updateRulePages(checks: readonly Check[], pages: Pages): Map<str
     try {
       updated.set(pathOf(id), updateRulePage(id, pages.get(id) ?? '', checks))
     } catch (error) {
-      // The page stays as its author wrote it. test/scripts/rule-pages.test.ts reports the mistake.
       if (!(error instanceof PageError)) throw error
+      // The page stays as its author wrote it, and test/scripts/rule-pages.test.ts fails.
+      console.error(error.message)
     }
   }
   return updated
