@@ -20,7 +20,7 @@ export interface Scenario<Hosts extends Shell = Shell> {
   readonly meanwhile?: Work<Hosts>
   /**
    * What real clients get. A function asks its own clients, and throws an error if they get something else.
-   * Omit it only if that depends on the moment.
+   * Omit it only if that depends on the moment, or if the clients of the topology cannot notice the cause.
    */
   readonly clients?: 'are served' | 'fail' | ((hosts: Hosts) => Promise<unknown>)
   readonly expect: Expected

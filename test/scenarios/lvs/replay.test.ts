@@ -15,7 +15,7 @@ test('the gate plays each subject, an alarm of each check, and planned work', ()
       some.flatMap(({ name, expect, topology }) => [
         posix.dirname(name),
         ...(expect.alarms ?? []).map(
-          ({ by }) => ({ ...watches, ...(topology as Partial<LvsTopology>).options?.watch })[by]?.check,
+          ({ by }) => ({ ...watches, ...(topology as unknown as LvsTopology).options.watch })[by]?.check,
         ),
       ]),
     )

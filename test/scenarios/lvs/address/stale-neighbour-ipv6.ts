@@ -15,6 +15,7 @@ export const scenario: LvsScenario = {
     { lab: 'bridge link set dev outer-m mcast_flood off' },
     ...moveBack,
   ],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'stale-neighbour',

@@ -16,6 +16,7 @@ export const scenario: LvsScenario = {
     { lab: 'bridge link set dev outer-m bcast_flood off' },
     ...moveBack,
   ],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'stale-neighbour',

@@ -19,6 +19,7 @@ export const scenario: LvsScenario = {
     },
   }),
   cause: moveToSecond,
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'unexpected-owner',

@@ -11,6 +11,7 @@ export const scenario: LvsScenario = {
     },
   }),
   cause: [edit('d1', 's/persistence_timeout 60/persistence_timeout 120/'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'backup-differs',

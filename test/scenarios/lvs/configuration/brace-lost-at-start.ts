@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the closing brace of global_defs is missing, and keepalived is started',
   topology: lvs(),
   cause: [edit('d1', '/lvs_sync_daemon/{n;d}'), { d1: restartKeepalived }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'missing-brace',

@@ -11,6 +11,7 @@ export const scenario: LvsScenario = {
   title: 'the closing brace of global_defs is missing, and keepalived reloads',
   topology: lvs(),
   cause: [edit('d1', '/lvs_sync_daemon/{n;d}'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'missing-brace',

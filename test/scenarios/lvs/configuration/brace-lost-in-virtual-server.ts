@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the closing brace of a real_server is missing, and keepalived reloads',
   topology: lvs(),
   cause: [edit('d1', '/real_server 192.0.2.21 80 /,/real_server 192.0.2.22 80 /{/^    }/d}'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'missing-brace',

@@ -16,6 +16,7 @@ cat /run/marked >/etc/keepalived/keepalived.conf`,
     },
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'byte-order-mark',

@@ -20,6 +20,7 @@ export const scenario = (version: string): LvsScenario => ({
     ),
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'script-interpreter',

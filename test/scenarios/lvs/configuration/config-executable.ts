@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'keepalived.conf is made executable, and keepalived reloads',
   topology: lvs(),
   cause: [{ d1: 'chmod a+x /etc/keepalived/keepalived.conf' }, reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'main-executable',

@@ -15,6 +15,7 @@ export const scenario: LvsScenario = {
     },
   }),
   cause: [reload('d1'), { d1: 'sleep 3' }, edit('d1', 's/persistence_timeout 60/persistence_timeout 120/')],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'config-not-loaded',

@@ -10,6 +10,7 @@ export const scenario: LvsScenario = {
   title: 'the user of the agent may not read keepalived.conf any more',
   topology: lvs(),
   cause: [{ d1: 'chmod 600 /etc/keepalived/keepalived.conf' }],
+  clients: 'are served',
   expect: {
     state: 'UNKNOWN',
     rule: 'config-unreadable',

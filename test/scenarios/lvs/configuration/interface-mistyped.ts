@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the interface of an instance is misspelled, but the file is not loaded yet',
   topology: lvs(),
   cause: [edit('d1', '/^vrrp_instance VI_WEB {/,/^}/s/interface eth0$/interface eht0/')],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'interface-missing',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'lb_algo is misspelled, and keepalived uses another scheduler',
   topology: lvs(),
   cause: [edit('d1', 's/lb_algo wrr/lb_allgo wrr/'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'unknown-keyword',

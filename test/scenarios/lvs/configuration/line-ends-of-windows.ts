@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
     watch: { 'strict d1': { on: 'd1', check: 'check_keepalived_config', argv: ['--strict'] } },
   }),
   cause: [edit('d1', 's/$/\\r/'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'crlf',

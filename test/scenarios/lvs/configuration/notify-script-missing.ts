@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
     edit('d1', '/vrrp_instance VI_WEB {/a\\    notify_master "/usr/local/bin/on-master"'),
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'script-missing',

@@ -12,6 +12,7 @@ export const scenario: LvsScenario = {
     edit('d1', `/vrrp_instance VI_WEB {/a\\    notify_master "${script}"`),
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'script-not-executable',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'advert_int differs between the directors',
   topology: lvs(),
   cause: [edit('d2', 's/advert_int 1/advert_int 2/'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'pair-advert-interval-v3',

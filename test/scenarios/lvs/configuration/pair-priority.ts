@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'both directors have the same priority',
   topology: lvs({ watch: { 'strict pair': { ...watches.pair, argv: [...watches.pair.argv, '--strict'] } } }),
   cause: [edit('d2', 's/priority 100/priority 150/'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'pair-priority',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'both directors have the same router_id',
   topology: lvs({ watch: { 'strict pair': { ...watches.pair, argv: [...watches.pair.argv, '--strict'] } } }),
   cause: [edit('d2', 's/router_id d2/router_id d1/'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'pair-host-name',

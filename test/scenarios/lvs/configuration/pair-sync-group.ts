@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'an instance is missing from the sync group on one director',
   topology: lvs(),
   cause: [edit('d2', '/^ *VI_GATEWAY$/d'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'pair-sync-group',

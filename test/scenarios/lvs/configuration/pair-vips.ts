@@ -19,6 +19,7 @@ export const scenario = (version: string): LvsScenario => ({
   title: 'only one director has a VIP in its configuration',
   topology: lvs(),
   cause: [edit('d2', '/192.0.2.11.24/d'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'pair-vips',

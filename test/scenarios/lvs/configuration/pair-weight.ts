@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'only one director has a new weight in its configuration',
   topology: lvs(),
   cause: [edit('d2', '1,/weight 3/s/weight 3/weight 30/'), reload('d2'), copyToMonitor],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'pair-setting',

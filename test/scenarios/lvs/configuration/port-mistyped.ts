@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'a real server for direct routing has a wrong port in keepalived.conf',
   topology: lvs(),
   cause: [edit('d1', 's/real_server 192.0.2.22 80 /real_server 192.0.2.22 81 /'), reload('d1')],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'port-mismatch',

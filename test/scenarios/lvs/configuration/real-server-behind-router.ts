@@ -28,6 +28,7 @@ export const scenario: LvsScenario = {
     ...behindRouter,
     ...directors.flatMap(on => [edit(on, `s/real_server ${server} 80 /real_server ${far} 80 /`), reload(on)]),
   ],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'real-server-off-link',

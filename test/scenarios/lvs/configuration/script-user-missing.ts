@@ -17,6 +17,7 @@ export const scenario: LvsScenario = {
     ),
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'script-user-missing',

@@ -16,6 +16,7 @@ export const scenario: LvsScenario = {
     ),
     reload('d1'),
   ],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'no-takeover',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
     "keepalived's checkers process on the active director is killed with SIGKILL, and keepalived starts it again",
   topology: lvs(),
   cause: [{ d1: 'kill -9 $(cat /run/checkers.pid)\nsleep 0.5' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'child-respawning',

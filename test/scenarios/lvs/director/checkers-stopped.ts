@@ -6,6 +6,7 @@ export const scenario: LvsScenario = {
   title: "keepalived's checkers process on the active director is suspended (SIGSTOP)",
   topology: lvs(),
   cause: [{ d1: 'kill -STOP $(cat /run/checkers.pid)' }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'keepalived-stopped',

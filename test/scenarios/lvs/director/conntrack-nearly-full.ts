@@ -14,6 +14,7 @@ export const scenario: LvsScenario = {
   title: 'the connection tracking table of the active director is nearly full',
   topology: lvs(),
   cause: [{ lab: 'sysctl -qw net.netfilter.nf_conntrack_max=100' }, { d1: track }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'conntrack-full',

@@ -14,6 +14,7 @@ export const scenario: LvsScenario = {
     },
   }),
   cause: [{ d1: 'sysctl -qw net.ipv6.conf.all.forwarding=0' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'ip-forward-off',

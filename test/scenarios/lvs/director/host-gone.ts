@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the active director is cut off from all networks',
   topology: lvs({ watch: roleOfSecond }),
   cause: [{ lab: 'ip link set outer-d1 down\nip link set inner-d1 down' }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'host-down',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the outer interface of the active director is switched off',
   topology: lvs({ watch: roleOfSecond }),
   cause: [{ d1: 'ip link set eth0 down' }],
+  clients: 'are served',
   expect: {
     // Nobody can ask its agent any more.
     state: 'CRITICAL',

@@ -6,6 +6,7 @@ export const scenario: LvsScenario = {
   title: 'net.ipv4.ip_forward is turned off on the active director',
   topology: lvs({ port: 8081 }),
   cause: [{ d1: 'sysctl -qw net.ipv4.ip_forward=0' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'ip-forward-off',

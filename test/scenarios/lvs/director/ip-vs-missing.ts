@@ -20,6 +20,7 @@ export const scenario: LvsScenario = {
     { lab: `mv ${file} /tmp/\nrmmod ${modules}` },
     ...directors.map(on => ({ [on]: `${startKeepalived}${untilEnded}` })),
   ],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'ip-vs-missing',

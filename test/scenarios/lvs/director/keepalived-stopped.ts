@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'keepalived of the active director is stopped, and not started again',
   topology: lvs({ watch: roleOfSecond }),
   cause: [{ d1: stopKeepalived }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'keepalived-not-running',

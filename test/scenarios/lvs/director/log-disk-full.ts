@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the disk with the log of the active director is full',
   topology: lvs(),
   cause: [{ d1: 'mount -o remount,size=1m /var/log\ncat /dev/zero >/var/log/core 2>/dev/null || true' }],
+  clients: 'are served',
   expect: {
     state: 'UNKNOWN',
     rule: 'log-silent',

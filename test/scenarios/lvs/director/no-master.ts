@@ -11,6 +11,7 @@ export const scenario: LvsScenario = {
   topology: lvs(),
   // The standby director first: otherwise the VIPs would move in between.
   cause: (['d2', 'd1'] as const).map(on => ({ [on]: stopKeepalived })),
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'keepalived-not-running',

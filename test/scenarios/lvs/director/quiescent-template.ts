@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
     'expire_quiescent_template is 0: the kernel still sends persistent clients to a real server with weight 0',
   topology: lvs(),
   cause: [{ d1: `sysctl -qw ${setting}=0` }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'quiescent-template',

@@ -13,6 +13,7 @@ export const scenario: LvsScenario = {
     },
   }),
   cause: moveToSecond,
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'role-unexpected',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'a tool that bans addresses adds a blackhole route for a real server to the active director',
   topology: lvs(),
   cause: [{ d1: 'ip route add blackhole 192.0.2.22/32' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'real-server-unroutable',

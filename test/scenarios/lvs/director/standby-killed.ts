@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'keepalived of the standby director is killed with SIGKILL',
   topology: lvs(),
   cause: [{ d2: killKeepalived }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'keepalived-not-running',

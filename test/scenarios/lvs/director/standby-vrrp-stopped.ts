@@ -6,6 +6,7 @@ export const scenario: LvsScenario = {
   title: "keepalived's VRRP process on the standby director is suspended (SIGSTOP)",
   topology: lvs(),
   cause: [{ d2: 'kill -STOP $(cat /run/vrrp.pid)' }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'keepalived-stopped',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the sync daemon of IPVS on the active director is stopped',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm --stop-daemon master' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'sync-daemon-missing',

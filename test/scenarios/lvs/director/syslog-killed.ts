@@ -6,6 +6,7 @@ export const scenario: LvsScenario = {
   title: 'the syslog daemon of the active director is killed, and nobody writes the log',
   topology: lvs(),
   cause: [{ d1: 'kill -9 $(pidof syslogd)' }],
+  clients: 'are served',
   expect: {
     state: 'UNKNOWN',
     rule: 'log-silent',

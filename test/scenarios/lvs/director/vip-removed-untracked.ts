@@ -16,6 +16,7 @@ export const scenario: LvsScenario = {
     reload('d1'),
     { d1: 'ip address del 192.0.2.11/24 dev eth0' },
   ],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-partly-bound',

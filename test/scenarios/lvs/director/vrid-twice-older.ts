@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'another cluster with VRRP version 2 uses the same virtual_router_id',
   topology: lvs(),
   cause: [startStranger({ version: 2, priority: 50 })],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'log-errors',

@@ -10,6 +10,7 @@ export const scenario: LvsScenario = {
   title: 'the packet filter of a real server drops packets to port 80 of the VIP',
   topology: lvs({ watch: { 'real server r1 as root': filterOfR1 } }),
   cause: [{ r1: `iptables -I ${refusal}` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'firewall-refuses',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the packet filter of a real server rejects packets to port 80',
   topology: lvs({ watch: { 'real server r1 as root': filterOfR1 } }),
   cause: [{ r1: `iptables -I ${refusal}\nip6tables -I ${refusal}` }],
+  clients: 'are served',
   expect: {
     // The agent of the real server knows why its port does not answer.
     state: 'CRITICAL',

@@ -6,6 +6,7 @@ export const scenario: LvsScenario = {
   title: 'a real server behind NAT has no default route for IPv6',
   topology: lvs({ watch: { 'by NAT over IPv6': byNat6 } }),
   cause: [{ n1: 'ip -6 route del default' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'gateway',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the default route of a real server behind NAT leads to the standby director',
   topology: lvs({ port: 8081 }),
   cause: [{ n1: `ip route replace default ${wrong}` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'gateway',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'a real server behind NAT has a special route for the network of the clients, past the director',
   topology: lvs({ port: 8081 }),
   cause: [{ n1: `ip route add ${route}` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'gateway',

@@ -22,6 +22,7 @@ export const scenario: LvsScenario = {
     recovers: 90,
   }),
   cause: [{ r1: busy }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'load',

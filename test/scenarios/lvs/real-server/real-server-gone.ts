@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the cable of a real server is unplugged',
   topology: lvs(),
   cause: [{ lab: 'ip link set outer-r1 down' }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'no-reply',

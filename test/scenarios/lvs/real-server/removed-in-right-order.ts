@@ -19,6 +19,7 @@ export const scenario: LvsScenario = {
     { d2: untilRemoved },
     { r1: outerVips.map(vip => `ip address del ${prefixed(vip)} dev lo`).join('\n') },
   ],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'drained',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server is removed in the wrong order: its VIP is removed while its service is still running',
   topology: lvs(),
   cause: [{ r1: `ip address del ${vips.web}/32 dev lo` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-not-bound',

@@ -17,6 +17,7 @@ export const scenario: LvsScenario = {
     awaitDirector('d1', isComplete),
     awaitDirector('d2', isComplete),
   ],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'service-not-on-vip',

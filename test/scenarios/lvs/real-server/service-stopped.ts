@@ -11,6 +11,7 @@ export const scenario: LvsScenario = {
   title: 'the service of a real server is stopped',
   topology: lvs(),
   cause: [{ r1: stopService }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'service-down',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the VIP on lo of a real server has the prefix /24 instead of /32',
   topology: lvs(),
   cause: [{ r1: `ip address del ${vips.web}/32 dev lo\nip address add ${vips.web}/24 dev lo` }],
+  clients: 'are served',
   expect: {
     // Nobody can ask its agent any more.
     state: 'CRITICAL',

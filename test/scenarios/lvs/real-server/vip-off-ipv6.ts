@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the IPv6 VIP is removed from a real server while its service is still running',
   topology: lvs({ watch: { 'web IPv6 and its real servers': watchWeb6 } }),
   cause: [{ r1: `ip address del ${vips.web6}/128 dev lo` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-not-bound',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the certificate of the service expired three days ago',
   topology: lvs({ port: 443 }),
   cause: install(certificate(-3)),
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'certificate-expires',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the certificate of the service expires in ten days',
   topology: lvs({ port: 443 }),
   cause: install(certificate(10)),
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'certificate-expires',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the certificate of the service has another name',
   topology: lvs({ port: 443 }),
   cause: install(certificate(90, 'shop.example.net')),
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'certificate-untrusted',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'a new release has moved the page of the health check: all real servers answer it with 404',
   topology: lvs(),
   cause: everywhere.map(on => ({ [on]: 'echo 404 >/run/mode' })),
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'no-real-server',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the packet filter of the active director drops ping to the VIP, but the service works',
   topology: lvs(),
   cause: [{ d1: `iptables -A ${rule}` }],
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'no-reply',

@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'the packet filter of the active director drops packets to port 80 of the VIP',
   topology: lvs(),
   cause: [{ d1: `iptables -A ${rule}` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

@@ -12,6 +12,7 @@ export const scenario: LvsScenario = {
   title: 'one of four real servers returns errors for all pages except its health page',
   topology: lvs(),
   cause: [{ r4: 'echo 500 >/run/mode' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

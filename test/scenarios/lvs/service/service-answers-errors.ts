@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server answers all requests with status 500, and a TCP_CHECK still passes',
   topology: lvs({ watch: { 'web IPv6 and its real servers': watchWeb6 } }),
   cause: [{ r3: 'echo 500+health >/run/mode' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

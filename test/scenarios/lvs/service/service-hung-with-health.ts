@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the service of a real server accepts all requests but never answers, and a TCP_CHECK still passes',
   topology: lvs({ watch: { 'web IPv6 and its real servers': watchWeb6 } }),
   cause: [{ r3: 'echo hang+health >/run/mode' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
     'the service of one of four real servers accepts all requests, but answers only those for its health page',
   topology: lvs(),
   cause: [{ r3: 'echo hang >/run/mode' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'one of four real servers returns a wrong page',
   topology: lvs(),
   cause: [{ r3: 'echo wrong >/run/mode' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'vip-failed',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server for direct routing is changed to NAT with ipvsadm',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -e -t 192.0.2.10:80 -r 192.0.2.24:80 -m -w 1' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'forward-differs',

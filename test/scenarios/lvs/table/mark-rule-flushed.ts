@@ -9,6 +9,7 @@ export const scenario: LvsScenario = {
   title: 'a reload of the packet filter removes the rule that sets a firewall mark',
   topology: lvs({ watch: { 'director d1 as root': filterOfD1 } }),
   cause: [{ d1: `iptables -t mangle -D ${rule}` }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'mark-missing',

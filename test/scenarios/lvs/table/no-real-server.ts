@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the only real server of a virtual server is stopped',
   topology: lvs({ port: 8081 }),
   cause: [{ n1: stopService }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'service-down',

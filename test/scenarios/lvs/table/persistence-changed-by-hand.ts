@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the persistence of a virtual server is made longer with ipvsadm',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -E -t 192.0.2.10:8080 -s wlc -p 600' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'persistence-differs',

@@ -10,6 +10,7 @@ export const scenario: LvsScenario = {
   title: 'three of four real servers fail, but the quorum is two',
   topology: lvs(),
   cause: refusePort(broken, 80),
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'quorum-lost',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server is added with ipvsadm, but not in keepalived.conf',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -a -t [2001:db8::10]:8082 -r [2001:db8::23]:8082 -i -w 1' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'real-server-stray',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server is drained with ipvsadm, and stays drained',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -e -t [2001:db8::10]:80 -r [2001:db8::24]:80 -g -w 0' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'weight-differs',

@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server with inhibit_on_failure fails',
   topology: lvs({ port: 8080 }),
   cause: refusePort(['r1'], 8080),
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'real-server-inhibited',

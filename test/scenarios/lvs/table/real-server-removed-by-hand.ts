@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'a real server is removed from the IPVS table with ipvsadm',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -d -t 192.0.2.10:80 -r 192.0.2.23:80' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'real-server-missing',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the scheduler of a virtual server is changed with ipvsadm',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -E -t 192.0.2.10:8000 -s rr' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'scheduler-differs',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'all real servers of a virtual server fail, and its sorry server answers',
   topology: lvs({ port: 8000 }),
   cause: refusePort(['r1', 'r2'], 8000),
+  clients: 'are served',
   expect: {
     state: 'CRITICAL',
     rule: 'sorry-server-active',

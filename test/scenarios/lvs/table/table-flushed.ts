@@ -8,6 +8,7 @@ export const scenario: LvsScenario = {
   title: 'the IPVS table of the active director is cleared (ipvsadm -C)',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -C' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'table-empty',

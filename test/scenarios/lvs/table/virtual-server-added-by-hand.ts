@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'a virtual server is added with ipvsadm, but not in keepalived.conf',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -A -t 192.0.2.10:9000 -s rr\nipvsadm -a -t 192.0.2.10:9000 -r 192.0.2.24 -g' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'virtual-server-stray',

@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'a virtual server is removed from the IPVS table with ipvsadm',
   topology: lvs({ port: 8080 }),
   cause: [{ d1: 'ipvsadm -D -t 192.0.2.10:8080' }],
+  clients: 'fail',
   expect: {
     state: 'CRITICAL',
     rule: 'virtual-server-missing',

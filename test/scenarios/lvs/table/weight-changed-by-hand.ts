@@ -7,6 +7,7 @@ export const scenario: LvsScenario = {
   title: 'the weight of a real server is changed with ipvsadm',
   topology: lvs(),
   cause: [{ d1: 'ipvsadm -e -t 192.0.2.10:8080 -r 192.0.2.21:8080 -g -w 30' }],
+  clients: 'are served',
   expect: {
     state: 'WARNING',
     rule: 'weight-differs',
