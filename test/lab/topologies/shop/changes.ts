@@ -19,9 +19,7 @@ export interface Change {
 export function change(...changes: readonly Change[]): Pick<Scenario, 'cause' | 'repair'> {
   return {
     cause: changes.map(({ on, cause }) => onEach(on, cause)),
-    repair: changes
-      .toReversed()
-      .map(({ on, repair }) => (repair === undefined ? [] : onEach(on, repair))),
+    repair: changes.toReversed().map(({ on, repair }) => (repair === undefined ? [] : onEach(on, repair))),
   }
 }
 
