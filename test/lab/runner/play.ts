@@ -79,6 +79,8 @@ async function causeAndWatch(
   playing: Playing,
 ): Promise<Recording> {
   const { watches, before } = stage
+  if (playing.only === 'checks' && watches === undefined)
+    throw new Error('this topology has no single checks: remove --only checks')
   const problems: string[] = []
   if (scenario.expect.transients === undefined) await perform(hosts, scenario.cause)
   else if (watches !== undefined && playing.only !== 'status')

@@ -81,7 +81,7 @@ async function enter(cluster: Monitored, scenario: Scenario<Monitored>): Promise
     async recover() {
       clients[Symbol.dispose]()
       const stopped: string = prediction && 'stop' in prediction ? prediction.stop : ''
-      if (isFault || cluster.directors.includes(stopped)) await forgetEvents(cluster).catch(() => undefined)
+      if (isFault || cluster.directors.includes(stopped)) await forgetEvents(cluster)
       return isAsAtFirst(cluster)
     },
     [Symbol.dispose]: () => clients[Symbol.dispose](),
