@@ -7,6 +7,10 @@ runSubcommand('oracle', {
     about: 'real clients find random changes of settings that hurt',
     file: 'test/lab/random-changes/command.ts',
   },
+  'ipvs-verdicts': {
+    about: 'real clients judge the verdicts of what-if in the shapes with IPVS',
+    file: 'test/lab/verdicts/command.ts',
+  },
   predictions: {
     about: 'keepalived judges 2,000 predicted holders',
     file: 'test/oracle/predictions/predict.ts',
@@ -21,7 +25,7 @@ runSubcommand('oracle', {
     file: 'scripts/test-seeds.ts',
   },
   verdicts: {
-    about: 'real clients judge the verdicts of what-if',
+    about: 'real clients judge the verdicts of what-if in pairs without IPVS',
     file: 'test/oracle/predictions/clients/verdicts.ts',
   },
 })

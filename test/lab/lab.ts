@@ -44,6 +44,9 @@ const maxShown: number = 12
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`)
 
+// A reader such as `head` may stop early. The clusters must still end properly.
+process.stdout.on('error', () => undefined)
+
 try {
   process.exitCode = await main()
 } catch (error) {

@@ -6,7 +6,7 @@
  * answers). The mode changes the health page only if `+health` follows it. A number such as `404` is the status of the health
  * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens, and after a reload.
  *
- * With PORTS=80,443, it serves only these ports: 53 stands for the echo.
+ * With PORTS=80,443, it serves only these ports: 53 and 7 stand for the echo.
  * It includes no headers, so that tcc can compile it without libc6-dev.
  */
 typedef unsigned long ulong;
@@ -226,10 +226,10 @@ void run(long *stack)
     /* SIGHUP arrives only in ppoll, so none is missed just before it. */
     sigprocmask(0, hangup, 0);
     for (; ports; ports = strchr(ports + 1, ',')) {
-        int port = atoi(ports + (*ports == ','));
-        if (!serve(address, port == 53 ? DGRAM : STREAM, port)) fail(address);
+        int port = atoi(ports + (*ports == ',')), is_echo = port == 53 || port == 7;
+        if (!serve(address, is_echo ? DGRAM : STREAM, port)) fail(address);
         /* A socket on all addresses would answer from the address of this host. Some scenes start the service without the VIP. */
-        if (port == 53 && (strcmp(address, "::") == 0 || strcmp(address, "0.0.0.0") == 0)) serve(vip, DGRAM, 53);
+        if (is_echo && (strcmp(address, "::") == 0 || strcmp(address, "0.0.0.0") == 0)) serve(vip, DGRAM, port);
     }
     for (;;) {
         if (must_reload) reload();

@@ -9,7 +9,7 @@ export const scripts = fileURLToPath(new URL('../guest', import.meta.url))
 let programs: Promise<readonly OutputFile[]> | undefined
 export function bundlePrograms(): Promise<readonly OutputFile[]> {
   programs ??= build({
-    entryPoints: [join(scripts, 'agent.ts')],
+    entryPoints: [join(scripts, 'agent.ts'), join(scripts, 'clients.ts')],
     ...{ bundle: true, write: false, outdir: scripts, logLevel: 'silent' },
     ...{ format: 'cjs', platform: 'node', target: 'node26' },
   }).then(({ outputFiles }) => outputFiles)

@@ -58,12 +58,14 @@ export function describeClients({
   reasons,
   traffic,
   failing,
+  broken,
 }: Clients): string {
   if (traffic !== undefined) {
     const lines: string[] = Object.entries(traffic).map(([name, each]) => {
       const end: string = failing?.includes(name) ? ', and still fails' : ''
       return `  ${name}: lost ${each.lost} of ${each.requests} requests, waited up to ${each.longestWait} s${end}\n`
     })
+    if (broken) lines.push(`  ${broken} open connections broke\n`)
     return `Real clients:\n${lines.join('')}`
   }
   const why: string = Object.keys(reasons ?? {})

@@ -1,6 +1,9 @@
 /** What `what-if` predicts for a saved look. */
 import type { Step } from '../../../lib/cluster/predict/prediction.ts'
 import { askWhatIf } from './answers.ts'
+import type { Recording } from './recordings.ts'
+
+export type Verdict = 'safe' | 'degraded' | 'not safe' | 'cannot tell'
 
 /** The part of `what-if --output json` that clients can prove wrong. */
 export interface Predicted {
@@ -10,10 +13,11 @@ export interface Predicted {
     readonly program?: string
   }
   readonly condition: string
-  readonly verdict: 'safe' | 'degraded' | 'not safe' | 'cannot tell'
+  readonly verdict: Verdict
   readonly outcome?: string
   readonly concerns: readonly {
     readonly text: string
+    readonly because?: string
     readonly state: string
     readonly values?: { readonly cause?: string }
   }[]
@@ -31,6 +35,20 @@ export interface Predicted {
 
 export function parsePredictions(output: string): Predicted[] {
   return JSON.parse(output).predictions
+}
+
+export interface Answered {
+  readonly verdict: Verdict
+  readonly predictions: readonly Predicted[]
+}
+
+/** The recorded answer of the built program, or else today's answer for the look before the cause. */
+export async function readVerdict(
+  question: readonly string[],
+  { before = {}, predicted }: Pick<Recording, 'before' | 'predicted'>,
+): Promise<Answered> {
+  const [look = ''] = Object.values(before)
+  return JSON.parse(predicted ?? (await askWhatIf(look, [...question, '--output', 'json'])))
 }
 
 /** Every single failure, by its host and its part: `lb1`, `lb1-eth0`. */

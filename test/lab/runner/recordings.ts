@@ -8,6 +8,8 @@ import { readTexts, writeTexts } from './look-files.ts'
 export interface Recording {
   /** The healthy cluster. */
   readonly before?: Looks
+  /** The JSON of the built `what-if`, if its question needs the running hosts. */
+  readonly predicted?: string
   /** After the cause. Each must give the expected answer. */
   readonly looks: Looks
   /** From other moments. Nobody judges them, but other tests use them. */
@@ -45,6 +47,10 @@ export interface Clients {
   readonly traffic?: Readonly<Record<string, Traffic>>
   /** The clients that lose requests in the end. */
   readonly failing?: readonly string[]
+  /** Those that have lost requests just before the cause. */
+  readonly wereFailing?: readonly string[]
+  /** The connections that were open before the cause, and got no answer after it. */
+  readonly broken?: number
 }
 
 export interface Traffic {

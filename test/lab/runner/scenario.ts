@@ -1,6 +1,7 @@
 /** The format of the files in test/scenarios/. */
 import type { State } from '../../../lib/core/state.ts'
 import type { Reader } from './follow.ts'
+import type { Verdict } from './predictions.ts'
 import type { Topology } from './topology.ts'
 import type { Shell, Work } from './work.ts'
 
@@ -46,7 +47,8 @@ export interface Cause {
 
 /** The right answers. `state`, `rule` and `on` are those of `lvs-checks status` and of its first cause. */
 export interface Expected extends Partial<Cause> {
-  readonly state: OneOf<State>
+  /** Omit it only if the topology does not ask `status`. */
+  readonly state?: OneOf<State>
   /** The main consequence in the sentence about that cause. */
   readonly consequence?: Cause
   /** An independent fault at the same time. */
@@ -127,6 +129,8 @@ export type Prediction =
       readonly verdict?: 'safe' | 'degraded' | 'cannot tell'
     }
   | { readonly stop: string }
+  /** The words of `what-if`. Without a verdict, any is right that the clients do not contradict. */
+  | { readonly question: readonly string[]; readonly verdict?: Verdict }
 
 export interface Following<Hosts> extends Reader<'repair' | Work<Hosts>> {
   /** All hosts of a guest share one kernel, so only the guest itself may change some of its settings. */

@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { askWhatIf, describeClients, judgeAgain, showStatus } from './answers.ts'
 import type { Listed } from './catalog.ts'
 import { openLook } from './look-files.ts'
-import { listFailures } from './predictions.ts'
+import { listFailures, type Predicted, parsePredictions } from './predictions.ts'
 import { type Recording, readRecording, type Setup, type Stop } from './recordings.ts'
 
 /** The output.txt of a folder. */
@@ -47,14 +47,23 @@ async function renderWhatIf(look: string, words: readonly string[]): Promise<str
 
 async function renderPrediction(
   { expect: { prediction } }: Listed,
-  { before = {}, stop }: Recording,
+  { before = {}, stop, predicted: json }: Recording,
 ): Promise<string | undefined> {
   const [look] = Object.values(before)
+  if (json !== undefined) return parsePredictions(json).map(renderPredicted).join('')
   if (prediction === undefined || look === undefined) return undefined
+  if ('question' in prediction) return renderWhatIf(look, prediction.question)
   if ('stop' in prediction)
     return `${await renderWhatIf(look, ['--stop', prediction.stop])}\n${renderSteps(stop)}`
   const predicted = (await listFailures(look)).get(prediction.failure)
   return predicted && `Predicted: ${predicted.verdict}: ${predicted.concerns[0]?.text ?? predicted.outcome}\n`
+}
+
+function renderPredicted({ verdict, condition, outcome, concerns }: Predicted): string {
+  const lines: string[] = concerns.map(
+    ({ text, because }) => `  ${text}${because ? `, because ${because}` : ''}\n`,
+  )
+  return `Predicted: ${verdict}: if ${condition}:\n${lines.join('') || `  ${outcome}\n`}`
 }
 
 function renderSteps({ steps, blockedAt }: Stop = { steps: [] }): string {

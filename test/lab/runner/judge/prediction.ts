@@ -3,13 +3,16 @@ import { findGap, listFailures, type Predicted, predictStop } from '../predictio
 import type { Recording } from '../recordings.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Flaw } from './flaw.ts'
-
-/** The longest gap in seconds that docs/what-if.md allows for each good verdict. */
-const longestGaps = { safe: 30, degraded: 120 } as const
+import { judgeVerdict, longestGaps } from './verdict.ts'
 
 export async function comparePrediction(scenario: Scenario, recording: Recording): Promise<Flaw[]> {
   const { prediction } = scenario.expect
   if (prediction === undefined) return []
+  if ('question' in prediction) {
+    const { verdict, harm, judgement } = await judgeVerdict(scenario, recording)
+    const isRight: boolean = !judgement.startsWith('false') && verdict === (prediction.verdict ?? verdict)
+    return isRight ? [] : [{ text: `the verdict is "${verdict}", and the harm is: ${harm}` }]
+  }
   const looks: string[] = Object.values(recording.before ?? {})
   const texts: string[] = looks.length === 0 ? ['nobody has asked what-if'] : []
   for (const look of looks) {

@@ -71,13 +71,18 @@ options:
   check_lvs_realserver: { timeout: "30" }
   check_vip_conflict: { timeout: "30" }`
 
+/** This is enough for the way `ssh`. */
+export async function allowLogins({ shape, guest, host }: Cluster): Promise<void> {
+  await shell(guest, 'lab', users)
+  await Promise.all(listHosts(shape, 'director', 'real server').map(name => host(name).shell('dropbear')))
+}
+
 /** Runs `init` and `objects nrpe`, and starts the agents with the generated files. Returns the site file. */
 export async function setUpMonitoring(cluster: Cluster): Promise<string> {
-  const { shape, guest, host } = cluster
+  const { shape, host } = cluster
   const monitor: string = findMonitor(shape)
   const agents: string[] = listHosts(shape, 'director', 'real server')
-  await shell(guest, 'lab', users)
-  await Promise.all(agents.map(name => host(name).shell('dropbear')))
+  await allowLogins(cluster)
   const written: string = await host(monitor).shell(
     `lvs-checks init ${listHosts(shape, 'director').join(' ')} --ssh --nrpe --cluster shop >&2
 cat ${siteFile}
@@ -108,13 +113,17 @@ until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
   return written
 }
 
-/** The text of the look that `status` saves. */
-export async function saveLook({ shape, host }: Cluster, way: Way): Promise<string> {
+/** The words that name the cluster for `status` and `what-if`. */
+export function nameCluster(shape: Shape, way: Way): string {
   const directors: string[] = listHosts(shape, 'director')
   const kind: string = directors.every(name => shape.hosts[name]?.lacksKeepalived) ? ' --no-keepalived' : ''
-  const words: string = way === 'ssh' ? `${directors.join(' ')} --ssh${kind}` : ''
+  return way === 'ssh' ? `${directors.join(' ')} --ssh${kind}` : ''
+}
+
+/** The text of the look that `status` saves. */
+export async function saveLook({ shape, host }: Cluster, way: Way): Promise<string> {
   return host(findMonitor(shape)).shell(`rm -f /run/look.json
-lvs-checks status ${words} -t 70 --save /run/look.json >/run/status.txt || :
+lvs-checks status ${nameCluster(shape, way)} -t 70 --save /run/look.json >/run/status.txt || :
 cat /run/look.json || cat /run/status.txt >&2
 test -e /run/look.json`)
 }
