@@ -7,7 +7,7 @@ import type { Entry, PoolEntries } from './entries.ts'
 const patience: number = 3
 const borders: readonly number[] = [0, patience, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
 /** Two looks of the monitoring host send so many connections to each real server. */
-const ownConnections: number = 4
+export const ownConnections: number = 4
 
 /**
  * The stretches of each real server. An idle virtual server has none.

@@ -8,6 +8,7 @@ import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Concern } from '../model/problem.ts'
+import { judgeCables } from './cables.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
 import { judgeLeaders } from './leaders.ts'
@@ -60,7 +61,8 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   })
   const general = listGeneralDoubts(cluster)
   const cut = judgeCutConnections(moves, cluster, isPlanned)
-  const own = [...variants.flatMap(({ concerns }) => concerns), ...cut.concerns]
+  const cables = judgeCables(cluster, question, events, moves)
+  const own = [...variants.flatMap(({ concerns }) => concerns), ...cut.concerns, ...cables.concerns]
   const { services = [] } =
     variants.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))[0] ?? {}
   // Without VRRP, a router chooses the next director, which may not know the open connections.
@@ -79,7 +81,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
       ...(isRerouted ? ['its open connections may break'] : []),
       ...(isPlanned && isLeaving ? describeDifferences(moves, cluster) : []),
     ],
-    unseen: [...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
+    unseen: [...variants.flatMap(({ unseen }) => unseen), ...cables.unseen, ...listGeneralGaps(cluster)],
   })
   return { ...prediction, after }
 }

@@ -47,12 +47,14 @@ export type ReasonId =
   | BootObstacle['reason']
   | Obstacle['kind']
   | 'alone'
+  | 'direct cable'
   | 'filter unseen'
   | 'finds itself'
   | 'gateway differs'
   | 'gateway unseen'
   | 'SNAT unseen'
   | 'load unseen'
+  | 'network differs'
   | 'not loaded'
   | 'outdated'
   | 'other program'

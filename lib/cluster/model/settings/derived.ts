@@ -54,7 +54,7 @@ export function withoutDerived<Own extends SectionDifference>(
 }
 
 const ofHardware: RegExp =
-  /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|hash_entries$|conntrack_(?:buckets|expect_max)$|sctp_[rw]mem$|_cpulist$|cpu_bitmap$|rps_default_mask$|^max (?:processes|pending signals|locked memory)$/
+  /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|hash_entries$|sync_qlen_max$|conntrack_(?:buckets|expect_max)$|sctp_[rw]mem$|_cpulist$|cpu_bitmap$|rps_default_mask$|^max (?:processes|pending signals|locked memory)$/
 
 /** The kernel never chooses more. */
 const maxDefaultConntrack: number = 262_144

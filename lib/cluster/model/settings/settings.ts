@@ -29,6 +29,13 @@ export interface HostSections {
   readonly sections: readonly Section[]
 }
 
+export interface OwnSubnet {
+  /** That of the host itself. */
+  readonly address: string
+  readonly prefix: number
+  readonly device: string
+}
+
 export interface Journal {
   /** It has all changes after this time. */
   readonly since: number
@@ -86,13 +93,13 @@ export class ClusterSettings {
   }
 
   /** Of a silent director, the last known ones: these have `seen`. Of any other silent host, none. */
-  of(host: string): HostSections {
+  of(host: string, kinds?: readonly SettingKind[]): HostSections {
     const sections = this.#sections.getOrInsertComputed(host, () => {
       const sent = this.#sent.get(host)
       if (sent !== undefined) return [...sent, ...this.#describeCertificates(host)]
       return this.#pasts.get(host)?.sections ?? []
     })
-    return { host, sections }
+    return { host, sections: kinds ? sections.filter(({ kind }) => kinds.includes(kind)) : sections }
   }
 
   /** undefined if it is unknown. */
@@ -100,15 +107,17 @@ export class ClusterSettings {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
   }
 
-  /** The length of the prefix of the subnet in which this host reaches an address without a router. */
-  findOwnPrefix(host: string, address: string): number | undefined {
-    const own = this.read(this.of(host).sections.find(({ kind }) => kind === 'address')) ?? []
-    const [, prefix] =
-      own
-        .slice(0, maxSubnets)
-        .map(({ value }) => value.split(/[/ ]/))
-        .find(([each = '', length]) => isInSubnet(address, each, Number(length))) ?? []
-    return prefix === undefined ? undefined : Number(prefix)
+  listOwnSubnets(host: string): OwnSubnet[] {
+    const own: readonly Setting[] = this.read(this.of(host, ['address']).sections[0]) ?? []
+    return own.slice(0, maxSubnets).map(({ value }) => {
+      const [address = '', prefix, , device = ''] = value.split(/[/ ]/)
+      return { address, prefix: Number(prefix), device }
+    })
+  }
+
+  /** The subnet in which this host reaches an address without a router. */
+  findOwnSubnet(host: string, target: string): OwnSubnet | undefined {
+    return this.listOwnSubnets(host).find(({ address, prefix }) => isInSubnet(target, address, prefix))
   }
 
   /** Two hosts, or one host at two times. It omits what must differ, what follows the VIPs, and derived values. */

@@ -1,5 +1,6 @@
 /** What a reload does to the clients of the virtual servers. */
 
+import { ownConnections } from '../../../balancers/ipvs/counts.ts'
 import { fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Mark } from '../../../core/mark.ts'
@@ -118,16 +119,25 @@ function describeUse(members: readonly Member[]): string {
     : count(number, open === undefined ? 'recent connection' : 'open connection')
 }
 
+/** The checks ask each service, and so does this prediction. Their connections stay in the list for two minutes. */
+export function hasClients(pool: SimulatedPool): boolean {
+  // With UDP, one entry may be a busy client.
+  const ofChecks: number = pool.key.startsWith('TCP') ? 2 * ownConnections * pool.members.length : 0
+  return countUse(pool.members) > 0 || countEntries(pool) > ofChecks
+}
+
 function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting): SharedConcerns {
   const { before, after } = service
   if (before === undefined || after !== undefined) return
   if (!isActive(service) || (isLive && countEntries(before) === 0)) return
+  const ofChecks: string = isLive ? '. The few recent connections may all be from the checks' : ''
+  const isUsed: boolean = isLive && hasClients(before)
   const describe = ({ services, plans }: Group) => ({
-    text: `${isLive ? '' : 'any '}clients of ${services} are refused`,
-    because: `the new file lacks ${plural(plans.length, 'this virtual server', 'these virtual servers')}${isLive ? `, but ${host} has ${describeUse(plans.flatMap(listLeaving))} there` : ''}`,
+    text: `${isUsed ? '' : 'any '}clients of ${services} are refused`,
+    because: `the new file lacks ${plural(plans.length, 'this virtual server', 'these virtual servers')}${isUsed ? `, but ${host} has ${describeUse(plans.flatMap(listLeaving))} there` : ofChecks}`,
     actions: [fix('Keep the virtual server until its clients have gone')],
   })
-  yield { rule: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', describe }
+  yield { rule: 'service-would-be-removed', state: isUsed ? 'CRITICAL' : 'WARNING', describe }
 }
 
 function* judgeOutcome(service: ServicePlan, setting: Setting): SharedConcerns {

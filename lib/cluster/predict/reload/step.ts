@@ -3,7 +3,6 @@
 import { fix } from '../../../core/action.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
-import { countEntries } from '../../../simulation/ipvs/outcome.ts'
 import type { ReloadPlan } from '../../../simulation/reload/plan.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
@@ -21,7 +20,7 @@ import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
-import { judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
+import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
 
 /** @param earlier the directors that have been reloaded before it */
@@ -169,7 +168,7 @@ function judgeIntended(
     }
   if (!wasHeld || vips.some(vip => has(next.model, vip))) return concern
   const isUsed = plan.services.some(
-    ({ vip = '', before }) => vips.includes(vip) && before !== undefined && countEntries(before) > 0,
+    ({ vip = '', before }) => vips.includes(vip) && before !== undefined && hasClients(before),
   )
   // Only IPVS remembers clients, so nothing shows that those of a program have gone.
   const programs: string = joinWords(listPrograms(cluster, new Set(vips)).map(nameService), 3)

@@ -3,19 +3,19 @@
 import { setSysctls } from '../../../checks/lasting.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import type { Setting } from '../../../core/setting.ts'
+import type { Setting, SettingKind } from '../../../core/setting.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import { readTranslated } from '../../../parsers/settings/filter.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Concern } from '../../model/problem.ts'
-import type { HostSections } from '../../model/settings/settings.ts'
 import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
 import { addHost } from '../words.ts'
 import { groupArrivals } from './handicaps.ts'
+import { compareNetworks } from './standby.ts'
 
 interface Handover {
   readonly holder: string
@@ -36,7 +36,7 @@ function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): 
 
 const mostShown: number = 3
 
-/** Sentences for whoever plans a failover. They change no verdict. */
+/** Sentences for whoever plans a failover. standby.ts judges those on the path of the clients. */
 export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   return listHandovers(moves, cluster).flatMap(({ holder, host }) => {
@@ -79,14 +79,11 @@ const forwarding: string = 'net.ipv4.ip_forward'
 /** A holder that forwards, and translates the addresses of the network of a VIP, is its gateway. Docker translates other networks. */
 function findLack(
   { holder, host, vips }: Handover,
-  { settings }: Cluster,
+  cluster: Cluster,
 ): { difference: SectionDifference; action: Action } | undefined {
-  const select = (name: string, ...kinds: readonly string[]): HostSections => ({
-    host: name,
-    sections: settings.of(name).sections.filter(({ kind }) => kinds.includes(kind)),
-  })
-  const read = (name: string, kind: string): readonly Setting[] =>
-    settings.read(select(name, kind).sections[0]) ?? []
+  const { settings } = cluster
+  const read = (name: string, kind: SettingKind): readonly Setting[] =>
+    settings.read(settings.of(name, [kind]).sections[0]) ?? []
   const namesVip = (rule: Setting): boolean =>
     readTranslated(rule)?.some(network => vips.some(vip => contains(spanOf(network), spanOf(vip)))) === true
   const findRule = (name: string): Setting | undefined =>
@@ -97,8 +94,7 @@ function findLack(
   const hasRule: boolean = findRule(host) !== undefined
   // On one director alone, a rule for all senders may belong to a VPN.
   if (!hasRule && !namesVip(rule)) return undefined
-  const kinds: string[] = ['sysctl', 'filter', 'address']
-  const { differences } = settings.compare(select(holder, ...kinds), select(host, ...kinds))
+  const differences: readonly SectionDifference[] = compareNetworks(cluster, holder, host)
   const off = differences.find(({ name, after }) => name === forwarding && after === '0')
   if (off !== undefined)
     return { difference: off, action: setSysctls([[forwarding, 1]], 'Turn on forwarding') }

@@ -13,8 +13,9 @@ import { judgeServices } from '../services/judge.ts'
 import { judgeTakeover } from '../services/takeover.ts'
 import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
-import { judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
+import { judgeFixedGateways, judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
+import { checkNetwork } from './standby.ts'
 
 /** The cluster after some events, as the simulation has played them. */
 export interface Aftermath {
@@ -90,12 +91,13 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     const isStillHurt: boolean = isHurt && from.includes(director.name)
     const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
       objected(hop) ??
+      evidence.find(({ is }) => is === 'no') ??
       evidence.map(each => vouch(each, cluster, service, vip)).find(({ is }) => is !== 'yes') ??
       yes
     return {
       holder: decide('holder', files),
       address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
-      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit)),
+      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), checkNetwork(visit)),
       service: decide('service', isStillHurt ? yes : checkService(visit, course)),
       server: decide('server', isStillHurt ? no : checkServer(visit, course)),
     }
@@ -131,7 +133,7 @@ function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Obj
     holder: judgeVips(vips, cluster),
     filter: judgeStaleDrops(vips, after, cluster),
     service: [...judgeHandicaps(vips, cluster), ...judgeNotifyScripts(vips, after, cluster), ...entries],
-    server: [...servers, ...judgeTakeover(vips, cluster)],
+    server: [...servers, ...judgeTakeover(vips, cluster), ...judgeFixedGateways(vips, cluster)],
   }
 }
 

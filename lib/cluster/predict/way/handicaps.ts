@@ -8,6 +8,7 @@ import { joinWords } from '../../../core/text.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeProblem, nameService } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
 import { type Concern, lacksPool, type Problem } from '../../model/problem.ts'
 import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import { blame, findBrokenScript } from '../broken.ts'
@@ -53,24 +54,25 @@ function judgeHandicap(
   cluster: Cluster,
 ): Concern | [] {
   if (arrived === undefined || !isHandicap(problem)) return []
-  const { host, rule, check, services, values } = problem
+  const { host, rule, services, values } = problem
   const concerned = [...(services ?? [])].filter(({ vip }) => vip === undefined || arrived.has(vip))
   const vips = [...(problem.vips ?? arrived)].filter(each => arrived.has(each))
   if (vips.length === 0 || (services?.size && concerned.length === 0)) return []
-  const isHarmful =
-    rule === 'standby-failed'
-      ? (values.isHarmful ??
-        concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt)))
-      : rule === 'standby-unready' ||
-        (findRule(check, rule)?.state === 'CRITICAL' && !hasTrait(rule, 'of own host'))
   const names = joinWords(
     problem.about.websites ?? (concerned.length > 0 ? concerned.map(nameService) : vips),
     3,
   )
+  const outcomes = {
+    all: ['CRITICAL', `cannot serve ${names}`],
+    some: ['CRITICAL', `cannot serve all clients of ${names}`],
+    unknown: ['UNKNOWN', `sends clients of ${names} to a server that no health check tests`],
+    none: ['WARNING', `serves ${names} with a problem`],
+  } as const
+  const [state, outcome] = outcomes[findFailing(problem, concerned, cluster)]
   return {
-    rule: 'service-would-fail',
-    state: isHarmful ? 'CRITICAL' : 'WARNING',
-    text: `${host} takes over, but ${isHarmful ? `cannot serve ${names}` : `serves ${names} with a problem`}`,
+    rule: state === 'UNKNOWN' ? 'cannot-predict' : 'service-would-fail',
+    state,
+    text: `${host} takes over, but ${outcome}`,
     because:
       rule === 'standby-unready' && values.symptom
         ? `on ${host}, ${values.symptom}`
@@ -79,6 +81,56 @@ function judgeHandicap(
     about: { host, vips, services: concerned.map(({ key }) => key) },
     values: { reason: rule, director: host },
   }
+}
+
+/** Which clients fail because of a problem of the next holder. */
+function findFailing(
+  problem: Problem,
+  concerned: readonly Service[],
+  { weighed }: Cluster,
+): 'all' | 'some' | 'unknown' | 'none' {
+  const { host, rule, check, values } = problem
+  if (rule === 'standby-unready') return 'all'
+  if (rule === 'standby-failed') {
+    const hurts = ({ direct }: Service): boolean =>
+      direct.some(each => each.host === host && each.problem?.doesHurt)
+    return (values.isHarmful ?? concerned.some(hurts)) ? 'all' : 'none'
+  }
+  if (hasTrait(rule, 'of own host')) return 'none'
+  const { state, clients } = findRule(check, rule) ?? {}
+  if (state === 'CRITICAL') return 'all'
+  // If the holder has the same problem, a failover makes nothing worse.
+  if (weighed.some(each => each.rule === rule && each.host !== host)) return 'none'
+  if (rule === 'real-server-stray' || rule === 'port-differs') return 'unknown'
+  return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
+}
+
+/** A real server whose gateway does not follow a failover sends its answers to the wrong director. */
+export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Concern[] {
+  const fixed: Problem[] = cluster.problems.filter(
+    ({ rule, clients }) => rule === 'gateway' && clients === 'nothing yet',
+  )
+  if (fixed.length === 0) return []
+  return [...groupArrivals(moves)].flatMap(([host, arrived]) =>
+    fixed.flatMap((problem): Concern | [] => {
+      const services = cluster.services.filter(
+        each =>
+          arrived.has(each.vip ?? '') &&
+          !cluster.findVip(each.vip).holders.includes(host) &&
+          each.servers.some(
+            ({ method, address }) => method === 'NAT' && cluster.index.nameOf(address) === problem.host,
+          ),
+      )
+      if (services.length === 0) return []
+      return {
+        rule: 'service-would-fail',
+        state: 'CRITICAL',
+        text: `${host} takes over, but clients of ${joinWords(services.map(nameService), 3)} get no answer from ${problem.host}`,
+        about: { host, vips: [...arrived], services: services.map(({ key }) => key) },
+        ...blame(problem, cluster),
+      }
+    }),
+  )
 }
 
 /** The evidence for each hop does not show what a notify script must do, and an earlier test was made with a working one. */

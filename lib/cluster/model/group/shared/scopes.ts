@@ -94,6 +94,9 @@ function indexSubnets(
   const known = new Map<string, string | undefined>()
   return server =>
     known.getOrInsertComputed(findHost(server), host =>
-      networkOf(host, settings.findOwnPrefix(director, host) ?? (parseAddress(host)?.family === 6 ? 64 : 24)),
+      networkOf(
+        host,
+        settings.findOwnSubnet(director, host)?.prefix ?? (parseAddress(host)?.family === 6 ? 64 : 24),
+      ),
     )
 }

@@ -44,7 +44,7 @@ export function isRouteAside(
 ): boolean {
   const [route, length = 0] = /^route (?:default|\S+\/(\d+))$/.exec(name) ?? []
   const isNearer = (address: string): boolean =>
-    hosts.every(host => Number(settings.findOwnPrefix(host, address)) > Number(length))
+    hosts.every(host => Number(settings.findOwnSubnet(host, address)?.prefix) > Number(length))
   // A routing rule may prefer another table.
   const isMain: boolean = !/\btable\b/.test(`${before} ${after}`)
   return route !== undefined && isMain && addresses.length > 0 && [...new Set(addresses)].every(isNearer)

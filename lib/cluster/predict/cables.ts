@@ -1,0 +1,95 @@
+/** A direct cable between two directors loses its link at both ends. No host can see whether a switch is between them. */
+
+import { fix, orElse } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import { isInSubnet } from '../../core/subnet.ts'
+import { joinWords } from '../../core/text.ts'
+import type { Event } from '../../simulation/situation.ts'
+import { findDevice, listTracked } from '../../simulation/vrrp/trackers.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Director } from '../model/parts.ts'
+import type { Concern } from '../model/problem.ts'
+import type { OwnSubnet } from '../model/settings/settings.ts'
+import { type Move, playAll } from './moves.ts'
+import type { Question } from './prediction.ts'
+import { cannotPredict, makeGap } from './words.ts'
+
+/** A tracked link on which no other host is known. */
+interface Cable extends OwnSubnet {
+  /** Its interface on the other director. */
+  readonly end: string
+}
+
+export function judgeCables(
+  cluster: Cluster,
+  question: Question,
+  events: readonly Event[],
+  moves: readonly Move[],
+): { concerns: Concern[]; unseen: Gap[] } {
+  const concerns: Concern[] = []
+  const unseen: Gap[] = []
+  const own: Director | undefined = cluster.findDirector(question.host)
+  const [peer, third] = cluster.directors.filter(each => each !== own)
+  if (own === undefined || peer === undefined || third !== undefined) return { concerns, unseen }
+  const losesLink = (device: string): boolean =>
+    events.some(event =>
+      event.kind === 'fails'
+        ? event.tracker.kind === 'interface' && event.tracker.name === device
+        : event.kind === 'dies' || (event.kind === 'stops' && question.kind === 'reboot'),
+    )
+  for (const { device, end, address, prefix } of listCables(own, peer, cluster)) {
+    if (!losesLink(device)) continue
+    const otherEnd: Event = { kind: 'fails', director: peer.name, tracker: { kind: 'interface', name: end } }
+    const vips: string[] = [
+      ...listHeld(moves).difference(listHeld(playAll(cluster, [...events, otherEnd]).vips)),
+    ]
+    if (vips.length === 0) continue
+    const harm: string = `both directors lose the link, and neither has ${joinWords(vips, 3)}`
+    const action = fix(
+      `If it is one, send the adverts through the interface of the VIP, and do not track ${device}`,
+    )
+    const hasRoomForTwo: boolean = prefix >= (address.includes(':') ? 126 : 30)
+    if (!hasRoomForTwo || vips.every(cluster.isVouched)) {
+      unseen.push(makeGap(`whether ${device} leads to a switch`, `with a direct cable, ${harm}`, action))
+      continue
+    }
+    const because: string = `${device} may be a direct cable, since its network has only two addresses. Then ${harm}`
+    const vouch = fix(
+      `Switch a director off once. If clients are served, list ${joinWords(vips, 3)} under failover-tested in the site file`,
+    )
+    concerns.push(
+      cannotPredict(because, [action, orElse(vouch)], {
+        text: `${peer.name} may lose its link on ${end} too`,
+        about: { host: peer.name, vips },
+        values: { reason: 'direct cable' },
+      }),
+    )
+  }
+  return { concerns, unseen }
+}
+
+function listHeld(moves: readonly Move[]): Set<string> {
+  return new Set(moves.flatMap(({ vips, after }) => (after.length > 0 ? vips : [])))
+}
+
+function listCables(
+  own: Director,
+  peer: Director,
+  { settings, realServers, findDirector, vips }: Cluster,
+): Cable[] {
+  // Clients arrive at an interface with a VIP, so it leads to a switch.
+  const withVips = new Set(peer.model.instances.flatMap(each => each.vips.map(vip => findDevice(each, vip))))
+  const ends: string[] = listTracked(peer).flatMap(({ kind, name }) =>
+    kind === 'interface' && !withVips.has(name) ? name : [],
+  )
+  if (ends.length === 0) return []
+  const others: string[] = [
+    ...vips.map(({ address }) => address),
+    ...realServers.flatMap(({ name, addresses }) => (findDirector(name) ? [] : addresses)),
+  ]
+  return settings.listOwnSubnets(own.name).flatMap(subnet => {
+    const end: string = settings.findOwnSubnet(peer.name, subnet.address)?.device ?? ''
+    const isShared: boolean = others.some(each => isInSubnet(each, subnet.address, subnet.prefix))
+    return ends.includes(end) && !isShared ? { ...subnet, end } : []
+  })
+}

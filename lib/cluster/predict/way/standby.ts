@@ -1,0 +1,97 @@
+/** A request only proves the network of the holder. That proof also holds for a standby with the same settings. */
+
+import { findScript } from '../../../checks/standby-script.ts'
+import { fix } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Setting, SettingKind } from '../../../core/setting.ts'
+import { findDevice } from '../../../simulation/vrrp/trackers.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Service } from '../../model/parts.ts'
+import type { ClusterSettings } from '../../model/settings/settings.ts'
+import { describeDifference } from '../../model/settings/words.ts'
+import { writeCommandLine } from '../../site/options/command-line.ts'
+import type { SectionDifference } from '../../wire/settings/pack.ts'
+import { type Hop, type Visit, yes } from './hop.ts'
+import { type Effect, findEffect, type Path } from './path.ts'
+
+const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
+
+/** Each service of each failure asks for them. */
+const known = new WeakMap<ClusterSettings, Map<string, readonly SectionDifference[]>>()
+
+export function compareNetworks(
+  { settings }: Cluster,
+  holder: string,
+  host: string,
+): readonly SectionDifference[] {
+  return known
+    .getOrInsertComputed(settings, () => new Map())
+    .getOrInsertComputed(
+      `${holder} ${host}`,
+      () => settings.compare(settings.of(holder, ofNetwork), settings.of(host, ofNetwork)).differences,
+    )
+}
+
+export function checkNetwork(visit: Visit): Hop {
+  const { cluster, service, director, from } = visit
+  const { name: host } = director
+  const [holder = host] = from
+  const vip: string | undefined = visit.vip ?? cluster.vips[0]?.address
+  if (service === undefined || service.isUnused || vip === undefined || from.includes(host)) return yes
+  // After a restart, the VIP returns to the director that has it now.
+  if (visit.isProven || cluster.findVip(vip).holders.includes(host)) return yes
+  if (![holder, host].every(each => cluster.settings.hasSent(each))) return yes
+  const differences: readonly SectionDifference[] = compareNetworks(cluster, holder, host)
+  if (differences.length === 0) return yes
+  const path: Path = describePath(visit, service, vip)
+  const found = differences.flatMap(difference => {
+    const effect: Effect | undefined = findEffect(difference, path)
+    return effect === undefined ? [] : { difference, effect }
+  })
+  const worst = found.find(({ effect }) => effect.is === 'stops') ?? found[0]
+  if (worst === undefined) return yes
+  const { difference, effect } = worst
+  const because: string = describeDifference(difference, holder, host, cluster.ended)
+  const isScripted: boolean = findScript(director.model.instances) !== undefined
+  const diff: string = writeCommandLine('diff', cluster.naming)
+  const align = fix(`Give ${host} the same setting as ${holder}, and compare them again`, diff)
+  const reason = { id: 'network differs', host, because, actions: [align] } as const
+  if (effect.is === 'stops' && !isScripted) {
+    const describe = (names: string): string => `${host} takes over, but cannot serve ${effect.whom} ${names}`
+    return { is: 'no', reason: { ...reason, describe } }
+  }
+  const describe = (names: string): string => `it is unknown whether ${host} serves all clients of ${names}`
+  const ofScript = isScripted && { because: `${because}. A notify script may change that`, actions: [] }
+  return { is: 'unknown', reason: { ...reason, ...ofScript, describe, isUntestable: true } }
+}
+
+function describePath({ cluster: { settings }, director }: Visit, service: Service, vip: string): Path {
+  const { name: host, model, addresses } = director
+  const read = (kind: SettingKind): readonly Setting[] =>
+    settings.read(settings.of(host, [kind]).sections[0]) ?? []
+  const servers: string[] = service.servers.map(({ address }) => address)
+  const methods = new Set(service.servers.map(({ method }) => method))
+  const kind = service.scheduler === undefined ? 'program' : methods.has('NAT') ? 'NAT' : 'direct'
+  const ofVip = model.instances.flatMap(instance =>
+    instance.vips.flatMap(each => (each.address === vip && findDevice(instance, each)) || []),
+  )
+  const ofServers: string[] = servers.flatMap(each => settings.findOwnSubnet(host, each)?.device ?? [])
+  const filtersSenders: boolean = read('sysctl').some(
+    ({ name, value }) => value !== '0' && ['all', ...ofVip].some(each => name.endsWith(`.${each}.rp_filter`)),
+  )
+  const isServer: boolean = servers.some(each => addresses.includes(each))
+  return {
+    vip,
+    servers,
+    kind,
+    ports:
+      service.port && !service.key.startsWith('FWM')
+        ? [service.port, ...service.servers.map(({ port }) => port)]
+        : [],
+    devices: [...ofVip, ...ofServers],
+    needsRoute: kind !== 'direct' || methods.has('TUN') || filtersSenders || isServer,
+    hasDefaultRoute: read('route').some(
+      ({ name, value }) => name === 'route default' && value.includes(':') === (familyOf(vip) === 6),
+    ),
+  }
+}

@@ -1,0 +1,145 @@
+import { describe, expect, test } from 'vitest'
+import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
+import { foreseeAtRest } from '../../../lib/cluster/diagnose/at-rest.ts'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
+import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
+import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
+import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import * as network from '../../../lib/parsers/settings/network.ts'
+import { balancing, pair, vip } from '../../checks/lvs-failover/cluster.ts'
+import { lookAt } from '../saved-looks.ts'
+import { readFilter, section } from '../settings/support.ts'
+
+const usual = {
+  mtu: 1500,
+  otherMtu: 1500,
+  prefix: 24,
+  routes: 'default via 192.0.2.254 dev eth0',
+  rules: '',
+  neighbours: '',
+  filter: '',
+  sysctls: {} as Record<string, string>,
+}
+type Host = Partial<typeof usual>
+
+function describeHost(number: number, own: Host) {
+  const { mtu, otherMtu, prefix, routes, rules, neighbours, filter, sysctls } = { ...usual, ...own }
+  const links = [
+    { ifname: 'eth0', mtu, addr_info: [{ local: `192.0.2.${number}`, prefixlen: 24 }] },
+    { ifname: 'eth1', mtu: otherMtu, addr_info: [{ local: `198.51.100.${number}`, prefixlen: prefix }] },
+  ]
+  const chains = '*filter\n:INPUT ACCEPT [0:0]\n:FORWARD ACCEPT [0:0]\n'
+  const values = { 'eth0.arp_ignore': '0', 'eth1.arp_ignore': '0', 'all.rp_filter': '0', ...sysctls }
+  return [
+    makeSection('links', 'link', network.listLinkSettings(links, undefined)),
+    makeSection('addresses', 'address', network.listAddressSettings(links)),
+    makeSection('routes', 'route', network.parseRouteSettings(routes, [])),
+    makeSection('routing rules', 'route', network.parseRuleSettings(rules, 'routing rule')),
+    makeSection('permanent neighbours', 'route', network.parseNeighbourSettings(neighbours)),
+    makeSection('packet filter', 'filter', readFilter(chains + filter)),
+    section(
+      'sysctl',
+      Object.fromEntries(Object.entries(values).map(([name, value]) => [`net.ipv4.conf.${name}`, value])),
+    ),
+  ]
+}
+
+async function build(config: (priority: number) => string, holder: Host, standby: Host, site = '') {
+  const look = await lookAt(pair(config), site)
+  const settings = new Map([
+    ['lvs1', describeHost(1, holder)],
+    ['lvs2', describeHost(2, standby)],
+  ])
+  return makeCluster({
+    ...look,
+    views: look.views.map(each => ({ ...each, settings: settings.get(each.host) })),
+  })
+}
+
+const vouching = `failover-tested: ["${vip}"]\n`
+const death = [{ host: 'lvs1' }] as const
+
+describe('the network of the standby differs', () => {
+  const ban = '-A INPUT -s 203.0.113.0/24 -j DROP'
+  const strict = { sysctls: { 'all.rp_filter': '1' } }
+
+  test.each<[string, Host, Host, string]>([
+    ['DR', {}, {}, 'OK'],
+    ['DR', {}, { mtu: 1400 }, 'CRITICAL'],
+    ['DR', { mtu: 1400 }, { mtu: 1400 }, 'OK'],
+    ['DR', {}, { mtu: 9000 }, 'OK'],
+    ['DR', { mtu: 9000 }, {}, 'UNKNOWN'],
+    ['DR', {}, { otherMtu: 1400 }, 'OK'],
+    ['DR', {}, { routes: '' }, 'OK'],
+    ['DR', strict, { ...strict, routes: '' }, 'UNKNOWN'],
+    ['NAT', {}, { routes: '' }, 'CRITICAL'],
+    ['NAT', {}, { routes: 'default via 192.0.2.253 dev eth0' }, 'UNKNOWN'],
+    ['NAT', {}, { routes: `${usual.routes} metric 100` }, 'OK'],
+    ['NAT', { routes: `${usual.routes} metric 100` }, {}, 'OK'],
+    ['NAT', {}, { rules: `100: from ${vip} unreachable` }, 'CRITICAL'],
+    ['NAT', { rules: '100: from all to 203.0.113.0/24 unreachable' }, {}, 'OK'],
+    ['NAT', {}, { neighbours: '192.0.2.254 dev eth0 lladdr 02:00:00:00:99:99' }, 'UNKNOWN'],
+    ['DR', {}, { routes: `${usual.routes}\n192.0.2.22 dev lo scope link` }, 'UNKNOWN'],
+    ['DR', {}, { sysctls: { 'eth0.arp_ignore': '8' } }, 'CRITICAL'],
+    ['DR', {}, { sysctls: { 'eth0.arp_ignore': '1', 'eth1.arp_ignore': '8' } }, 'OK'],
+    ['DR', {}, { filter: ban }, 'UNKNOWN'],
+    ['DR', { filter: ban }, {}, 'OK'],
+    ['DR', {}, { filter: '-A INPUT -p tcp --dport 22 -j DROP' }, 'OK'],
+    ['DR', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'OK'],
+    ['NAT', {}, { filter: '-A FORWARD -d 203.0.113.0/24 -j DROP' }, 'UNKNOWN'],
+  ])('%s with %j on the holder and %j on the standby is %s', async (method, holder, standby, state) => {
+    const cluster = await build(balancing({ method }), holder, standby)
+    expect(stateOf(predictFailure(cluster, death))).toBe(state)
+    expect(stateOf(predictFailure(cluster, [{ host: 'lvs2' }]))).toBe('OK')
+    // Only certain harm notifies.
+    expect(foreseeAtRest(cluster)?.weaknesses).toHaveLength(state === 'CRITICAL' ? 1 : 0)
+  })
+
+  test('a tested failover answers a doubt, but not a known problem', async () => {
+    expect(stateOf(predictFailure(await build(balancing(), {}, { filter: ban }, vouching), death))).toBe('OK')
+    const [concern] = predictStop(await build(balancing(), {}, { mtu: 1400 }, vouching), 'lvs1').concerns
+    expect(concern).toMatchObject({
+      state: 'CRITICAL',
+      text: `lvs2 takes over, but cannot serve large requests to ${vip}:80`,
+      because: 'MTU of eth0 is 1400 on lvs2, but 1500 on lvs1',
+    })
+  })
+
+  test('a notify script may add the missing route', async () => {
+    const config = (priority: number) =>
+      balancing({ method: 'NAT' })(priority).replace('priority', 'notify_master /usr/bin/true\n$&')
+    expect(stateOf(predictFailure(await build(config, {}, { routes: '' }), death))).toBe('UNKNOWN')
+  })
+})
+
+describe('the adverts have a link of their own', () => {
+  const config = (priority: number) =>
+    balancing()(priority).replace('interface eth0', 'interface eth1').replace('/24', '$& dev eth0')
+  const down = (host: string, name: string) => [{ host, tracker: { kind: 'interface', name } }] as const
+  const assumption = expect.objectContaining({ subject: 'whether eth1 leads to a switch' })
+
+  test('a network of two addresses may be a direct cable, which fails at both ends', async () => {
+    const cluster = await build(config, { prefix: 30 }, { prefix: 30 })
+    for (const failure of [death, [{ host: 'lvs2' }] as const, down('lvs1', 'eth1'), down('lvs2', 'eth1')])
+      expect(predictFailure(cluster, failure).concerns).toMatchObject([
+        { state: 'UNKNOWN', values: { reason: 'direct cable' } },
+      ])
+    expect(stateOf(predictFailure(cluster, down('lvs1', 'eth0')))).toBe('OK')
+    expect(predictStop(cluster, 'lvs1').concerns.filter(({ rule }) => rule === 'cannot-predict')).toEqual([])
+  })
+
+  test.each([
+    [24, ''],
+    [30, vouching],
+  ])('with /%d and %j, the switch is an assumption', async (prefix, site) => {
+    const prediction = predictFailure(await build(config, { prefix }, { prefix }, site), death)
+    expect(stateOf(prediction)).toBe('OK')
+    expect(prediction.unseen).toContainEqual(assumption)
+  })
+
+  test('a cable that keepalived does not track needs no assumption', async () => {
+    const prediction = predictFailure(await build(balancing(), { prefix: 30 }, { prefix: 30 }), death)
+    expect(stateOf(prediction)).toBe('OK')
+    expect(prediction.unseen).not.toContainEqual(assumption)
+  })
+})
