@@ -28,6 +28,8 @@ interface AddedValues {
   readonly witnesses?: string
   /** The tracked script that may have stopped keepalived. */
   readonly stopper?: string
+  /** Whether the command with which a tracked script stops keepalived has that effect. */
+  readonly movesVips?: 'yes' | 'maybe' | 'no'
   /** The program that also changes the IPVS table. */
   readonly otherOwner?: string
   /** The keywords that name a faulty script: `misc_path notify_master`. */

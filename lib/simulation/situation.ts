@@ -68,8 +68,8 @@ export interface TableRow {
 /** Something that happens to one director. */
 export type Event = { readonly director: string } & (
   | { readonly kind: 'dies' }
-  /** keepalived shuts down cleanly. */
-  | { readonly kind: 'stops' }
+  /** keepalived shuts down cleanly. With `delay`, a script stops it so long after the service has failed. */
+  | { readonly kind: 'stops'; readonly delay?: Seconds }
   /** keepalived starts with its model, and its trackers succeed unless they are in `failing`. */
   | { readonly kind: 'starts' }
   | { readonly kind: 'fails' | 'recovers'; readonly tracker: Tracked }

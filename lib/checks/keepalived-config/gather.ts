@@ -46,12 +46,17 @@ export async function gatherConfig(
   const ofHost = isDraft && found.length > 0 ? keepCertain(found, await lint('host'), probes) : found
   const tested = { path, copy: options.copy, isContained: place !== 'host' }
   const reading = toReading(config, ofHost)
+  // The weight of such a script need not move the VIPs either.
+  const stoppers: string[] = reading.remarks.flatMap(({ rule, values, about }) =>
+    rule === 'script-stops-keepalived' && values?.movesVips !== 'no' ? (about?.trackers ?? []) : [],
+  )
+  const ofPair: ConfigGiven = { ...options, preference: [...options.preference, ...stoppers] }
   return {
     path,
     configId,
     reading: success(reading),
     running: await gatherRunning(located.value, model, reading.remarks, probes, deadline),
-    peer: peer === undefined ? undefined : await gatherPeer(config, peer, options, probes, deadline),
+    peer: peer === undefined ? undefined : await gatherPeer(config, peer, ofPair, probes, deadline),
     backup:
       backup === undefined
         ? undefined

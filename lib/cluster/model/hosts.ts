@@ -84,6 +84,7 @@ function readDirector(
       instances?.map(each => markFollower(each, failing, snapshot.leaderScripts ?? [])),
     ),
     failing,
+    stoppers: readStoppers(reports),
     stuck,
     lostAdverts: isUnheard ? [...lostAdverts, 'in' as const] : lostAdverts,
     isActive:
@@ -98,6 +99,17 @@ function readDirector(
     // A difference that the measurement cannot prove is not corrected. A log is often exact only to a second.
     clock: { ...clock, ahead: Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0 },
   }
+}
+
+/** Agents before 0.13.0 do not report whether the user of the script may stop keepalived. */
+function readStoppers(reports: readonly Report[]): Director['stoppers'] {
+  return new Map(
+    reports
+      .flatMap(({ stoppers = [] }) => stoppers)
+      .flatMap(({ about, values }) =>
+        (about?.trackers ?? []).map(name => [name, values?.movesVips ?? 'maybe'] as const),
+      ),
+  )
 }
 
 function markFollower(

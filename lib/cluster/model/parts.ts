@@ -4,6 +4,7 @@ import type { Balancer } from '../../balancers/balancer.ts'
 import type { OwnProgram } from '../../balancers/program.ts'
 import type { Tree } from '../../balancers/tree.ts'
 import type { DirectResult, FailingTracker } from '../../core/observed.ts'
+import type { KnownValues } from '../../core/values.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
@@ -96,6 +97,8 @@ export interface Director
   /** Each with its role and its trackers. */
   readonly instances: Observation<readonly ObservedInstance[]>
   readonly failing: readonly FailingTracker[]
+  /** The tracked scripts with a command that stops keepalived, and whether that moves the VIPs. */
+  readonly stoppers: ReadonlyMap<string, KnownValues['movesVips']>
   /** The instances that cannot become MASTER until keepalived restarts. */
   readonly stuck: readonly string[]
   /** Its packet filter drops VRRP adverts in these directions. */

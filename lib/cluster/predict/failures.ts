@@ -20,6 +20,7 @@ import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
+import { applyStopper, qualifyScripts } from './stoppers.ts'
 import { cannotPredict } from './words.ts'
 
 /** A director dies, or one of its trackers fails. */
@@ -75,10 +76,11 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
   })
   const promotions = listPromotions(cluster, events)
-  const { after, ...prediction } = assess(cluster, { kind: 'fail', ...failures[0] }, [
-    ...events,
+  const played = assess(cluster, { kind: 'fail', ...failures[0] }, [
+    ...events.map(each => applyStopper(each, cluster)),
     ...promotions,
   ])
+  const { after, ...prediction } = qualifyScripts(played, events, cluster)
   const condition = joinWords(failures.map(each => describeQuestion({ kind: 'fail', ...each })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const rest = { ...cluster, situation: after }

@@ -26,7 +26,9 @@ export function playAll(
     const course = play(after, event)
     const earlier = new Map(moves.flatMap(move => listKeys(move).map(key => [key, move] as const)))
     after = course.after
-    moves = course.vips.map(each => {
+    moves = course.vips.map(own => {
+      const delay: Seconds | undefined = event.kind === 'stops' && hasMoved(own) ? event.delay : undefined
+      const each: VipCourse = delay ? { ...own, vacant: add(own.vacant, delay) } : own
       const failed = event.kind === 'fails' && each.isTracked ? [event] : []
       const [first] = earlier.size === 0 ? [] : listKeys(each).flatMap(key => earlier.get(key) ?? [])
       return first === undefined ? { ...each, failed } : join(first, { ...each, failed })

@@ -5,6 +5,10 @@ import { baseName } from './processes.ts'
 /** The commands of a shell script that do not work as its author expects, each by its line. */
 export interface ScriptTraps {
   readonly stopsKeepalived: number | undefined
+  /** That command uses sudo. */
+  readonly usesSudo: boolean
+  /** After SIGKILL, the VIPs stay on their interface. After a new start, they may come back. */
+  readonly mayKeepVips: boolean
   readonly findsItself: number | undefined
 }
 
@@ -25,15 +29,21 @@ interface Pipeline {
 }
 
 const longestCommand = 300
-const ending = '(?: -(?:s )?(?:9|15|(?:SIG)?(?:TERM|KILL)|[xqf]))*'
+const ending = '(?: -(?:s |-signal[ =])?(?:2|9|15|(?:SIG)?(?:INT|TERM|KILL)|[xqfw]))*'
+const daemon: string = String.raw`(?:/\S*/)?keepalived`
+const pidFile: string = String.raw`\S*/keepalived\.pid`
+const printPid: string = String.raw`(?:/\S*/)?(?:(?:cat |head -(?:n ?)?1 |< ?)${pidFile}|(?:pidof|pgrep)(?: -[xfos]+)* ${daemon})(?: 2> ?/dev/null)?`
 const stopping = new RegExp(
-  `^(?:sudo (?:-n )?(?:/\\S*/)?)?(?:${[
-    String.raw`systemctl(?: -\S+)* (?:stop|kill)(?: \S+)* keepalived(?:\.service)?`,
-    '(?:(?:rc-)?service )?keepalived stop',
-    `(?:killall|pkill)${ending} keepalived`,
-    String.raw`kill${ending} (?:\$\(|\x60)(?:cat \S*/keepalived\.pid|(?:pidof|pgrep) keepalived)[)\x60]`,
+  String.raw`(?:^| \| )(?:(?:sudo(?: -n)?|exec|nohup|setsid|timeout \w+) (?:/\S*/)?)*(?:${[
+    String.raw`systemctl(?: -\S+)* (?:stop|kill|(?:disable|mask) --now)(?: \S+)* keepalived(?:\.service)?`,
+    String.raw`(?:(?:(?:rc-)?service|invoke-rc\.d) )?keepalived stop`,
+    `(?:killall|pkill)${ending} ${daemon}`,
+    `pkill${ending} (?:-F|--pidfile) ${pidFile}`,
+    String.raw`kill${ending} (?:\$\(|\x60)${printPid}[)\x60]`,
+    String.raw`${printPid} \| xargs(?: -r)? kill${ending}$`,
   ].join('|')})(?: |$)`,
 )
+const starting: RegExp = /\b(?:re)?start keepalived(?![\w-])|\bkeepalived (?:re)?start\b|^keepalived(?: -|$)/
 
 /** A text that the parser does not understand has no traps. */
 export function parseTrackedScript(text: string, own?: OwnProcess): ScriptTraps {
@@ -47,10 +57,29 @@ export function parseTrackedScript(text: string, own?: OwnProcess): ScriptTraps 
     if ((isCounted || each.isCaptured) && !expectsNone) return false
     return matchesOwn(each.commands.slice(0, isCounted ? -1 : undefined).join(' | '), own)
   }
+  const lines: string[] = expandVariables(pipelines, text)
+  const at: number = lines.findIndex(each => stopping.test(each))
+  const stop: string = lines[at] ?? ''
   return {
-    stopsKeepalived: pipelines.find(({ commands }) => commands.some(each => stopping.test(each)))?.line,
+    stopsKeepalived: pipelines[at]?.line,
+    usesSudo: /\bsudo /.test(stop),
+    mayKeepVips:
+      /[ =-](?:9|(?:SIG)?KILL)\b/.test(stop) || lines.slice(at + 1).some(each => starting.test(each)),
     findsItself: pipelines.find(findsItself)?.line,
   }
+}
+
+/** Returns one line for each pipeline. It only replaces the variables that the script sets once. */
+function expandVariables(pipelines: readonly Pipeline[], text: string): string[] {
+  const values = new Map<string, string | undefined>()
+  const expand = (line: string): string =>
+    line
+      .replace(/\$(?:(\w+)|\{(\w+)\})/g, (whole, bare, braced) => values.get(bare ?? braced) ?? whole)
+      .slice(0, longestCommand)
+  for (const [, name = '', value = ''] of text.matchAll(/^[ \t]*(?:local |readonly )?(\w+)=(.*)/gm))
+    values.set(name, values.has(name) ? undefined : expand(value.replace(/["']/g, '').trim()))
+  // A bar within a command is a part of a quoted text.
+  return pipelines.map(({ commands }) => commands.map(each => expand(each).replaceAll('|', '')).join(' | '))
 }
 
 /** A script that compares with another number may allow for its own processes. */

@@ -74,7 +74,9 @@ export function findReason(holder: Holder, cluster: Cluster): StayReason | undef
     each => each.name !== holder.name && (!each.instances.or(undefined) || findRival(holder.instance, each)),
   )
   if (failing !== undefined) return askAll(standbys.map(each => explainStandby(holder, each, failing)))
-  const foreseen = askAll(standbys.map(each => foresee(holder, each, watching)))
+  const stoppers = cluster.findDirector(holder.name)?.stoppers
+  const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
+  const foreseen = mayStop ? undefined : askAll(standbys.map(each => foresee(holder, each, watching)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')

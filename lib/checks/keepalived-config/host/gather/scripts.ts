@@ -50,7 +50,7 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
     mark: first?.mark,
     related: others.slice(0, 5).map(({ mark }) => ({ mark, text: 'the same script' })),
     affected: scripts.map(({ mark }) => mark),
-    values: { script: first?.words[0] ?? '', keywords: listKeywords(scripts) },
+    values: { ...problem.values, script: first?.words[0] ?? '', keywords: listKeywords(scripts) },
   }
 }
 

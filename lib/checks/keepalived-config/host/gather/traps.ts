@@ -51,7 +51,7 @@ export async function lintTraps(
     for (const trap of await findTraps(first, model.global.version, probes, readPublic, findUser))
       for (const script of scripts) found.push({ trap, script })
   }
-  return groupAlike(found, ({ trap }) => JSON.stringify(trap.text)).map(same =>
+  return groupAlike(found, ({ trap }) => JSON.stringify([trap.text, trap.values])).map(same =>
     atScripts(
       same[0].trap,
       same.map(({ script }) => script),
@@ -81,7 +81,7 @@ export async function findTraps(
     ...(await lintFirstLine(path, found.value, probes)),
     ...lintOperators(script.words, found.value, source.text),
     ...(await lintSignal(source.text || script.words.join(' '), findUser)),
-    ...(script.keyword === 'script' ? await lintSource(script.words, source) : []),
+    ...(script.keyword === 'script' ? await lintSource(script.words, source, findUser) : []),
   ]
 }
 
@@ -216,11 +216,12 @@ async function readSource(
 async function lintSource(
   words: readonly string[],
   { text, file, name }: ShellSource,
+  findUser: () => Promise<string>,
 ): Promise<HostDiagnostic[]> {
   if (!/keepalived|grep/.test(text)) return []
   const { parseTrackedScript } = await import('../../../../parsers/host/tracked-script.ts')
   const own = { name, commandLine: words.join(' '), isInline: file === undefined }
-  const { stopsKeepalived, findsItself } = parseTrackedScript(text, own)
+  const { stopsKeepalived, usesSudo, mayKeepVips, findsItself } = parseTrackedScript(text, own)
   const subject = (line: number): string =>
     file === undefined ? 'the script' : `line ${line} of ${quote(file)}`
   const found: HostDiagnostic[] = []
@@ -230,11 +231,13 @@ async function lintSource(
       text: `${subject(findsItself)} finds itself among the processes, so it does not notice that the service has ended`,
       hint: [fix('Search for the exact name of the process, with pgrep -x')],
     })
-  if (stopsKeepalived !== undefined)
-    found.push({
-      rule: 'script-stops-keepalived',
-      text: `${subject(stopsKeepalived)} stops keepalived: after one failure, this director stays out until somebody starts it`,
-      hint: [fix('Use exit 1 instead, and track the script without weight')],
-    })
+  if (stopsKeepalived === undefined) return found
+  const isRoot: boolean = (await findUser()) === 'root'
+  found.push({
+    rule: 'script-stops-keepalived',
+    text: `${subject(stopsKeepalived)} stops keepalived: after one failure, this director stays out until somebody starts it`,
+    hint: [fix('Use exit 1 instead, and track the script without weight')],
+    values: { movesVips: isRoot && !mayKeepVips ? 'yes' : isRoot || usesSudo ? 'maybe' : 'no' },
+  })
   return found
 }
