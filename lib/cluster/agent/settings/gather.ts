@@ -1,4 +1,5 @@
 /** The settings of this host, from what its checks have read. */
+
 import { listTableSettings } from '../../../balancers/ipvs/settings.ts'
 import { type FoundProxy, findProxies } from '../../../balancers/proxy/running.ts'
 import type { DriftFacts } from '../../../checks/ipvs-drift/facts.ts'
@@ -8,6 +9,7 @@ import type { DirectorOptions } from '../../../checks/lvs-director/options.ts'
 import type { RealServerFacts } from '../../../checks/lvs-realserver/facts.ts'
 import { markTime, type Setting } from '../../../core/setting.ts'
 import { parseTimeouts } from '../../../parsers/ipvs/limits.ts'
+import { filesOf } from '../../../parsers/keepalived/read-config.ts'
 import { listKeepalivedSettings } from '../../../parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '../../../parsers/settings/limits.ts'
 import { locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
@@ -21,6 +23,7 @@ import { type Checked, factsOf } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
 import { findVersion, gatherProxy, gatherStopped } from './proxies.ts'
 import type { Readings } from './readings.ts'
+import { sumScripts } from './scripts.ts'
 import { addLoaded, makeSection, type OwnContext } from './section.ts'
 
 export async function gatherSettings(
@@ -41,7 +44,7 @@ export async function gatherSettings(
     return [...(await gatherProxy(name, proxy, context)), ...(await gatherProgram(program, context))]
   })
   const all: Section[][] = await Promise.all([
-    gatherKeepalived(checked, context),
+    gatherKeepalived(checked, proxies, context),
     gatherTable(checked, readings),
     ...ofProxies,
     gatherStopped(proxies, context),
@@ -52,7 +55,22 @@ export async function gatherSettings(
   return all.flat()
 }
 
-async function gatherKeepalived(checked: readonly Checked[], context: OwnContext): Promise<Section[]> {
+/** A notify script may load these files, or start a program that does. */
+const ofBalancers: readonly string[] = [
+  '/etc/keepalived',
+  '/etc/haproxy',
+  '/etc/nginx',
+  '/etc/ha.d',
+  '/etc/ldirectord.cf',
+  '/etc/ipvsadm.rules',
+  '/etc/sysconfig/ipvsadm',
+]
+
+async function gatherKeepalived(
+  checked: readonly Checked[],
+  proxies: readonly FoundProxy[],
+  context: OwnContext,
+): Promise<Section[]> {
   const { probes, deadline } = context
   const own = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
   if (own?.local === undefined || own.local.needsNoKeepalived) return []
@@ -65,11 +83,21 @@ async function gatherKeepalived(checked: readonly Checked[], context: OwnContext
   if (!files.ok) return [makeSection(name, 'keepalived', files)]
   const read = await readComplete(facts.config, files.value)
   if (!read.ok) return [makeSection(name, 'keepalived', read)]
-  const section: Section = makeSection(
-    name,
-    'keepalived',
-    listKeepalivedSettings(read.value, files.value.sources),
-  )
+  const { sources } = files.value
+  const { scripts } = read.value.model
+  const dormant: string[] = ofBalancers.filter(path => proxies.every(each => path !== `/etc/${each.process}`))
+  const isInContainer: boolean = located.ok && located.value.root !== undefined && scripts.length > 0
+  const section: Section = {
+    ...makeSection(name, 'keepalived', listKeepalivedSettings(read.value, sources)),
+    scripts: isInContainer
+      ? undefined
+      : await sumScripts(
+          scripts,
+          dormant,
+          filesOf(sources).map(({ path }) => path),
+          probes,
+        ),
+  }
   const running = facts.keepalived.ok ? facts.keepalived.value.running : undefined
   if (running === undefined) return [section]
   const loaded = findLoaded(facts, 0)

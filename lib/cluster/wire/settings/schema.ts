@@ -21,6 +21,8 @@ const section = z.object({
   reload: name.optional(),
   /** Its proxy does not run, so `used` is what a start would load. */
   isStopped: z.boolean().optional(),
+  /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable, and from agents before 0.13.0. */
+  scripts: z.int().min(0).optional(),
   /** Only for a section that the monitoring host remembers: when a look has last had it. */
   seen: time.optional(),
 })

@@ -1,0 +1,91 @@
+/** One number that changes with the scripts of keepalived, and with the files that they may load at a failover. */
+import { dirname, join } from 'node:path'
+import { searchProgram } from '../../../checks/keepalived-config/host/gather/scripts.ts'
+import { checksum, makeChecksum } from '../../../core/checksum.ts'
+import type { Script } from '../../../parsers/keepalived/model.ts'
+import type { Probes } from '../../../probe/probes.ts'
+
+type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listFolder' | 'door'>
+
+const maxFiles: number = 500
+const maxBytes: number = 262_144
+const ofKernel: RegExp = /^\/(?:proc|sys|dev)(?:\/|$)/
+const ofSystem: RegExp = /^(?:\/usr)?\/(?:s?bin|lib\w*)(?:\/|$)/
+/** Scripts write such files, editors leave them behind, and certificates are renewed. */
+const fleeting: RegExp =
+  /^\/(?:run|var|tmp)\/|(?:[/._-](?:log|pid|lock|state|status)|\.(?:bak|swp|pem|crt|key)|~)$/
+
+/**
+ * Returns undefined if a file is unreadable. A script may contain a password, so its text only adds one of 251 values.
+ * Its size and its time show the other changes. Of any other file, only these two count.
+ * @param dormant the files and folders that a notify script may load, although it does not name them
+ * @param loaded the files whose settings the agent sends
+ */
+export async function sumScripts(
+  scripts: readonly Script[],
+  dormant: readonly string[],
+  loaded: readonly string[],
+  probes: FileProbes,
+): Promise<number | undefined> {
+  const programs: string[] = await Promise.all(
+    [...new Set(scripts.map(({ words: [program = ''] }) => program))]
+      .filter(each => !each.startsWith('<'))
+      .map(async each =>
+        each.includes('/') ? each : ((await searchProgram(each, probes.describeFile))?.path ?? each),
+      ),
+  )
+  // The folder of keepalived is unknown.
+  if (programs.some(each => !each.startsWith('/'))) return undefined
+  const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify')) ? dormant : []
+  const paths = new Set([
+    ...programs,
+    ...scripts.flatMap(({ words }) => listPaths(words.join(' '))),
+    ...roots,
+  ])
+  const lines: string[] = []
+  for (const path of paths) {
+    if (paths.size > maxFiles) return undefined
+    if (ofKernel.test(path) || loaded.includes(path)) continue
+    const isNamedScript: boolean = programs.includes(path) || /\.(?:sh|bash|py|pl)$/.test(path)
+    const about = await probes.describeFile(path)
+    const isScript: boolean = isNamedScript || (about.ok && about.value.firstLine?.startsWith('#!') === true)
+    if (!isScript && fleeting.test(path)) continue
+    if (!about.ok && about.kind !== 'missing') return undefined
+    if (!about.ok) continue
+    const { type, mode, owner, size, modified, firstLine, changeable } = about.value
+    if (type === 'directory' && roots.some(root => `${path}/`.startsWith(`${root}/`))) {
+      const names = probes.door && changeable.length > 0 ? undefined : await probes.listFolder(path, maxFiles)
+      if (!names?.ok) return undefined
+      for (const name of names.value) if (!name.startsWith('.')) paths.add(join(path, name))
+    }
+    const isBinary: boolean = firstLine?.startsWith('\x7fELF') === true
+    if (type !== 'file' || (isBinary && ofSystem.test(path))) continue
+    lines.push(`${path} ${mode} ${owner} ${size} ${Math.floor(modified / 1000)}`)
+    if (isBinary || !(isNamedScript || mode & 0o111)) continue
+    const content = await probes.readFile(path, maxBytes)
+    // Only root may lead the door to other files.
+    if (!content.ok || (probes.door && changeable.length > 0)) return undefined
+    const text: string = content.value.toString('latin1')
+    lines.push(makeChecksum(text))
+    for (const each of await listUsed(path, text, probes)) paths.add(each)
+  }
+  return checksum(lines.join('\n'))
+}
+
+/** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */
+async function listUsed(path: string, text: string, probes: FileProbes): Promise<string[]> {
+  const commands: string = text.replace(/^[ \t]*#.*|>[ \t]*[^\s;&|]+/gm, '')
+  const words = new Set(commands.match(/[\w.+-]+/g))
+  const folders: string[] = [dirname(path), '/usr/local/sbin', '/usr/local/bin'].filter(
+    each => !ofSystem.test(each),
+  )
+  const near = folders.map(async (folder): Promise<string[]> => {
+    const names = await probes.listFolder(folder, 10 * maxFiles)
+    return names.ok ? names.value.filter(name => words.has(name)).map(name => join(folder, name)) : []
+  })
+  return [...listPaths(commands), ...(await Promise.all(near)).flat()]
+}
+
+function listPaths(text: string): string[] {
+  return text.match(/(?<![\w/:.})])(?:\/[\w.+@-]+){2,}/g) ?? []
+}

@@ -1,0 +1,62 @@
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { sumScripts } from '../../../lib/cluster/agent/settings/scripts.ts'
+import { seenFrom } from '../../../lib/probe/host/container.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+import { instance } from '../../checks/lvs-failover/cluster.ts'
+import { modelOf } from '../description/support.ts'
+
+const text: string = '#!/bin/sh\n. /etc/default/role\nset_state\necho $1 >/etc/role\n'
+let root: string
+
+/** Each file gets the same time, so that only its text and its size differ. */
+function write(path: string, content: string): void {
+  mkdirSync(dirname(root + path), { recursive: true })
+  writeFileSync(root + path, content, { mode: content.startsWith('#!') ? 0o755 : 0o644 })
+  utimesSync(root + path, 1, 1)
+}
+
+function sum(more: Partial<Probes> = {}): Promise<number | undefined> {
+  const { scripts } = modelOf(instance(100, 'notify_master /opt/lb/notify'))
+  const listFolder: Probes['listFolder'] = (path, limit) => world.listFolder(root + path, limit)
+  return sumScripts(scripts, ['/etc/keepalived'], ['/etc/keepalived/keepalived.conf'], {
+    ...seenFrom(root, world),
+    listFolder,
+    ...more,
+  })
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'scripts-'))
+  write('/opt/lb/notify', text)
+})
+afterEach(() => rmSync(root, { recursive: true }))
+
+test.each([
+  ['/opt/lb/notify', true],
+  ['/etc/default/role', true],
+  ['/usr/local/sbin/set_state', true],
+  ['/etc/keepalived/master/servers.conf', true],
+  ['/etc/keepalived/keepalived.conf', false],
+  ['/etc/keepalived/notify.log', false],
+  ['/etc/role', false],
+  ['/usr/local/sbin/backup', false],
+])('a change of %s counts: %s', async (path, counts) => {
+  const before: number | undefined = await sum()
+  write(path, path.startsWith('/etc') ? 'MASTER' : text.replace('$1', '$2'))
+  expect(await sum()).toBeDefined()
+  expect((await sum()) !== before).toBe(counts)
+})
+
+test('an unreadable script has no sum', async () => {
+  expect(await sum({ readFile: async () => failure('denied', 'it is closed') })).toBeUndefined()
+})
+
+test('the door follows no script that another user may change', async () => {
+  chmodSync(`${root}/opt/lb/notify`, 0o777)
+  expect(await sum({ door: {} as NonNullable<Probes['door']> })).toBeUndefined()
+})
