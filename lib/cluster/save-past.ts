@@ -2,6 +2,7 @@ import type { Probes } from '../probe/probes.ts'
 import type { ClusterKey } from './look/last-known.ts'
 import { openSightings } from './look/sightings.ts'
 import type { Cluster } from './model/cluster.ts'
+import { continueFailovers } from './model/sightings/failovers.ts'
 import { rememberSettings } from './remember-settings.ts'
 import type { Snapshot } from './wire/look.ts'
 
@@ -18,6 +19,7 @@ export async function savePast(
   const isSaved: boolean = await openSightings(snapshot.layout, key, probes).save({
     run: { began, ended, active },
     list,
+    failovers: continueFailovers(snapshot, cluster),
   })
   const whole: Snapshot = await rememberSettings(snapshot, key, probes, cluster)
   return isSaved ? whole : { ...whole, hasNoStore: true }

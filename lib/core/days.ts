@@ -23,3 +23,11 @@ export function formatTime(time: number, now?: number): string {
   const [day, clock] = [local(time).slice(0, 10), local(time).slice(11, 19)]
   return now !== undefined && local(now).startsWith(day) ? clock : `${day} ${clock}`
 }
+
+/** `14 March` in the time zone of this host. */
+export function formatDay(time: number): string {
+  const names: string =
+    'January February March April May June July August September October November December'
+  const date = new Date(time)
+  return `${date.getDate()} ${names.split(' ')[date.getMonth()]}`
+}

@@ -30,9 +30,12 @@ export async function loadSightings(
   const file: StoredFile<Sightings> = openSightings(layout, options, probes)
   const saved: Sightings | undefined = await file.load()
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
-  const { run, list } = saved ?? (await loadOlder(layout, options, probes))
+  const { run, list, failovers } = saved ?? (await loadOlder(layout, options, probes))
   const kept: readonly Sighting[] = options['forget-sources'] ? forgetSources(list) : list
-  return { observer, sightings: { run, list: options['confirm-repair'] ? kept.map(endAlarm) : kept } }
+  return {
+    observer,
+    sightings: { run, failovers, list: options['confirm-repair'] ? kept.map(endAlarm) : kept },
+  }
 }
 
 /** Nothing could end an alarm whose source is gone. */

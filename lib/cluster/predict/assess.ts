@@ -38,6 +38,7 @@ import { describeDifferences, judgeGateway } from './way/differences.ts'
 import type { Aftermath } from './way/follow.ts'
 import { listScripts } from './way/handicaps.ts'
 import { judgeWays } from './way/judge.ts'
+import { listProven } from './way/precedents.ts'
 
 /** Plays some events through VRRP and IPVS, and judges what clients get afterwards. */
 export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
@@ -52,10 +53,12 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
       ...judgeGateway(vips, cluster),
       ...judgePresent(vips, cluster),
     ]
+    const proven = listProven(events, vips, cluster)
     return {
+      proven,
       services,
       concerns,
-      unseen: [...listScripts(vips, cluster), ...listUnseenStandbys(vips, cluster)],
+      unseen: [...listScripts(vips, cluster, proven), ...listUnseenStandbys(vips, cluster)],
     }
   })
   const general = listGeneralDoubts(cluster)
@@ -71,6 +74,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
     outcome: isRerouted && hasOthers ? 'the other directors get its clients' : describeMoves(moves),
     // A wrong start would lead to false problems.
     concerns: general.length > 0 ? general : variants.length > 1 ? keepDistinct(own) : own,
+    precedents: variants.flatMap(({ proven }) => proven.map(({ text }) => text)),
     vips: moves,
     services,
     broken: cluster.isFilesOnly || isRerouted ? undefined : countBroken([...services, cut]),

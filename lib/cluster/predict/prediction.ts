@@ -22,6 +22,8 @@ export interface Prediction {
   readonly broken?: number
   /** Further sentences, such as the order of a reload. */
   readonly notes: readonly string[]
+  /** Sentences about the real failovers that support it. */
+  readonly precedents?: readonly string[]
   /** Of a reload or a reboot: what differs afterwards. */
   readonly changes?: readonly Change[]
   /** Of planned work: all steps in their order. */
@@ -83,6 +85,13 @@ export function describeQuestion(question: Question): string {
   if (program !== undefined) return `${program} dies on ${host}`
   if (tracker === undefined) return host === '' ? 'nothing changes' : `${host} dies`
   return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
+}
+
+/** Beside a bad verdict, they would mislead. */
+export function listPrecedents(predictions: readonly Prediction[]): string[] {
+  return predictions.every(isAllowed)
+    ? [...new Set(predictions.flatMap(({ precedents = [] }) => precedents))]
+    : []
 }
 
 /** Each subject once. */

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { trafficSources } from '../../balancers/traffic/traffic.ts'
 import { limits } from '../../core/limits.ts'
+import { failoversSchema } from './failovers.ts'
 import { amount, flag, name, names, type TypeOf, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
@@ -69,5 +70,6 @@ export const sightingsSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
   list: z.array(sightingSchema).max(kinds.length * limits.sightings),
+  failovers: failoversSchema.optional().catch(undefined),
 })
 export type Sightings = TypeOf<typeof sightingsSchema>

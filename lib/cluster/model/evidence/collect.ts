@@ -15,6 +15,7 @@ import {
 } from './clients.ts'
 import type { Coverage, Entry, Evidence, Reason } from './evidence.ts'
 import { type HostSource, type KeyedEntry, type Records, toResult } from './evidence.ts'
+import { indexFailovers } from './failovers.ts'
 import { listPoolEntries, listServerEntries } from './servers.ts'
 import { indexFailures, listHostSources } from './sources.ts'
 import { listVisitEntries } from './visits.ts'
@@ -61,6 +62,7 @@ export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
     ofService: key => services.get(key) ?? [],
     ofWebsite: name => websites.get(name) ?? [],
     ofVip: address => [readPing(parts.findVip(address), time)],
+    ofFailover: indexFailovers(snapshot, parts),
     listServers: () =>
       toRecords(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),
   }

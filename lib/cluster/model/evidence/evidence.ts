@@ -1,6 +1,7 @@
 /** Evidence is what the sources of one snapshot have shown about the services, websites and servers. It contains no opinion. */
 
 import type { SourceReport } from '../../../balancers/source.ts'
+import type { Service } from '../parts.ts'
 
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
 
@@ -61,9 +62,27 @@ export interface Evidence {
   readonly ofService: (key: string) => readonly Entry[]
   readonly ofWebsite: (name: string) => readonly Entry[]
   readonly ofVip: (address: string) => readonly Entry[]
+  /** undefined if no run has seen the VIP of this service move in that direction. */
+  readonly ofFailover: (service: Service, next: Handover) => Precedent | undefined
   readonly websites: Records
   /** The real servers and back ends, as each director sees them. */
   readonly listServers: () => Records
+}
+
+/** A Handover is a failover that may come. */
+export interface Handover {
+  readonly from: string
+  readonly to: string
+  /** `stop`, `death`, or a tracker as keyOf() writes it. */
+  readonly event: string
+  readonly vips: ReadonlySet<string>
+}
+
+/** A Precedent is a failover that has happened. */
+export interface Precedent {
+  readonly time: number
+  /** Why it proves nothing: `it is more than 90 days old`. */
+  readonly flaw: string | undefined
 }
 
 /** Records are the entries of some subjects, by their names. */

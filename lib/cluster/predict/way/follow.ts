@@ -15,6 +15,7 @@ import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
 import { judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
+import { indexHandovers, recall } from './precedents.ts'
 
 /** The cluster after some events, as the simulation has played them. */
 export interface Aftermath {
@@ -62,6 +63,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
   const files: Hop = aftermath ? checkFiles(cluster, situation) : yes
   const unmanaged: Hop = aftermath ? checkUnmanaged(cluster, aftermath) : yes
   const usual: readonly string[] = findUsualHolder(cluster, aftermath)
+  const handovers = indexHandovers(aftermath?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): Way['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
@@ -90,7 +92,9 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     const isStillHurt: boolean = isHurt && from.includes(director.name)
     const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
       objected(hop) ??
-      evidence.map(each => vouch(each, cluster, service, vip)).find(({ is }) => is !== 'yes') ??
+      evidence
+        .map(each => recall(vouch(each, cluster, service, vip), visit, handovers.get(vip)))
+        .find(({ is }) => is !== 'yes') ??
       yes
     return {
       holder: decide('holder', files),

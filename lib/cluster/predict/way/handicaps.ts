@@ -13,6 +13,7 @@ import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import { blame, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
 import { addHost, makeGap } from '../words.ts'
+import type { Proven } from './precedents.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -111,7 +112,11 @@ export function judgeNotifyScripts(moves: readonly Move[], after: Situation, clu
 }
 
 /** A notify script only runs at a failover. The evidence for each hop does not depend on it. */
-export function* listScripts(moves: readonly Move[], cluster: Cluster): Generator<Gap> {
+export function* listScripts(
+  moves: readonly Move[],
+  cluster: Cluster,
+  proven: readonly Proven[],
+): Generator<Gap> {
   for (const [host, vips] of groupArrivals(moves)) {
     const { instances = [] } = findSimulated(cluster.situation, host)?.model ?? {}
     const names = new Set(
@@ -124,7 +129,7 @@ export function* listScripts(moves: readonly Move[], cluster: Cluster): Generato
     )
     const isTested = (): boolean =>
       [...vips, ...cluster.services.filter(({ vip = '' }) => vips.has(vip))].some(cluster.isVouched)
-    if (script === undefined || isTested()) continue
+    if (script === undefined || isTested() || proven.some(each => each.host === host)) continue
     const subject: string = `what ${script.keyword} ${script.program} does on ${host}`
     yield makeGap(subject, 'that only shows when it becomes MASTER', fix('Test a failover at a quiet time'))
   }

@@ -5,6 +5,7 @@ import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Service } from '../../model/parts.ts'
 import { type Line, makeLines } from './budget.ts'
 
 /** A standby about which a run cannot tell whether it could serve. */
@@ -14,7 +15,19 @@ interface Untested {
   readonly socket: Readiness['socket']
 }
 
-function listUntested({ directors, realServers, problems, index, isVouched }: Cluster): Untested[] {
+/** The proxy of this standby has served the clients after the loss of their director. */
+function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster): boolean {
+  if (!service?.branches.length) return false
+  const [from = ''] = cluster.findVip(service.vip).holders
+  const vips = new Set(
+    cluster.vips.flatMap(({ address, holders }) => (holders.includes(from) ? address : [])),
+  )
+  const found = cluster.evidence.ofFailover(service, { from, to, event: 'death', vips })
+  return found !== undefined && found.flaw === undefined
+}
+
+function listUntested(cluster: Cluster): Untested[] {
+  const { directors, realServers, problems, index, isVouched } = cluster
   const isUnready = (host: string, key: string) =>
     problems.some(
       each => each.host === host && each.values.role === 'standby' && each.about.services?.includes(key),
@@ -26,7 +39,7 @@ function listUntested({ directors, realServers, problems, index, isVouched }: Cl
     sockets.flatMap(({ key, isHeld, socket }) => {
       const [service] = index.findServices(key)
       if (isHeld || isUnready(host, key) || isVouched(service)) return []
-      if (isUntested({ socket })) return { host, key, socket }
+      if (isUntested({ socket })) return hasTakenOver(host, service, cluster) ? [] : { host, key, socket }
       // Without a request to the VIP, nobody expects one to a standby. While the VIP fails, its sentence compares them.
       if (service === undefined || failing.has(service)) return []
       return service.answersOn(host).or(undefined) === undefined ? { host, key, socket } : []

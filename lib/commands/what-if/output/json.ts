@@ -1,5 +1,5 @@
 import { findGap, hasMoved, listRivals, nameHolders } from '../../../cluster/predict/moves.ts'
-import { listUnseen, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { listPrecedents, listUnseen, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/options/refusal.ts'
 import type { Predicted } from '../../../cluster/what-if.ts'
 import { renderFacts } from '../../../core/render.ts'
@@ -73,7 +73,7 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       }),
     ),
     brokenConnections: broken,
-    notes,
+    notes: [...notes, ...listPrecedents([prediction])],
     changes,
     steps,
   }

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
-import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { listPrecedents, type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import { paint } from '../../../core/render.ts'
@@ -112,7 +112,8 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
 }
 
 /** The real servers that remain. Services with the same ones share a line. */
-export function renderServices({ services }: Prediction, { realServers }: Cluster, style: Style): string[] {
+export function renderServices(prediction: Prediction, { realServers }: Cluster, style: Style): string[] {
+  const { services } = prediction
   const hosts = new Map(
     realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
   )
@@ -120,6 +121,7 @@ export function renderServices({ services }: Prediction, { realServers }: Cluste
   const describe = ({ outcome, before, after }: ServiceCourse) => {
     const names = listSome([...new Set(after.map(each => hosts.get(each) ?? each))], limit)
     if (outcome === 'unknown') return 'unknown'
+    if (outcome === 'missing' && listPrecedents([prediction]).length > 0) return 'as in the last failover'
     if (outcome === 'sorry server') return 'only the sorry server'
     return after.length === 0
       ? 'none'

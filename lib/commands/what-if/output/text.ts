@@ -2,6 +2,7 @@ import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Concern } from '../../../cluster/model/problem.ts'
 import {
   isAllowed,
+  listPrecedents,
   listUnseen,
   type Prediction,
   type Step,
@@ -58,7 +59,11 @@ function renderAll(
     `${services.length === 0 ? 'the VIPs have a director' : 'clients are served'} after each of ${count(predictions.length, 'single failure')}`,
     style,
   )
-  return [isSafe ? [headline] : [], ...renderConcerns(predictions, style), renderFailures(predictions, style)]
+  return [
+    isSafe ? [headline, ...renderPrecedents(predictions)] : [],
+    ...renderConcerns(predictions, style),
+    renderFailures(predictions, style),
+  ]
 }
 
 function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
@@ -68,7 +73,9 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (rea
   const connections =
     broken === undefined ? [] : [`${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`]
   return [
-    state === 'OK' ? [label(state, `if ${condition}, ${outcome}`, style)] : [],
+    state === 'OK'
+      ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPrecedents([prediction])]
+      : [],
     ...renderConcerns([prediction], style),
     renderChanges(prediction, style),
     ...(isBlind
@@ -76,10 +83,14 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (rea
       : [
           renderVips(prediction, style),
           renderServices(prediction, cluster, style),
-          [...connections, ...notes].map(clean),
+          [...connections, ...notes, ...(state === 'OK' ? [] : listPrecedents([prediction]))].map(clean),
         ]),
     renderSteps(prediction.steps ?? []),
   ]
+}
+
+function renderPrecedents(predictions: readonly Prediction[]): string[] {
+  return listPrecedents(predictions).map(each => clean(`because: ${each}`))
 }
 
 /** One mistake that shows in several failures is one block. */

@@ -1,0 +1,90 @@
+/** What the failovers of the past show about the next one. */
+
+import { storedFiles } from '../../../probe/files/stored-files.ts'
+import type { Failover, HostSums } from '../../wire/failovers.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import type { Parts, Service } from '../parts.ts'
+import { sumHosts } from '../settings/sums.ts'
+import type { Evidence, Handover, Precedent } from './evidence.ts'
+
+const maxDays: number = 90
+
+export function isClockSetBack({ sightings, ended }: Snapshot): boolean {
+  return (sightings?.failovers?.last.time ?? 0) > ended + storedFiles.sightings.maxAhead
+}
+
+export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFailover'] {
+  const all: readonly Failover[] = snapshot.sightings?.failovers?.list ?? []
+  let present: readonly HostSums[] | undefined
+  const changes = new Map<Failover, Map<string, string | undefined>>()
+  const findChange = (failover: Failover, host: string): string | undefined =>
+    changes.getOrInsert(failover, new Map()).getOrInsertComputed(host, () => {
+      present ??= sumHosts(snapshot)
+      const [before, now] = [failover.hosts, present].map(sums => sums.find(each => each.host === host))
+      return compareSums(host, before, now)
+    })
+  const findFlaw = (failover: Failover, service: Service, next: Handover): string | undefined => {
+    const { from, to, event, time, vips, served, failed } = failover
+    if (failover.hasUnknownAge || isClockSetBack(snapshot)) return 'the clock has been set back since'
+    if (snapshot.ended - time > maxDays * 86_400_000) return `it is more than ${maxDays} days old`
+    if (failed.includes(service.key)) return `clients have had trouble on ${to}`
+    if (!isSameEvent(failover, next))
+      return `it followed ${describeEvent(event)}, not ${describeEvent(next.event)}`
+    if (event === 'death' && hasLeader(service, parts)) return 'the database may have shut down cleanly'
+    if (failover.hosts.length === 0) return 'no check ran shortly before it'
+    if (!served.includes(service.key)) return 'no check saw an answer right after it'
+    if (!vips.every(vip => next.vips.has(vip))) return 'it moved other VIPs too'
+    return [to, from, ...parts.index.serversOf(service)]
+      .values()
+      .map(host => findChange(failover, host))
+      .find(Boolean)
+  }
+  return (service, next) => {
+    const found: Precedent[] = all
+      .filter(
+        ({ from, to, vips }) => from === next.from && to === next.to && vips.includes(service.vip ?? ''),
+      )
+      .sort((one, other) => Number(isSameEvent(other, next)) - Number(isSameEvent(one, next)))
+      .map(each => ({ time: each.time, flaw: findFlaw(each, service, next) }))
+    return found.find(({ flaw }) => flaw === undefined) ?? found[0]
+  }
+}
+
+/** From outside, a director without its link looks dead. */
+function isSameEvent({ event }: Failover, next: Handover): boolean {
+  return event === next.event || (event === 'death' && next.event.startsWith('interface '))
+}
+
+function describeEvent(event: string | undefined): string {
+  if (event === undefined) return 'an unknown event'
+  if (event === 'stop') return 'a stop of keepalived'
+  return event === 'death' ? 'the loss of the host' : `a failure of the ${event}`
+}
+
+function hasLeader({ vip = '', replicas, direct }: Service, { leaderships }: Parts): boolean {
+  return (
+    replicas.length > 0 ||
+    direct.some(({ database }) => database) ||
+    leaderships.some(({ members }) => members.some(({ vips }) => vips.includes(vip)))
+  )
+}
+
+function compareSums(
+  host: string,
+  before: HostSums | undefined,
+  now: HostSums | undefined,
+): string | undefined {
+  const describe = (verb: string, section?: string): string =>
+    `the settings of ${host} ${verb}${section ? ` (${section})` : ''}`
+  const [unread, unreadBefore] = [now, before].map(each =>
+    each?.sections.find(({ sum }) => sum === undefined),
+  )
+  if (now === undefined || unread) return describe('are unreadable', unread?.name)
+  if (before === undefined || unreadBefore) return describe('were unreadable', unreadBefore?.name)
+  const findSum = ({ sections }: HostSums, name: string): number | undefined =>
+    sections.find(each => each.name === name)?.sum
+  const changed = [...before.sections, ...now.sections].find(
+    ({ name }) => findSum(before, name) !== findSum(now, name),
+  )
+  return changed && describe('have changed', changed.name)
+}

@@ -1,0 +1,68 @@
+/** Checksums of the settings. A reboot, a restart, a health check or a new comment changes none of them. */
+
+import { ofHealth } from '../../../balancers/ipvs/settings.ts'
+import type { Setting, SettingKind } from '../../../core/setting.ts'
+import type { HostSums } from '../../wire/failovers.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { updateName } from '../../wire/settings/names.ts'
+import { Unpacker } from '../../wire/settings/pack.ts'
+import type { Section } from '../../wire/settings/schema.ts'
+
+/** The first three follow the free memory at the boot. Only root can read the last ones. */
+const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.bpf_jit_/
+
+/** Returns the sums of each host that has sent its settings. */
+export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
+  const known = new Map(sightings?.failovers?.last.hosts.map(each => [each.host, each]))
+  const unpacker = new Unpacker()
+  return views.flatMap(({ host, settings = [] }): HostSums | [] => {
+    // The agent only sends the settings of a stopped proxy for an hour. Its files are a part of `scripts`.
+    const all: Section[] = settings.filter(({ kind, isStopped }) => kind !== 'certificate' && !isStopped)
+    if (all.length === 0) return []
+    const packed: number = sumUp(
+      all.map(({ name, used, pending, scripts }) => [name, used, pending, scripts]),
+    )
+    const last: HostSums | undefined = known.get(host)
+    if (last?.packed === packed) return last
+    const sections: HostSums['sections'] = all.flatMap(each => [
+      { name: each.name, sum: sumSection(each, unpacker) },
+      ...(each.kind === 'keepalived' ? [{ name: 'scripts and their files', sum: each.scripts }] : []),
+    ])
+    if (layout.directors.some(({ name }) => name === host)) return { host, packed, sections }
+    // Each snapshot carries these sums, and a cluster may have many real servers.
+    const unread = sections.find(({ sum }) => sum === undefined)
+    return {
+      host,
+      packed,
+      sections: [unread ?? { name: '', sum: sumUp(sections.map(({ sum }) => sum).sort()) }],
+    }
+  })
+}
+
+/** A notify script may load the pending settings. */
+export function sumSection(
+  { name, kind, used, pending = used }: Section,
+  unpacker: Unpacker,
+): number | undefined {
+  if (used === undefined || pending === undefined || updateName(name) !== name) return undefined
+  const both = [used, pending].map(each => unpacker.readSettings(each))
+  return both.includes(undefined) ? undefined : sumUp(both.map(each => sumBlock(each ?? [], kind)))
+}
+
+function sumBlock(settings: readonly Setting[], kind: SettingKind): number {
+  const isFile: boolean = kind === 'keepalived' || kind === 'proxy'
+  const rows = settings.flatMap(({ name, value, block = [], isOwn, isOrdered }) => {
+    if (!isFile && (isOwn || unsteady.test(name) || name === ofHealth.weight)) return []
+    const text: string = `${name} ${name === ofHealth.server ? '' : value} ${block.length && sumBlock(block, kind)}`
+    return { text, rank: isFile ? '' : isOrdered ? name : text }
+  })
+  const lines: string[] = rows
+    .sort((one, other) => Number(one.rank > other.rank) - Number(one.rank < other.rank))
+    .map(({ text }) => text)
+  // Of the real servers in a table, only their ways of forwarding remain. A notify script may add its rule once more.
+  return sumUp(isFile ? lines : [...new Set(lines)])
+}
+
+function sumUp(values: readonly unknown[]): number {
+  return process.getBuiltinModule('node:zlib').crc32(values.join('\n'))
+}

@@ -1,0 +1,157 @@
+/** Notices that VIPs have moved since the last run, and notes what their clients get from the new director. */
+
+import type { Setting } from '../../../core/setting.ts'
+import { keyOf } from '../../../simulation/vrrp/trackers.ts'
+import { type Failover, type Failovers, type HostSums, maxFailovers } from '../../wire/failovers.ts'
+import type { Snapshot } from '../../wire/look.ts'
+import { Unpacker } from '../../wire/settings/pack.ts'
+import type { Cluster } from '../cluster.ts'
+import { isClockSetBack } from '../evidence/failovers.ts'
+import type { Service } from '../parts.ts'
+import type { Problem } from '../problem.ts'
+import { sumHosts, sumSection } from '../settings/sums.ts'
+
+/** A later answer may follow a repair by hand. */
+const maxDelayMs: number = 3 * 60_000
+/** An older run does not show the settings with which the standby has taken over. */
+const maxPauseMs: number = 15 * 60_000
+/** A log only shows whole seconds. */
+const logBlurMs: number = 1_000
+
+export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failovers | undefined {
+  const { began, directors, vips } = cluster
+  const saved: Failovers | undefined = snapshot.sightings?.failovers
+  if (directors.length < 2) return saved
+  const holders = directors.map(({ name: host }) => ({
+    host,
+    vips: vips.flatMap(({ address }) => (findHolder(address, cluster) === host ? address : [])),
+  }))
+  const present: Failovers['last'] = { time: began, holders, hosts: sumHosts(snapshot) }
+  if (saved === undefined) return { last: present, list: [] }
+  if (isClockSetBack(snapshot))
+    return {
+      last: present,
+      list: saved.list.map(each => ({ ...each, isOpen: undefined, hasUnknownAge: true })),
+    }
+  const { last } = saved
+  // Two runs may end in the wrong order.
+  if (began < last.time) return saved
+  const known: Failover[] = saved.list.map(each => observe(correctEvent(each, cluster), cluster, true))
+  const isMoving: boolean = last.holders.some(each => each.vips.some(vip => !findHolder(vip, cluster)))
+  if (isMoving && began - last.time < maxDelayMs) return { last, list: known }
+  return { last: present, list: dropOutdated([...listNew(last, present, cluster), ...known]) }
+}
+
+function findHolder(vip: string, { findVip }: Cluster): string | undefined {
+  const { holders, instances } = findVip(vip)
+  return holders.length === 1 && instances.size > 0 ? holders[0] : undefined
+}
+
+function listNew(last: Failovers['last'], present: Failovers['last'], cluster: Cluster): Failover[] {
+  return last.holders.flatMap(({ host: from, vips: before }) =>
+    present.holders.flatMap(({ host: to, vips: after }): Failover | [] => {
+      const vips: string[] = from === to ? [] : [...new Set(before).intersection(new Set(after))]
+      if (vips.length === 0) return []
+      const { ahead = 0, error = 0 } = cluster.findDirector(to)?.clock ?? {}
+      const logged: number[] = vips.map(vip => {
+        const { kind, since = 0 } = cluster.findVip(vip).instances.get(to)?.past?.master ?? {}
+        return kind === 'before the log' ? 0 : since - ahead
+      })
+      const isLogged: boolean = logged.every(each => each > last.time && each <= cluster.ended)
+      const time: number = isLogged ? Math.min(...logged) : last.time
+      const hosts: readonly HostSums[] = time - last.time > maxPauseMs ? [] : last.hosts
+      const failover: Failover = { from, to, time, vips, served: [], failed: [], hosts, isOpen: true }
+      const isSettled: boolean = isLogged && Math.max(...logged) + logBlurMs + error < cluster.began
+      return observe({ ...failover, event: findEvent(failover, cluster) }, cluster, isSettled)
+    }),
+  )
+}
+
+function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
+  const director = cluster.findDirector(failover.from)
+  if (director === undefined) return undefined
+  const { keepalived, isUp, answersPing, isPlanned, name } = director
+  if (!keepalived.or(true) || hasLoggedStop(failover, cluster)) return 'stop'
+  // Its agent and its adverts have ended together. That is enough if a busy monitoring host has no result of its ping.
+  if (!isUp.or(answersPing.or(false))) return isPlanned ? 'stop' : 'death'
+  const [only, other] = cluster.situation.directors.find(each => each.name === name)?.failing ?? []
+  return only && !other ? keyOf(only) : undefined
+}
+
+/** A clean shutdown looks like a death, until the director is back with its log. */
+function correctEvent(failover: Failover, cluster: Cluster): Failover {
+  return failover.event === 'death' && hasLoggedStop(failover, cluster)
+    ? { ...failover, event: 'stop' }
+    : failover
+}
+
+function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }: Cluster): boolean {
+  const { upsets = [] } = findVip(vips[0]).instances.get(from)?.past ?? {}
+  // The agent has measured each age at some moment of this run.
+  const blur: number = ended - began + 5 * logBlurMs
+  return upsets.some(({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur)
+}
+
+/** @param isSettled the VIPs had moved before this run began. Otherwise the former director may have answered its requests. */
+function observe(failover: Failover, cluster: Cluster, isSettled: boolean): Failover {
+  const { to, time, isOpen } = failover
+  if (!isOpen) return failover
+  if (failover.vips.some(vip => findHolder(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
+  const vips = new Set<string | undefined>(failover.vips)
+  const services: Service[] = cluster.services.filter(({ vip }) => vips.has(vip))
+  const hurting: Problem[] = cluster.faults.flatMap(each => [
+    ...each.hurting,
+    ...each.harms.map(({ problem }) => problem),
+  ])
+  const fails = (service: Service): boolean =>
+    !service.answers.or(true) ||
+    hurting.some(each =>
+      each.services?.size ? each.services.has(service) : !each.vips?.size || each.vips.has(service.vip ?? ''),
+    )
+  const failed = new Set([...failover.failed, ...services.filter(fails).map(({ key }) => key)])
+  const isInTime: boolean = isSettled && cluster.began - time <= maxDelayMs && failover.hosts.length > 0
+  const answered: string[] = services.flatMap(({ key, answers }) =>
+    isInTime && answers.or(false) ? key : [],
+  )
+  return {
+    ...failover,
+    served: [...new Set([...failover.served, ...answered]).difference(failed)],
+    failed: [...failed],
+    hosts: failover.hosts.map(each => (isInTime && each.host === to ? markDormant(each, cluster) : each)),
+  }
+}
+
+/** The agent of a standby watches the files in these folders, although no program has loaded them. */
+const watched: RegExp = /^\/etc\/(?:keepalived|haproxy|nginx)\/|^\/usr\/share\/nginx\//
+
+/** If a director only loads another file as MASTER, nobody would see a change of that file. */
+function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
+  const isUnwatched = ({ file, block = [] }: Setting): boolean =>
+    (file !== undefined && !watched.test(file)) || block.some(isUnwatched)
+  const dormant = settings
+    .of(sums.host)
+    .sections.find(
+      each =>
+        (each.kind === 'keepalived' || each.kind === 'proxy') &&
+        sumSection(each, new Unpacker()) !== sums.sections.find(({ name }) => name === each.name)?.sum &&
+        (settings.read(each)?.some(isUnwatched) ?? true),
+    )
+  return dormant ? { ...sums, sections: [{ name: dormant.name }] } : sums
+}
+
+/** A failure ends the evidence of each earlier failover to that director. A result replaces the earlier one of its kind. */
+function dropOutdated(newestFirst: readonly Failover[]): Failover[] {
+  const hasResult = ({ served, failed }: Failover): boolean => served.length + failed.length > 0
+  const identify = ({ from, event, vips }: Failover): string => `${from} ${event} ${vips}`
+  return newestFirst
+    .flatMap((failover, at): Failover | [] => {
+      const later: Failover[] = newestFirst.slice(0, at).filter(({ to }) => to === failover.to)
+      if (
+        later.some(each => identify(each) === identify(failover) && (hasResult(each) || !hasResult(failover)))
+      )
+        return []
+      const failed = new Set([failover, ...later].flatMap(each => each.failed))
+      return { ...failover, served: failover.served.filter(key => !failed.has(key)), failed: [...failed] }
+    })
+    .slice(0, maxFailovers)
+}

@@ -1,0 +1,88 @@
+/** A failover that has really happened answers the hops that only a failover can show. */
+
+import { formatDay } from '../../../core/days.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Event } from '../../../simulation/situation.ts'
+import { keyOf } from '../../../simulation/vrrp/trackers.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Handover, Precedent } from '../../model/evidence/evidence.ts'
+import { nameService } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
+import type { ReasonId } from '../../rules/concerns.ts'
+import type { Move } from '../moves.ts'
+import { type Hop, type Visit, yes } from './hop.ts'
+
+/** These doubts are about servers that may have died since, or that our request does not reach. */
+const ofServers: readonly ReasonId[] = ['pools unseen', 'servers unseen']
+const ofProgram: readonly ReasonId[] = ['untested', 'own address']
+
+/** The VIPs that one event moves, by their addresses. No failover of the past stands for several events, or for a new file. */
+export function indexHandovers(
+  events: readonly Event[] = [],
+  moves: readonly Move[] = [],
+): Map<string | undefined, Handover> {
+  const [only, other] = events.filter(({ kind }) => kind !== 'recovers')
+  const event: string | undefined = only && nameEvent(only)
+  if (only === undefined || other !== undefined || event === undefined) return new Map()
+  const from: string = only.director
+  const moved: Move[] = moves.filter(
+    ({ before, after, doubt }) => `${before}` === from && after.length === 1 && after[0] !== from && !doubt,
+  )
+  return new Map(
+    [...Map.groupBy(moved, ({ after }) => `${after}`)].flatMap(([to, own]) => {
+      const handover: Handover = { from, to, event, vips: new Set(own.flatMap(({ vips }) => vips)) }
+      return [...handover.vips].map(vip => [vip, handover] as const)
+    }),
+  )
+}
+
+function nameEvent(event: Event): string | undefined {
+  if (event.kind === 'fails') return keyOf(event.tracker)
+  return event.kind === 'dies' ? 'death' : event.kind === 'stops' ? 'stop' : undefined
+}
+
+/** Returns a yes, or the same hop with the reason why a failover does not count. The past never outranks a no. */
+export function recall(hop: Hop, { cluster, service, vip = '' }: Visit, handover: Handover | undefined): Hop {
+  const { is, reason } = hop
+  if (is !== 'unknown' || !reason?.isUntestable || ofServers.includes(reason.id) || !handover) return hop
+  // The settings of any other program than a balancer are unreadable.
+  if (ofProgram.includes(reason.id) && service?.branches.length === 0) return hop
+  // With NAT, the answers of a service have passed its gateway.
+  const services: Service[] = service
+    ? [service]
+    : [...cluster.gateways].flatMap(([each, vips]) => (vips.includes(vip) ? each : []))
+  const found: Precedent[] = services.flatMap(each => cluster.evidence.ofFailover(each, handover) ?? [])
+  if (found.some(({ flaw }) => flaw === undefined)) return yes
+  const [first] = found
+  const because: string = first
+    ? `${reason.because}. The failover of ${formatDay(first.time)} does not count: ${first.flaw}`
+    : reason.because
+  const test: string | undefined = services.some(each => each.test === 'asked')
+    ? 'Test this failover once, while the checks run. If it works but does not count'
+    : undefined
+  return { is, reason: { test, ...reason, because } }
+}
+
+export interface Proven {
+  /** `lvs2 served all 3 services on 14 March, and its settings have not changed since` */
+  readonly text: string
+  readonly host: string
+}
+
+export function listProven(events: readonly Event[], moves: readonly Move[], cluster: Cluster): Proven[] {
+  const handovers = indexHandovers(events, moves)
+  if (handovers.size === 0) return []
+  const served = cluster.services.flatMap(service => {
+    const handover: Handover | undefined = handovers.get(service.vip)
+    const found: Precedent | undefined = handover && cluster.evidence.ofFailover(service, handover)
+    return handover && found && !found.flaw ? { service, host: handover.to, day: formatDay(found.time) } : []
+  })
+  return groupAlike(served, ({ host, day }) => `${host} ${day}`).map(same => {
+    const [{ host, day }] = same
+    const names: string[] = same.map(({ service }) => nameService(service))
+    const isAll: boolean = names.length > 2 && names.length === cluster.services.length
+    const subject: string = isAll ? `all ${names.length} services` : joinWords(names, 3)
+    return { host, text: `${host} served ${subject} on ${day}, and its settings have not changed since` }
+  })
+}
