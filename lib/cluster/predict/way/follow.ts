@@ -15,6 +15,7 @@ import { checkDrop, judgeStaleDrops } from './drops.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
 import { judgeFixedGateways, judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
+import { applyPrecedent, indexHandovers } from './precedents.ts'
 import { checkNetwork } from './standby.ts'
 
 /** The cluster after some events, as the simulation has played them. */
@@ -63,6 +64,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
   const files: Hop = aftermath ? checkFiles(cluster, situation) : yes
   const unmanaged: Hop = aftermath ? checkUnmanaged(cluster, aftermath) : yes
   const usual: readonly string[] = findUsualHolder(cluster, aftermath)
+  const handovers = indexHandovers(aftermath?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): Way['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
@@ -92,7 +94,9 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
       objected(hop) ??
       evidence.find(({ is }) => is === 'no') ??
-      evidence.map(each => vouch(each, cluster, service, vip)).find(({ is }) => is !== 'yes') ??
+      evidence
+        .map(each => applyPrecedent(vouch(each, cluster, service, vip), visit, handovers.get(vip)))
+        .find(({ is }) => is !== 'yes') ??
       yes
     return {
       holder: decide('holder', files),

@@ -52,7 +52,7 @@ export function checkNetwork(visit: Visit): Hop {
   if (worst === undefined) return yes
   const { difference, effect } = worst
   const because: string = describeDifference(difference, holder, host, cluster.ended)
-  const isScripted: boolean = findScript(director.model.instances) !== undefined
+  const isScripted: boolean = difference.kind !== 'link' && findScript(director.model.instances) !== undefined
   const diff: string = writeCommandLine('diff', cluster.naming)
   const align = fix(`Give ${host} the same setting as ${holder}, and compare them again`, diff)
   const reason = { id: 'network differs', host, because, actions: [align] } as const
@@ -61,7 +61,13 @@ export function checkNetwork(visit: Visit): Hop {
     return { is: 'no', reason: { ...reason, describe } }
   }
   const describe = (names: string): string => `it is unknown whether ${host} serves all clients of ${names}`
-  const ofScript = isScripted && { because: `${because}. A notify script may change that`, actions: [] }
+  const ofScript =
+    isScripted &&
+    ({
+      id: 'network by script',
+      because: `${because}. A notify script may change that`,
+      actions: [],
+    } as const)
   return { is: 'unknown', reason: { ...reason, ...ofScript, describe, isUntestable: true } }
 }
 
