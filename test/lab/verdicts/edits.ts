@@ -31,7 +31,7 @@ export function describeSite(shape: Shape): Site {
     standby,
     servers: listHosts(shape, 'real server'),
     vip: new URL(shape.urls[0] ?? '').hostname,
-    method: /^ *((?:lb_kind|lvs_method) [\w ]+)/m.exec(config)?.[1] ?? '',
+    method: /^\s*((?:lb_kind|lvs_method) [\w ]+)/m.exec(config)?.[1] ?? '',
   }
 }
 

@@ -52,7 +52,7 @@ export function listFailures({ shape, active, standby, servers }: Site): Events 
     }
     add(`${name} dies`, '', unplug(links))
     const config: string = shape.hosts[name]?.lacksKeepalived ? '' : readConfig(shape, name)
-    for (const link of links.filter(({ device }) => config.includes(` interface ${device}`)))
+    for (const link of links.filter(({ device }) => config.match(`\\sinterface ${device}`)))
       add(`${link.device} of ${name} fails`, `:${link.device}`, unplug([link]))
     for (const [script, command] of Object.entries(trackers))
       if (config.includes(`vrrp_script ${script}`))

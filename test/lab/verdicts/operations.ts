@@ -41,7 +41,7 @@ function operateServer({ shape, active, standby, vip }: Site): Events {
     return config => config.replace(findServer(address), edit)
   }
   const setWeight = (weight: number): Edit =>
-    editServer(block => block.replace(/^ *weight .*\n/m, '').replace('{', `{\n        weight ${weight}`))
+    editServer(block => block.replace(/^\s*weight .*\n/m, '').replace('{', `{\n        weight ${weight}`))
   const add: Edit = config => config.replace(/^[ \t]+real_server /m, `${writeServer(added, 80)}$&`)
   const drain = (hosts: readonly string[]): Work<Judged> => [reload(hosts, setWeight(0)), () => pause(5)]
   const stop: Event = { question: ['--stop', address], cause: { web2: stopService } }
@@ -81,7 +81,7 @@ function operateService(site: Site): Events {
   }
   const moveChecks: Edit = config =>
     config
-      .replace(/^ *connect_port .*\n/gm, '')
+      .replace(/^\s*connect_port .*\n/gm, '')
       .replace(/(?:TCP_CHECK|HTTP_GET) ?{/g, '$&\nconnect_port 8081')
   return {
     'add a service': add,

@@ -2,7 +2,7 @@
 import { basename } from 'node:path'
 import type { Verdict } from '../runner/predictions.ts'
 import type { Scenario } from '../runner/scenario.ts'
-import { pause, type Work } from '../runner/work.ts'
+import type { Work } from '../runner/work.ts'
 import type { Shape } from '../topologies/shape/shape.ts'
 import { describeSite, type Site } from './edits.ts'
 import { type Event, type Events, listFailures, listRestarts } from './events.ts'
@@ -13,6 +13,7 @@ import {
   listWords,
   plainShapes,
   reloadInOrder,
+  settle,
   underClients,
 } from './topology.ts'
 
@@ -40,8 +41,7 @@ export function judgedByClients(trial: Trial): Scenario<Judged> {
   return {
     title,
     topology: underClients(describeSite(shape), event, trial),
-    // The health checks and the clients need some seconds to show a change.
-    prepare: [prepare ?? [], weakness ?? [], () => pause((prepare ?? weakness) ? 12 : 0)],
+    prepare: [prepare ? [prepare, settle] : [], weakness ?? []],
     cause: [typeof question === 'function' ? cluster => reloadInOrder(cluster, question) : [], cause],
     clients,
     expect: { prediction: { question: listWords({ shape }, question), verdict } },

@@ -32,8 +32,14 @@ export const plainShapes: readonly string[] = [
   ...['nat-one-network', 'nat-two-networks', 'nat-vmac', 'tun-gre', 'tun-gue', 'tun-ipip'],
 ]
 
-/** Until a health check or an election shows the harm of an event. */
-const settleSeconds: number = 14
+/** Waits until a health check or an election can show the harm of a change. */
+export async function settle({ shape, shell }: Cluster): Promise<void> {
+  await pause(7)
+  // A gratuitous ARP hides for a minute that a director does not answer ARP.
+  for (const host of Object.keys(shape.hosts).filter(each => each === 'router' || each === 'monitor'))
+    await shell(host, 'ip neighbour flush all')
+  await pause(7)
+}
 
 export interface Conditions {
   /** Some clients keep their connections open during the event. */
@@ -106,11 +112,7 @@ async function enter(cluster: Judged, { question }: Event, way: Way): Promise<St
     askStatus: async () => ({}),
     async observe(): Promise<Partial<Recording>> {
       await clients.addNewClients()
-      await pause(settleSeconds / 2)
-      // A gratuitous ARP hides for a minute that a director does not answer ARP.
-      for (const host of Object.keys(cluster.shape.hosts).filter(each => /^(?:router|monitor)$/.test(each)))
-        await cluster.shell(host, 'ip neighbour flush all')
-      await pause(settleSeconds / 2)
+      await settle(cluster)
       // A good verdict gets all the time that it allows itself.
       const result: Clients = await clients.waitForService(verdict === 'degraded' ? 120 : 30)
       return { predicted, clients: { ...result, wereFailing, broken: await clients.stop() } }

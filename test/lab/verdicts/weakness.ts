@@ -14,7 +14,7 @@ import { configFile } from '../topologies/lvs/network.ts'
 import { findAddress, findMonitor, listHosts } from '../topologies/shape/shape.ts'
 import { findClient } from './clients.ts'
 import { describeSite, echoPort } from './edits.ts'
-import type { Judged } from './topology.ts'
+import { type Judged, settle } from './topology.ts'
 
 const kinds: readonly Kind[] = ['sysctl', 'keepalived', 'ipvs', 'route', 'neighbour', 'link', 'filter']
 
@@ -59,17 +59,22 @@ async function drawMutation(cluster: Judged, host: string, random: Random): Prom
   return random.pick(proven.length > 0 && random.chance(0.5) ? proven : values)
 }
 
-/** Returns nothing if the host refuses each change, or if each cuts its agent off. */
+/** Returns nothing if the host refuses each change, or if each hurts its clients or its agent at once. */
 export async function weaken(cluster: Judged, host: string, random: Random): Promise<Mutation | undefined> {
-  const { guest, shape } = cluster
-  const reachAgent: string = `ip neighbour flush to ${findAddress(shape, host)}
-timeout 10 ssh ${host} true`
+  const { guest, shape, clients } = cluster
+  const reachAgent: string = `timeout 10 ssh ${host} true`
   await cluster.shell(host, "ip -4 route | sort | sed 's/^/route replace /' >/run/routes")
   for (let tries = 0; tries < 8; tries++) {
     const mutation: Mutation | undefined = await drawMutation(cluster, host, random)
     if (mutation === undefined || (await guest.run(host, mutation.cause)).exitCode !== 0) continue
-    if ((await guest.run(findMonitor(shape), reachAgent)).exitCode === 0) return mutation
+    await settle(cluster)
+    const { result } = await clients.waitForService(0)
+    if (result === 'are served' && (await guest.run(findMonitor(shape), reachAgent)).exitCode === 0)
+      return mutation
     await guest.run(host, mutation.repair)
+    await settle(cluster)
+    if ((await clients.waitForService(60)).result !== 'are served')
+      throw new Error(`the clients still fail after the repair of: ${mutation.title ?? mutation.cause}`)
   }
   return undefined
 }
