@@ -18,6 +18,7 @@ import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
+import { judgeNewAddresses } from './judge-addresses.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
 import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
@@ -89,6 +90,7 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
       ...caused.map(each => judgeIntended(each, reload, played, cluster)),
       ...present.map(each => judgeRepair(each, setting, cluster)),
       ...judgeServices(setting),
+      ...judgeNewAddresses(setting, cluster),
       ...judgeEdits(reload),
       ...judgeScripts(reload, cluster),
     ],

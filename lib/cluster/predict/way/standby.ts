@@ -1,7 +1,7 @@
 /** A request only proves the network of the holder. That proof also holds for a standby with the same settings. */
 
 import { findScript } from '../../../checks/standby-script.ts'
-import { fix } from '../../../core/action.ts'
+import { fix, look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Setting, SettingKind } from '../../../core/setting.ts'
 import { findDevice } from '../../../simulation/vrrp/trackers.ts'
@@ -54,11 +54,13 @@ export function checkNetwork(visit: Visit): Hop {
   const because: string = describeDifference(difference, holder, host, cluster.ended)
   const isScripted: boolean = difference.kind !== 'link' && findScript(director.model.instances) !== undefined
   const diff: string = writeCommandLine('diff', cluster.naming)
-  const align = fix(`Give ${host} the same setting as ${holder}, and compare them again`, diff)
-  const reason = { id: 'network differs', host, because, actions: [align] } as const
+  // The holder may be the wrong one, although it answers our request.
+  const compare = look('Find the wrong setting', diff)
+  const reason = { id: 'network differs', host, because, actions: [compare] } as const
   if (effect.is === 'stops' && !isScripted) {
     const describe = (names: string): string => `${host} takes over, but cannot serve ${effect.whom} ${names}`
-    return { is: 'no', reason: { ...reason, describe } }
+    const actions = [fix(`Correct this setting on ${host}, also in the files for its next boot`)]
+    return { is: 'no', reason: { ...reason, actions, describe } }
   }
   const describe = (names: string): string => `it is unknown whether ${host} serves all clients of ${names}`
   const ofScript =

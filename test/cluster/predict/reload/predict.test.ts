@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { failure, success } from '../../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../../lib/probe/probes.ts'
 import { makeStore } from '../../../support/probes.ts'
+import { section } from '../../settings/support.ts'
 import {
   add,
   type Change,
@@ -49,6 +50,18 @@ describe('during an outage', () => {
   test('one on the standby is not', async () => {
     expect(listConcerns(await predict({ d2: toTunnel }, scene))).toContain('d2 CRITICAL service-would-fail')
   })
+})
+
+test.each([
+  ['nobody', same, '192.0.2.2', true],
+  ['the host', same, '192.0.2.13', false],
+  ['an instance', add('instance', 'virtual_ipaddress_excluded {\n192.0.2.13\n}'), '192.0.2.2', false],
+  ['static_ipaddress', add('top', 'static_ipaddress {\n192.0.2.13 dev eth0\n}'), '192.0.2.2', false],
+])('%s has the address of a new virtual server', async (_, change, own, fails) => {
+  const block = 'virtual_server 192.0.2.13 80 {\nprotocol TCP\nlb_kind DR\nreal_server 192.0.2.21 80 {\n}\n}'
+  const settings = [section('address', { address: `${own}/24 on eth0` })]
+  const concerns = listConcerns(await predict(both(chain(change, add('top', block))), { settings }))
+  expect(concerns.includes('d1 CRITICAL service-would-fail')).toBe(fails)
 })
 
 describe('the list of changes', () => {
@@ -158,6 +171,18 @@ describe('the verdict', () => {
       'd1 WARNING failure-would-be-worse',
     ],
     ['a service with clients goes', { d1: withoutService }, busy, 'd1 CRITICAL service-would-be-removed'],
+    [
+      'a service with a few ended connections goes',
+      both(withoutService),
+      { ...busy, isIdle: true },
+      'd1 WARNING service-would-be-removed',
+    ],
+    [
+      'a service with many ended connections goes',
+      { d1: withoutService },
+      { table: tableOf({ 21: [1, 9], 22: [2, 9] }), isIdle: true },
+      'd1 CRITICAL service-would-be-removed',
+    ],
     ['a service without clients goes', { d1: withoutService, d2: withoutService }, {}],
     ['it only goes on the standby', { d2: withoutService }, busy, 'd2 WARNING failure-would-be-worse'],
     [

@@ -89,6 +89,9 @@ export interface Scene {
   /** Of both loaded files. */
   readonly loaded?: Change
   readonly table?: readonly TableRow[]
+  /** The connections in the table have ended. */
+  readonly isIdle?: boolean
+  readonly settings?: View['settings']
   readonly version?: string
   readonly reports?: readonly Report[]
   /** Of d2: what its description has, and how its files on the disk differ from the loaded ones. */
@@ -141,7 +144,7 @@ export async function predict(
     const table = scene.table ?? tableOf({ 21: [1, 0], 22: [2, 0] })
     const services = table.map(({ key, servers }) => ({
       key,
-      open: servers.map(each => (host === 'd1' ? each[4] : 0)),
+      open: servers.map(each => (host === 'd1' && !scene.isIdle ? each[4] : 0)),
     }))
     const sample = {
       isWhole: true,
@@ -156,6 +159,7 @@ export async function predict(
       host,
       instances: [{ name: 'WEB', role, held, notHeld }],
       table,
+      settings: scene.settings,
       kernel: { settings: {}, services, sample },
     }
   })

@@ -518,7 +518,7 @@ gateway-2:
   clients: fail
   expect:
     state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+  knownMiss: the state is OK
 
 no-route-default-6:
   topology: haproxy
