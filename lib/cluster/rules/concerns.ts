@@ -54,6 +54,7 @@ export type ReasonId =
   | 'gateway unseen'
   | 'SNAT unseen'
   | 'load unseen'
+  | 'method differs'
   | 'network by script'
   | 'network differs'
   | 'not loaded'

@@ -112,6 +112,16 @@ describe('the network of the standby differs', () => {
   })
 })
 
+test.each(['NAT', 'TUN'])(
+  'no health check shows that the standby works with %s in place of DR',
+  async method => {
+    const config = (priority: number) => balancing(priority === 150 ? {} : { method })(priority)
+    expect(predictFailure(await build(config, {}, {}), death).concerns).toMatchObject([
+      { state: 'UNKNOWN', values: { reason: 'method differs' } },
+    ])
+  },
+)
+
 describe('the adverts have a link of their own', () => {
   const config = (priority: number) =>
     balancing()(priority).replace('interface eth0', 'interface eth1').replace('/24', '$& dev eth0')

@@ -16,7 +16,7 @@ import { checkFiles, checkFilter, checkServer, checkService, checkSources } from
 import { judgeFixedGateways, judgeHandicaps, judgeNotifyScripts } from './handicaps.ts'
 import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
 import { applyPrecedent, indexHandovers } from './precedents.ts'
-import { checkNetwork } from './standby.ts'
+import { checkMethod, checkNetwork } from './standby.ts'
 
 /** The cluster after some events, as the simulation has played them. */
 export interface Aftermath {
@@ -103,7 +103,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
       address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
       filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), checkNetwork(visit)),
       service: decide('service', isStillHurt ? yes : checkService(visit, course)),
-      server: decide('server', isStillHurt ? no : checkServer(visit, course)),
+      server: decide('server', checkMethod(visit), isStillHurt ? no : checkServer(visit, course)),
     }
   }
 

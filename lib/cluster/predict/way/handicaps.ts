@@ -5,10 +5,10 @@ import type { Gap } from '../../../core/gap.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
 import type { Part } from '../../../core/part.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Situation } from '../../../simulation/situation.ts'
+import type { Situation, TableRow } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeProblem, nameService } from '../../model/names.ts'
-import type { Service } from '../../model/parts.ts'
+import type { Director, Service } from '../../model/parts.ts'
 import { type Concern, lacksPool, type Problem } from '../../model/problem.ts'
 import { findRule, hasTrait } from '../../rules/rule-index.ts'
 import { blame, findBrokenScript } from '../broken.ts'
@@ -84,11 +84,20 @@ function judgeHandicap(
   }
 }
 
+/** False if the IPVS table of this director sends no client to this address. */
+function mayUseServer(director: Director | undefined, server: string): boolean {
+  const rows: TableRow[] = [...(director?.table.or(undefined)?.values() ?? [])]
+  return (
+    rows.length === 0 ||
+    rows.some(({ servers }) => servers.some(([address, , , weight]) => address === server && weight > 0))
+  )
+}
+
 /** Which clients fail because of a problem of the next holder. */
 function findFailing(
   problem: Problem,
   concerned: readonly Service[],
-  { weighed }: Cluster,
+  { weighed, findDirector }: Cluster,
 ): 'all' | 'some' | 'unknown' | 'none' {
   const { host, rule, check, values } = problem
   if (rule === 'standby-unready') return 'all'
@@ -98,6 +107,10 @@ function findFailing(
     return (values.isHarmful ?? concerned.some(hurts)) ? 'all' : 'none'
   }
   if (hasTrait(rule, 'of own host')) return 'none'
+  // The health checks have removed these servers, and the simulation judges those that remain.
+  const { realServers = [] } = problem.about
+  const isRemoved = (address: string): boolean => !mayUseServer(findDirector(host), address)
+  if (problem.breaks?.includes('way') && realServers.length > 0 && realServers.every(isRemoved)) return 'none'
   const { state, clients } = findRule(check, rule) ?? {}
   if (state === 'CRITICAL') return 'all'
   // If the holder has the same problem, a failover makes nothing worse.

@@ -18,6 +18,8 @@ export interface Path {
   /** The director needs a route to the clients: for answers, for rp_filter, or to report the MTU of a tunnel. */
   readonly needsRoute: boolean
   readonly hasDefaultRoute: boolean
+  /** The director is also a real server. */
+  readonly isServer: boolean
 }
 
 /** `stops`: the kernel cannot serve these clients. `may stop`: only a failover shows that. */
@@ -63,13 +65,13 @@ function withoutTuning(route: string | undefined): string | undefined {
 
 function judgeRoute(difference: SectionDifference, path: Path): Effect | undefined {
   const { name, before, after } = difference
-  const text: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
-  if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(text) !== (familyOf(path.vip) === 6))
+  const route: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
+  if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(route) !== (familyOf(path.vip) === 6))
     return undefined
   // The standby only lacks an obstacle, or an entry that ARP replaces.
   if (after === undefined && (deadEnd.test(before ?? '') || name.startsWith('permanent '))) return undefined
-  const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(text) ?? []
-  const [, sender] = / from ([\da-f]*[.:]\S+)/.exec(text) ?? []
+  const [, target] = /(?:^route|neighbour| to) ([\da-f]*[.:]\S+)/.exec(route) ?? []
+  const [, sender] = / from ([\da-f]*[.:]\S+)/.exec(route) ?? []
   // The local table comes first.
   if (target === path.vip) return undefined
   if (includesAny(target, path.servers)) return mayStop
@@ -80,7 +82,7 @@ function judgeRoute(difference: SectionDifference, path: Path): Effect | undefin
     !target &&
     includesAny(sender, [path.vip]) &&
     /^\d+: from \S+ \w+$/.test(after ?? '') &&
-    deadEnd.test(text)
+    deadEnd.test(route)
   )
     return stopsAll
   return mayStop
@@ -97,7 +99,11 @@ function judgeSysctl(difference: SectionDifference, path: Path): Effect | undefi
   if (name.endsWith('.arp_ignore')) return after === '8' ? stopsAll : after === '2' ? mayStop : undefined
   if (/\.a?rp_filter$/.test(name)) return after === '0' ? undefined : mayStop
   // Only the sockets of a program use these settings. The agent reports whether it can listen.
-  if (/\.(?:core\.|tcp_|udp_|ip_local_|ip_default_ttl)/.test(name) && path.kind !== 'program')
+  if (
+    /\.(?:core\.|tcp_|udp_|ip_local_|ip_default_ttl)/.test(name) &&
+    path.kind !== 'program' &&
+    !path.isServer
+  )
     return undefined
   return findSeverity(difference) === 'drastic' && !name.endsWith('nonlocal_bind') ? mayStop : undefined
 }

@@ -4,6 +4,8 @@ import { findScript } from '../../../checks/standby-script.ts'
 import { fix, look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Setting, SettingKind } from '../../../core/setting.ts'
+import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import { findDevice } from '../../../simulation/vrrp/trackers.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
@@ -11,7 +13,8 @@ import type { ClusterSettings } from '../../model/settings/settings.ts'
 import { describeDifference } from '../../model/settings/words.ts'
 import { writeCommandLine } from '../../site/options/command-line.ts'
 import type { SectionDifference } from '../../wire/settings/pack.ts'
-import { type Hop, type Visit, yes } from './hop.ts'
+import { findSimulated } from '../moves.ts'
+import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
 import { type Effect, findEffect, type Path } from './path.ts'
 
 const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
@@ -73,6 +76,35 @@ export function checkNetwork(visit: Visit): Hop {
   return { is: 'unknown', reason: { ...reason, ...ofScript, describe, isUntestable: true } }
 }
 
+/** A health check goes to the own address of a real server, so it passes with each forwarding method. */
+export function checkMethod({ cluster, service, director, after, from, isProven }: Visit): Hop {
+  const { name: host } = director
+  const holder = findSimulated(cluster.situation, from[0] ?? '')
+  // The prediction of a reload asks the real servers about a new method.
+  const hasNewFile: boolean =
+    after.model !== director.model || holder?.model !== cluster.findDirector(from[0])?.model
+  if (service === undefined || holder === undefined || from.includes(host) || isProven || hasNewFile)
+    return yes
+  const proven = new Map(
+    poolsOf(holder)
+      .get(service.key)
+      ?.members.map(({ address, real }) => [address, real?.method]),
+  )
+  const other: Member | undefined = poolsOf(after)
+    .get(translateKey(service.key, after, cluster.situation))
+    ?.members.filter(isServing)
+    .find(({ address, real }) => real && real.method !== (proven.get(address) ?? real.method))
+  if (other === undefined) return yes
+  const reason: HopReason = {
+    id: 'method differs',
+    host,
+    because: `${host} forwards to ${other.address} with ${other.real?.method}, but ${holder.name} with ${proven.get(other.address)}. No health check tests that`,
+    actions: [fix('Use the same lb_kind on all directors')],
+    describe: names => `it is unknown whether ${host} serves ${names}`,
+  }
+  return { is: 'unknown', reason }
+}
+
 function describePath({ cluster: { settings }, director }: Visit, service: Service, vip: string): Path {
   const { name: host, model, addresses } = director
   const read = (kind: SettingKind): readonly Setting[] =>
@@ -92,6 +124,7 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
     vip,
     servers,
     kind,
+    isServer,
     ports:
       service.port && !service.key.startsWith('FWM')
         ? [service.port, ...service.servers.map(({ port }) => port)]
