@@ -7,6 +7,10 @@ runSubcommand('oracle', {
     about: 'real clients find random changes of settings that hurt',
     file: 'test/lab/random-changes/command.ts',
   },
+  fixes: {
+    about: 'real clients judge the printed fixes, also after a failover',
+    file: 'test/lab/fixes/command.ts',
+  },
   predictions: {
     about: 'keepalived judges 2,000 predicted holders',
     file: 'test/oracle/predictions/predict.ts',

@@ -9,6 +9,7 @@ import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { run } from '../../lib/runtime/run.ts'
+import { describeKinds } from '../lab/fixes/kinds.ts'
 import { describeLabels } from '../releases/labels.ts'
 import { listFlaws } from './hint.ts'
 import { isHardToRead } from './lines.ts'
@@ -99,7 +100,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       expect([...unquoted]).toEqual([])
     })
 
-    test('the results are those of wording.txt and perfdata.txt, and every rule has a scenario', async () => {
+    test('the results are those of wording.txt, perfdata.txt and fixes.txt, and every rule has a scenario', async () => {
       const entries: string[] = []
       const findings: PublishedFinding[] = []
       const silent = new Set(Object.keys(check.rules))
@@ -117,6 +118,8 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       await expect(describeLabels(check.name, findings.flatMap(metricsOf))).toMatchFileSnapshot(
         `${folder}/perfdata.txt`,
       )
+      const actions = findings.flatMap(remarksOf).flatMap(each => each.actions ?? [])
+      await expect(describeKinds(actions)).toMatchFileSnapshot(`${folder}/fixes.txt`)
       expect([...silent], 'rules without a scenario').toEqual([])
     })
   })

@@ -26,7 +26,11 @@ export interface Console {
   run(host: string, script: string): Promise<Run>
   /** Waits for good answers to a real client. Returns the last bad one if the time is over before. */
   askClient(): Promise<string | undefined>
+  /** The same while a director is stopped. Default: askClient. */
+  askAfterFailover?(): Promise<string | undefined>
   askStatus(): Promise<Snapshot>
+  /** The runs of `status` until the consequences of a fault have ended. Default: 3. */
+  readonly maxRuns?: number
   /** The fix must survive each of these events on the hosts that it has changed. */
   readonly events?: readonly (readonly [
     name: string,
@@ -53,12 +57,14 @@ export interface Followed {
     | 'next step'
     /** The first step has no command, and the scenario does not follow it. */
     | 'in words'
-    /** The first step only looks, with a program that the hosts lack. */
+    /** The first step only looks, with a program that the hosts lack. Or a trial has nothing that it can judge. */
     | 'not tried'
     /** A command had an error, or the fault remained. */
     | 'failed'
   /** The reason of a failure, or else what the fix has survived and what remains. */
   readonly note: string
+  /** The commands that have changed a host in a trial. */
+  readonly commands?: readonly string[]
 }
 
 /** These rules report the last minutes of the log, so no fix ends them at once. */
@@ -66,7 +72,7 @@ const history: readonly string[] = ['log-errors', 'recent-failover', 'flapping']
 
 /** Words in capitals that programs expect. */
 const keywords =
-  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|REDIRECT|[DS]?NAT|MASQUERADE|TUN|NOTRACK|LOCAL|NEW|FIN|SYN|RST|ACK|CONT|HUP|STATE|HTTP|_TRANSPORT)\b/g
+  /\b(VI_\w+|INPUT|OUTPUT|FORWARD|(PRE|POST)ROUTING|ACCEPT|DROP|REJECT|MARK|REDIRECT|[DS]?NAT|MASQUERADE|TUN|NOTRACK|LOCAL|NEW|FIN|SYN|RST|ACK|CONT|HUP|STATE|BACKUP|HTTP|_TRANSPORT)\b/g
 
 /** In quotes, `status` prints `<`, `>` and `|` as other characters, so nobody can paste these either. */
 export function findPlaceholder(command: string): string | undefined {
@@ -74,14 +80,14 @@ export function findPlaceholder(command: string): string | undefined {
 }
 
 /** `command` is as printed. */
-interface Task extends Pick<NextStep, 'kind' | 'command'> {
+export interface Task extends Pick<NextStep, 'kind' | 'command'> {
   readonly line: string
   readonly hosts: readonly string[]
   readonly needsHand: boolean
 }
 
 /** The steps of a cause without their alternatives, and without the advice for later. */
-function listTasks(steps: readonly NextStep[], names: Names): Task[] {
+export function listTasks(steps: readonly NextStep[], names: Names): Task[] {
   // A step without a host is for that of the step before. The user begins on the monitoring host.
   let hosts: readonly string[] = [names.monitor]
   return steps
@@ -106,8 +112,9 @@ export function findHosts(words: string, names: Names): readonly string[] | unde
 export async function follow(
   look: Snapshot,
   console: Console,
-  { byHand, skips, remains = [] }: Reader<() => Promise<unknown>>,
+  reader: Reader<() => Promise<unknown>>,
 ): Promise<Followed> {
+  const { byHand, skips } = reader
   const ofCauses = explainAll(look).map(({ steps }) =>
     listTasks(steps, console.names).filter(({ line }) => !skips?.test(line)),
   )
@@ -122,6 +129,15 @@ export async function follow(
   }
   if (first.needsHand && byHand === undefined) return { outcome: 'in words', note: '' }
   const tasks = ofCauses.flatMap(each => (each[0]?.kind === 'fix' ? each : [])).filter(isFix)
+  return runFixes(tasks, console, reader)
+}
+
+/** Afterwards, and after each event of the console, a real client must be served and `status` must be quiet. */
+export async function runFixes(
+  tasks: readonly Task[],
+  console: Console,
+  { byHand, remains = [] }: Reader<() => Promise<unknown>>,
+): Promise<Followed> {
   const fail = (reason: string): Followed => ({
     outcome: 'failed',
     note: `${reason}\n${tasks.map(({ line }) => line).join('\n')}`,
@@ -153,7 +169,7 @@ export async function follow(
   return { outcome: isByHand ? 'fixed by hand' : 'fixed', note: notes.join('; ') }
 }
 
-function isFix({ kind }: Task): boolean {
+export function isFix({ kind }: Task): boolean {
   return kind === 'fix'
 }
 
@@ -161,7 +177,10 @@ function isFix({ kind }: Task): boolean {
 const misuse = /command not found|usage:|syntax error|(invalid|unknown|unrecognized) (option|argument)/i
 
 /** Returns the error. A user ends a look such as tcpdump with Ctrl-C. */
-async function runTask({ kind, command, hosts }: Task, console: Console): Promise<string | undefined> {
+export async function runTask(
+  { kind, command, hosts }: Pick<Task, 'kind' | 'command' | 'hosts'>,
+  console: Console,
+): Promise<string | undefined> {
   if (command === undefined) return undefined
   const placeholder = findPlaceholder(command)
   if (placeholder !== undefined) return `${command} has the placeholder ${placeholder}`
@@ -174,9 +193,6 @@ async function runTask({ kind, command, hosts }: Task, console: Console): Promis
   }
   return undefined
 }
-
-/** The consequences of a fault need a moment to end. */
-const mostRuns = 3
 
 async function examine(
   console: Console,
@@ -195,7 +211,7 @@ async function examine(
       ),
     ]
     if (problems.length === 0) return { rules }
-    if (answer !== undefined || run === mostRuns) return { problem: problems.join('; '), rules }
+    if (answer !== undefined || run === (console.maxRuns ?? 3)) return { problem: problems.join('; '), rules }
     await sleep(4000)
   }
 }

@@ -1,6 +1,6 @@
 /** Plays a scenario on real hosts, and records what happens. judge/ compares the recording with the scenario. */
 import type { Listed } from './catalog.ts'
-import { type Followed, follow } from './follow.ts'
+import { type Followed, follow, type Reader } from './follow.ts'
 import { listProblems } from './judge/judge.ts'
 import { compareStatus } from './judge/status.ts'
 import { openLook } from './look-files.ts'
@@ -9,6 +9,7 @@ import type { Done, Pool } from './pool.ts'
 import type { Looks, Recording } from './recordings.ts'
 import { listChoices, type Scenario } from './scenario.ts'
 import type { Playing, Stage } from './topology.ts'
+import { runTrial } from './trial/trial.ts'
 import { watchFault } from './watch.ts'
 import { ignoreErrors, pause, perform, type Shell } from './work.ts'
 
@@ -64,7 +65,7 @@ async function playOn(hosts: Shell, scenario: Scenario, playing: Playing): Promi
     scenario.repair !== undefined || listChoices(scenario.expect.state).every(state => state === 'OK')
   let isReusable: boolean = false
   try {
-    isReusable = isRepaired && ((await stage.recover?.(seen)) ?? false)
+    isReusable = isRepaired && !endsCluster(stage, playing) && ((await stage.recover?.(seen)) ?? false)
   } catch (error) {
     problems.push(String(error))
   }
@@ -108,17 +109,24 @@ async function awaitStatus(stage: Stage, scenario: Scenario): Promise<Looks> {
   }
 }
 
-/** Follows the printed steps for a single fault that `status` names. Afterwards it undoes the fault, whatever they have done. */
+/** The next scenario would find the changes of the fix. */
+function endsCluster({ console }: Stage, { isTrial }: Playing): boolean {
+  return isTrial === true && console?.cleanUp === undefined
+}
+
+/** Follows the printed steps: outside a trial, only for a single fault that `status` names. Afterwards it undoes the fault, whatever they have done. */
 async function followAndRepair(
   hosts: Shell,
-  { expect, reader = {}, repair, knownMiss }: Scenario,
-  { console }: Stage,
+  { expect, reader = {}, repair, knownMiss, topology }: Scenario,
+  stage: Stage,
   { looks }: Recording,
-  { isQuick }: Playing,
+  playing: Playing,
 ): Promise<Followed | undefined> {
+  const { console } = stage
   const [look] = Object.values(looks)
   const isFault: boolean = !listChoices(expect.state).includes('OK') && !expect.second && !expect.prediction
-  if (console === undefined || look === undefined || !isFault || isQuick || knownMiss !== undefined) {
+  const isFollowed: boolean = playing.isTrial || (isFault && !playing.isQuick && knownMiss === undefined)
+  if (console === undefined || look === undefined || !isFollowed) {
     await perform(hosts, repair)
     return undefined
   }
@@ -128,7 +136,11 @@ async function followAndRepair(
     await perform(hosts, byHand === 'repair' ? repair : byHand)
     isUndone = byHand === 'repair'
   }
-  const followed: Followed = await follow(openLook(look), console, { ...reader, byHand: byHand && work })
+  const user: Reader<typeof work> = { ...reader, byHand: byHand && work }
+  const followed: Followed = await (playing.isTrial
+    ? runTrial(openLook(look), console, user, topology.questions)
+    : follow(openLook(look), console, user))
+  if (endsCluster(stage, playing)) return followed
   if (followed.outcome === 'next step' || followed.outcome === 'in words') await perform(hosts, repair)
   else await perform(hosts, [isUndone ? [] : (undo ?? []), console.cleanUp ?? []])
   return followed

@@ -48,6 +48,8 @@ export interface Playing {
   readonly only?: 'checks' | 'status'
   /** Does not follow the printed steps, and omits other slow extras of a topology. */
   readonly isQuick?: boolean
+  /** Tries the first fix of any scenario, or the advice for a healthy cluster. A failover follows. */
+  readonly isTrial?: boolean
   /** Runs all watches, and also the plugins of monitoring-plugins. */
   readonly isThorough?: boolean
   /** The watches that the built program has confirmed. With this key, it confirms each only once. */
@@ -59,7 +61,7 @@ export interface Stage extends Partial<Disposable> {
   /** The looks at the healthy cluster, if it was seen. */
   readonly before?: Looks
   readonly watches?: Watches
-  /** Without it, nobody follows the printed steps. */
+  /** Without it, nobody follows the printed steps. Without `cleanUp`, a trial ends its cluster. */
   readonly console?: Console & { readonly cleanUp?: Work }
   /** Waits until the cause has had its effect. */
   settle?(): Promise<unknown>

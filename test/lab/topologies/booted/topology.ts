@@ -4,10 +4,11 @@ import { openLook } from '../../runner/look-files.ts'
 import { findGap, listFailures, type Predicted } from '../../runner/predictions.ts'
 import type { Clients as Result, Setup, Stop } from '../../runner/recordings.ts'
 import { listChoices, type Scenario } from '../../runner/scenario.ts'
-import type { Stage, Topology } from '../../runner/topology.ts'
+import type { Playing, Stage, Topology } from '../../runner/topology.ts'
 import { pause } from '../../runner/work.ts'
 import { Clients, pauseOf } from './clients.ts'
 import { Cluster, listNeeds } from './cluster.ts'
+import { makeConsole } from './console.ts'
 import { forgetEvents } from './failures.ts'
 import { setUpMonitoring, takeLook } from './monitoring.ts'
 import { type BootedShape, monitor } from './shape.ts'
@@ -53,7 +54,11 @@ export function booted(shape: BootedShape): Topology<Monitored> {
   }
 }
 
-async function enter(cluster: Monitored, scenario: Scenario<Monitored>): Promise<Stage> {
+async function enter(
+  cluster: Monitored,
+  scenario: Scenario<Monitored>,
+  { isTrial }: Playing,
+): Promise<Stage> {
   const { prediction, state } = scenario.expect
   const isFault: boolean = !listChoices(state).includes('OK')
   const predicted: Predicted | undefined =
@@ -66,6 +71,7 @@ async function enter(cluster: Monitored, scenario: Scenario<Monitored>): Promise
   let result: Result | undefined
   return {
     before: { restricted: cluster.look },
+    console: isTrial ? makeConsole(cluster, clients) : undefined,
     async settle() {
       if (isFault) await pause(Math.max(usualReaction, predicted ? findGap(predicted) : 0))
       else await cluster.untilReady()

@@ -79,6 +79,11 @@ export async function askClients(cluster: Cluster): Promise<Clients> {
   }
 }
 
+async function findFailure(cluster: Cluster): Promise<string | undefined> {
+  const { failed, requests: sent } = await askClients(cluster)
+  return failed === 0 ? undefined : `only ${sent - failed} of ${requests.length} right pages`
+}
+
 export function makeConsole(
   cluster: Cluster,
   saveLook: () => Promise<string>,
@@ -91,9 +96,9 @@ export function makeConsole(
     async askClient() {
       // Some fixes rightly leave another table or other roles.
       await settle(cluster, 15 * cluster.slowness).catch(() => undefined)
-      const { failed, requests: sent } = await askClients(cluster)
-      return failed === 0 ? undefined : `only ${sent - failed} of ${requests.length} right pages`
+      return findFailure(cluster)
     },
+    askAfterFailover: () => findFailure(cluster),
     askStatus: async () => openLook(await saveLook()),
     // All hosts share /etc, and the next scenario must not find the files of this one.
     cleanUp: { lab: "find /etc/*.d -type f -newer /lab/m.pid -exec rm {} +; sed -i '/:999:/d' /etc/passwd" },

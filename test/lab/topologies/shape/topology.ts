@@ -100,8 +100,8 @@ async function enter(
         result === expected && servers?.length === (expect.answering ?? servers?.length)
       clients = await waitForClients(cluster, fits)
     },
-    // ssh would wait long for the dead director.
-    askStatus: () => takeLooks(cluster, isPredicted ? ['nrpe'] : ['nrpe', 'ssh']),
+    // ssh would wait long for the dead director. A trial only reads the first look.
+    askStatus: () => takeLooks(cluster, isPredicted || playing.isTrial ? ['nrpe'] : ['nrpe', 'ssh']),
     async observe() {
       if (cause === undefined) return { clients, ...(await observeHealthy(cluster, playing)) }
       return { clients, holders: isPredicted ? await listHolders(cluster) : undefined }

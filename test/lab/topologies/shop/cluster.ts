@@ -1,8 +1,10 @@
 /** A cluster with steady clients, in a guest or on booted hosts. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { bootGuest } from '../../machine/guest.ts'
+import type { Console } from '../../runner/follow.ts'
 import type { Clients } from '../../runner/recordings.ts'
 import { Cluster } from '../booted/cluster.ts'
+import { runAsRoot } from '../booted/console.ts'
 import { setUpMonitoring as setUpBySsh } from '../booted/monitoring.ts'
 import { type BootedShape, monitor } from '../booted/shape.ts'
 import { shell } from '../lvs/cluster.ts'
@@ -29,7 +31,7 @@ export interface Run {
 
 export const isOk = ({ output }: Run): boolean => /^\S+ is OK\b/.test(output)
 
-export interface Shop extends AsyncDisposable {
+export interface Shop extends AsyncDisposable, Pick<Console, 'run'> {
   shell(host: string, script: string): Promise<string>
   setUpMonitoring(): Promise<unknown>
   /** Call it after the setup. */
@@ -48,13 +50,14 @@ export async function openShop(shape: ShapeName): Promise<Shop> {
   return { ...parts, [Symbol.asyncDispose]: () => owned.disposeAsync() }
 }
 
-type Parts = Pick<Shop, 'shell' | 'setUpMonitoring' | 'addManagement'>
+type Parts = Pick<Shop, 'run' | 'shell' | 'setUpMonitoring' | 'addManagement'>
 
 async function startGuest(stack: AsyncDisposableStack, shape: Shape, writeStreams: string): Promise<Parts> {
   const guest = stack.use(await bootGuest())
   const cluster = await startCluster(guest, shape, prepareGuest())
   await shell(guest, router, writeStreams + startInGuest('clients'))
   return {
+    run: (host, script) => guest.run(host, script),
     shell: (host, script) => shell(guest, host, script),
     setUpMonitoring: () => setUpByNrpe(cluster),
     addManagement: () => manageByPipes(cluster),
@@ -72,6 +75,7 @@ async function startBooted(
   await cluster.host(router).shell(writeStreams)
   await startUnit(cluster, router, 'clients')
   return {
+    run: (host, script) => runAsRoot(cluster, host, script),
     shell: (host, script) => cluster.host(host).shell(script),
     setUpMonitoring: () => setUpBySsh(cluster),
     addManagement: () => manageBySsh(cluster, management),

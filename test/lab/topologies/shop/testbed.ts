@@ -56,7 +56,8 @@ mkfifo -m 666 /run/calls/todo
 . /share/node-settings
 nice -n 5 env $node_env /lab/node $node_options /share/agent.js --for-callers 3<>/run/calls/todo >/var/log/agent.log 2>&1 &`
 
-const listDirectors = (shape: ShapeName): readonly string[] => (isInGuest(shape) ? ['lvs1', 'lvs2'] : proxies)
+export const listDirectors = (shape: ShapeName): readonly string[] =>
+  isInGuest(shape) ? ['lvs1', 'lvs2'] : proxies
 
 export class Testbed implements AsyncDisposable {
   readonly shape: ShapeName

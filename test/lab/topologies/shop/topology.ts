@@ -6,6 +6,7 @@ import type { Stage, Topology } from '../../runner/topology.ts'
 import { onEach, pause, perform } from '../../runner/work.ts'
 import { changeTraffic, type ShapeName } from './changes.ts'
 import { askStatus, isInGuest, isOk, measureClients, openShop, type Run, type Shop } from './cluster.ts'
+import { makeConsole } from './console.ts'
 import { Testbed } from './testbed.ts'
 import { failsOften } from './traffic.ts'
 
@@ -39,7 +40,10 @@ export function inShop(shape: ShapeName): Topology<MonitoredShop> {
       stack.move()
       return { ...hosts, good }
     },
-    enter: async hosts => enterShop(hosts),
+    enter: async (hosts, _, { isTrial }) => ({
+      ...enterShop(hosts),
+      console: isTrial ? makeConsole(hosts, shape) : undefined,
+    }),
   }
 }
 
@@ -95,7 +99,10 @@ export function testbed(shape: ShapeName, hasManagement: boolean): Topology<Test
       stack.move()
       return bed
     },
-    enter: enterTestbed,
+    enter: async (bed, _, { isTrial }) => ({
+      ...(await enterTestbed(bed)),
+      console: isTrial ? makeConsole(bed.shop, shape) : undefined,
+    }),
   }
 }
 

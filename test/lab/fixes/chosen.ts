@@ -1,0 +1,2 @@
+export const chosen: string[] = []
+export const unreached: { kinds: string[]; why: string }[] = []

@@ -1,0 +1,29 @@
+/** The trial of one scenario: on real hosts, or as far as its recording shows it. */
+import { diagnoseFaults } from '../../cluster/diagnose.ts'
+import type { Listed } from '../runner/catalog.ts'
+import type { Names, Task } from '../runner/follow.ts'
+import { openLook } from '../runner/look-files.ts'
+import { type Played, play } from '../runner/play.ts'
+import type { Pool } from '../runner/pool.ts'
+import { readRecording } from '../runner/recordings.ts'
+import { listAdvice } from '../runner/trial/advice.ts'
+import { planFixes } from '../runner/trial/plan.ts'
+import { listKindsOfFixes } from './kinds.ts'
+
+export function playTrial(pool: Pool, scenario: Listed): Promise<Played> {
+  return play(pool, scenario, { only: 'status', isQuick: true, isTrial: true })
+}
+
+/** The kind of a command does not depend on its host. */
+const noNames: Names = { all: [], directors: [], monitor: '' }
+
+/** The kinds of commands that the trial of a scenario runs, according to its recording. */
+export async function listTriedKinds({ name, reader = {}, topology }: Listed): Promise<string[]> {
+  const [text = ''] = Object.values(readRecording(name).looks)
+  const look = openLook(text)
+  const tasks: readonly Task[] =
+    diagnoseFaults(look).causes.length === 0
+      ? await listAdvice(look, noNames, topology.questions)
+      : planFixes(look, noNames, reader).tasks
+  return listKindsOfFixes(tasks)
+}

@@ -1,0 +1,28 @@
+/** Chooses the steps of a trial. It asks no host, so a recording shows which commands a scenario tries. */
+import type { Fault } from '../../../../lib/cluster/model/fault.ts'
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import { diagnoseFaults } from '../../../cluster/diagnose.ts'
+import { isFix, listTasks, type Names, type Reader, type Task } from '../follow.ts'
+
+export interface Plan {
+  readonly tasks: readonly Task[]
+  /** They have no fix, or one in words that the scenario does not follow. */
+  readonly unfixed: readonly Fault[]
+}
+
+/** A fix also counts if a look comes first. `byHand` belongs to the first fault. */
+export function planFixes(look: Snapshot, names: Names, { byHand, skips }: Reader<unknown>): Plan {
+  const { causes, explain } = diagnoseFaults(look)
+  const tasks: Task[] = []
+  const unfixed: Fault[] = []
+  for (const fault of causes) {
+    const fixes: Task[] = listTasks(explain(fault).steps, names).filter(
+      each => isFix(each) && !skips?.test(each.line),
+    )
+    const [first] = fixes
+    const hasHand: boolean = byHand !== undefined && fault === causes[0]
+    if (first === undefined || (first.needsHand && !hasHand)) unfixed.push(fault)
+    else tasks.push(...fixes)
+  }
+  return { tasks, unfixed }
+}

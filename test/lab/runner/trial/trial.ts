@@ -1,0 +1,72 @@
+/** A trial follows the first fix of any look, or the advice for a healthy cluster. A failover follows. */
+import type { Snapshot } from '../../../../lib/cluster/wire/look.ts'
+import { diagnoseFaults } from '../../../cluster/diagnose.ts'
+import { type Console, type Followed, follow, type Reader, runFixes, type Task } from '../follow.ts'
+import { listAdvice, type Questions } from './advice.ts'
+import { listEdits } from './edits.ts'
+import { failOver } from './failover.ts'
+import { planFixes } from './plan.ts'
+
+type User = Reader<() => Promise<unknown>>
+
+/** It remembers its last look, because each run of `status` takes seconds. */
+interface Session extends Console {
+  look: Snapshot
+}
+
+export async function runTrial(
+  look: Snapshot,
+  console: Console,
+  user: User,
+  questions?: Questions,
+): Promise<Followed> {
+  const session: Session = {
+    ...console,
+    look,
+    async askStatus() {
+      session.look = await console.askStatus()
+      return session.look
+    },
+  }
+  const isHealthy: boolean = diagnoseFaults(look).causes.length === 0
+  const followed: Followed = await (isHealthy ? tryAdvice(session, questions) : tryFixes(session, user))
+  if (!isFixed(followed)) return followed
+  const { hasFailed, note } = await failOver(session.look, console)
+  return {
+    ...followed,
+    outcome: hasFailed ? 'failed' : followed.outcome,
+    note: [note, followed.note].filter(Boolean).join('; '),
+  }
+}
+
+export function isFixed({ outcome }: Followed): boolean {
+  return outcome === 'fixed' || outcome === 'fixed by hand'
+}
+
+export function listCommands(tasks: readonly Task[]): string[] {
+  return tasks.flatMap(({ command }) => command ?? [])
+}
+
+async function tryFixes(session: Session, user: User): Promise<Followed> {
+  const { tasks, unfixed } = planFixes(session.look, session.names, user)
+  if (tasks.length === 0) return follow(session.look, session, user)
+  const hurting = unfixed.find(({ hurtsUsers }) => hurtsUsers)
+  if (hurting !== undefined)
+    return { outcome: 'not tried', note: `${hurting.cause.rule} hurts the clients, but has no fix to paste` }
+  const remains: string[] = [...(user.remains ?? []), ...unfixed.map(({ cause }) => cause.rule)]
+  return { ...(await runFixes(tasks, session, { ...user, remains })), commands: listCommands(tasks) }
+}
+
+async function tryAdvice(session: Session, questions: Questions | undefined): Promise<Followed> {
+  const listOpen = async (): Promise<Task[]> => [
+    ...(await listAdvice(session.look, session.names, questions)),
+    ...(await listEdits(session)),
+  ]
+  const tasks: Task[] = await listOpen()
+  if (tasks.length === 0) return { outcome: 'not tried', note: 'no advice has a command or a known edit' }
+  const followed: Followed = { ...(await runFixes(tasks, session, {})), commands: listCommands(tasks) }
+  const [open] = isFixed(followed) ? await listOpen() : []
+  return open === undefined
+    ? followed
+    : { ...followed, outcome: 'failed', note: `this advice remains: ${open.line}` }
+}
