@@ -42,6 +42,8 @@ const removesObstacle: readonly string[] = [
   ...['duplicate-on-holder', 'vip-duplicate', 'address-twice'],
   // A route on which packets get lost.
   ...['real-server-unroutable', 'no-route-back'],
+  // A keepalived whose instances are all in the FAULT state.
+  ...['interface-without-ipv6', 'interface-down'],
   // A route of the monitoring host.
   'own-network',
 ]

@@ -1,4 +1,4 @@
-import { type Action, look } from '../../core/action.ts'
+import { type Action, fix, look } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sysctlName } from '../../parsers/host/arp-settings.ts'
@@ -24,6 +24,13 @@ export const quietArp: readonly Setting[] = [
 export function neighbourRemoval(address: string, link: string): string {
   return `ip neigh del ${address} dev ${quoteWord(link)}`
 }
+
+export function linkRaising(link: string): string {
+  return `ip link set ${quoteWord(link)} up`
+}
+
+/** The kernel removes them when a link goes down, and only some network managers add them again. */
+export const restoreRoutes: Action = fix('Then restore its routes and IPv6 addresses if they are missing')
 
 export function mtuReset(link: string): string {
   return `ip link set ${quoteWord(link)} mtu 1500`

@@ -11,6 +11,7 @@ export const pathRules = {
     basis: 'risk',
     cases: { 'if its instances run': 'WARNING' },
     breaks: ['interface', 'way', 'reach'],
+    explains: ['real-server-unroutable', 'off-link'],
     blames: ['sysctl', 'link'],
     when: 'an interface that needs IPv6 VIPs has no IPv6: it is switched off, or the MTU is below 1280',
     reads: ['ip address', 'keepalived.conf', 'sysctls'],

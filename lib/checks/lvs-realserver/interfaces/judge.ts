@@ -5,6 +5,7 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Failure } from '../../../probe/outcome.ts'
+import { linkRaising, restoreRoutes } from '../../kernel/commands.ts'
 import { keepNetwork } from '../../lasting.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { belongsHere, fullLength, isInUse, type Vip } from '../vips/vip-state.ts'
@@ -29,11 +30,11 @@ function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
     const isUp = flags.includes('UP')
     const place = own.length === 0 ? name : `${name} (${joinWords(own)})`
     const text = say`${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach ${thisHost}`
-    const action = isUp
-      ? look('Check the cable and the switch port', `ethtool ${quoteWord(name)}`)
-      : keepNetwork(runCommand(`ip link set ${quoteWord(name)} up`))
+    const actions = isUp
+      ? [look('Check the cable and the switch port', `ethtool ${quoteWord(name)}`)]
+      : [keepNetwork(runCommand(linkRaising(name))), restoreRoutes]
     const values = { interface: name, status: isUp ? 'no link' : 'down' }
-    return report('link-down', text, { values, actions: [action] })
+    return report('link-down', text, { values, actions })
   })
 }
 

@@ -3,6 +3,8 @@ import { vipsMayMove } from '../../../lab/topologies/lvs/failover.ts'
 import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
 import { near } from '../../../lab/topologies/lvs/watches.ts'
 
+const addAddress: string = 'ip address add 2001:db8::2/64 dev eth0 nodad'
+
 export const scenario: LvsScenario = {
   title: 'IPv6 is switched off on the active director',
   topology: lvs(),
@@ -27,10 +29,10 @@ export const scenario: LvsScenario = {
       ],
     },
   },
+  reader: { byHand: { d1: addAddress } },
   repair: {
     d1: `sysctl -qw net.ipv6.conf.eth0.disable_ipv6=0
-ip address add 2001:db8::2/64 dev eth0 nodad
+${addAddress}
 ${restartKeepalived}`,
   },
-  knownMiss: 'another cause: real-server-unroutable on d1, off-link on d1; the printed steps fail',
 }

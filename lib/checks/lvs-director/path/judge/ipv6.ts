@@ -6,8 +6,9 @@ import { joinWords, withVerb } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/facts.ts'
-import { keepNetwork, setSysctls } from '../../../lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type Setting } from '../../../lasting.ts'
 import { type DirectorView, isWorking, namesOf } from '../../director-view.ts'
+import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -23,13 +24,13 @@ export function judgeMisplaced({ network }: DirectorView): Finding[] {
 }
 
 /** Interfaces that have lost IPv6: their instances are in FAULT state, and often take others with them. */
-export function judgeIpv6({ instances, network }: DirectorView): Finding[] {
+export function judgeIpv6(view: DirectorView): Finding[] {
+  const { instances, network } = view
   return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
     if (loss === undefined) return []
     const names = namesOf(users)
     const own = network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address
-    const [problem, action] = describe(loss, own)
-    const restore = runAfter('Then restore the IPv6 addresses of this host, and', daemon.restart)
+    const { problem, ...repair } = describe(loss, own)
     const stopped: string[] = namesOf(users.filter(each => !isWorking(each)))
     const text: string =
       stopped.length === 0
@@ -39,28 +40,62 @@ export function judgeIpv6({ instances, network }: DirectorView): Finding[] {
       case: stopped.length === 0 ? 'if its instances run' : undefined,
       about: { instances: names, interfaces: [loss.interface] },
       values: { cause: loss.cause, mtu: loss.mtu },
-      actions: [action, restore],
+      actions: advise(repair, quoteWord(loss.interface), view, stopped.length > 0),
     })
   })
+}
+
+interface Repair {
+  readonly words: string
+  readonly command?: string
+  /** Adds the step for the next boot. */
+  keep(action: Action): Action
+}
+
+/** @param mayTakeVips the command ends the FAULT state of an instance */
+function advise(
+  { words, command, keep }: Repair,
+  device: string,
+  view: DirectorView,
+  mayTakeVips: boolean,
+): Action[] {
+  const lost: string = `the IPv6 addresses and routes of ${device}`
+  if (command !== undefined && canStopSafely(view)) {
+    const [revive, restore] = reviveWhileStopped(command, lost)
+    return [keep(revive), restore]
+  }
+  // The command alone would cut off the clients of IPv6, and a stop those of the other instances.
+  if (command === undefined || mayTakeVips)
+    return [keep(fix(`${words}. Restore ${lost} in the same step, because the VIPs may return at once`))]
+  return [keep(runCommand(command)), runAfter(`Restore ${lost} if they are missing, then`, daemon.restart)]
 }
 
 /** @param own an address of this interface */
 function describe(
   { interface: device, cause, mtu }: Ipv6Loss,
   own: string | undefined,
-): [problem: string, action: Action] {
+): Repair & { readonly problem: string } {
+  const word: string = quoteWord(device)
   if (cause === 'mtu') {
     const problem = `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`
-    return [problem, keepNetwork(runCommand(mtuReset(device)))]
+    return { problem, words: `Raise the MTU of ${word}`, command: mtuReset(device), keep: keepNetwork }
   }
   if (cause === 'link-local') {
-    const problem = `${device} has no link-local IPv6 address (fe80::)`
-    if (own === undefined)
-      return [problem, fix(`Give ${quoteWord(device)} a link-local address in the network settings`)]
     // No other host of this network has the same end.
-    const end: string = own.split(/[.:]+/).filter(Boolean).slice(-2).join(':')
-    return [problem, keepNetwork(runCommand(`ip address add fe80::${end}/64 dev ${quoteWord(device)}`))]
+    const end: string | undefined = own?.split(/[.:]+/).filter(Boolean).slice(-2).join(':')
+    return {
+      problem: `${device} has no link-local IPv6 address (fe80::)`,
+      words: `Give ${word} a link-local address`,
+      command: end && `ip address add fe80::${end}/64 dev ${word}`,
+      keep: keepNetwork,
+    }
   }
-  const name = sysctlName(6, device, 'disable_ipv6')
-  return [`IPv6 is switched off on ${device} (${name} is 1)`, setSysctls([[name, 0]])]
+  const name: string = sysctlName(6, device, 'disable_ipv6')
+  const settings: Setting[] = [[name, 0]]
+  return {
+    problem: `IPv6 is switched off on ${device} (${name} is 1)`,
+    words: `Set ${quoteWord(name)} to 0`,
+    command: commandToSet(settings),
+    keep: action => keepSysctls(action, settings),
+  }
 }

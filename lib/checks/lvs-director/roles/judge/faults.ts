@@ -1,4 +1,4 @@
-import { daemon, look, runCommand } from '../../../../core/action.ts'
+import { type Action, daemon, joinCommands, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import type { Observed } from '../../../../core/observed.ts'
@@ -7,6 +7,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import { aboutFaultCause } from '../../../../parsers/log/fault-troubles.ts'
+import { linkRaising, restoreRoutes } from '../../../kernel/commands.ts'
 import { keepNetwork } from '../../../lasting.ts'
 import {
   aboutInstances,
@@ -17,6 +18,7 @@ import {
   namesOf,
 } from '../../director-view.ts'
 import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
+import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
 import { describeLastRole } from '../../words.ts'
 import { report } from '../rules.ts'
 
@@ -128,14 +130,30 @@ function judgeInterfaces(view: DirectorView): Finding[] {
       const actions = [look('List the interfaces', 'ip -br link')]
       return report('interface-down', ...allowForChange(view, text, { ...facts, actions }))
     }
-    const word = quoteWord(device)
-    const raise = runCommand(`ip link set ${word} up`)
-    // keepalived makes its own interfaces at each start.
-    const isOwn: boolean = users.some(({ expected }) => expected.ownInterface === device)
-    const [problem, action] =
+    const [problem, actions] =
       link === 'down'
-        ? ['is down', isOwn ? raise : keepNetwork(raise)]
-        : ['has no carrier', look('Check the cable and the switch port', `ip -br link show ${word}`)]
-    return report('interface-down', `${subject} ${problem}`, { ...facts, actions: [action] })
+        ? ['is down', adviseRaising(device, view)]
+        : [
+            'has no carrier',
+            [look('Check the cable and the switch port', `ip -br link show ${quoteWord(device)}`)],
+          ]
+    return report('interface-down', `${subject} ${problem}`, { ...facts, actions })
   })
+}
+
+function adviseRaising(device: string, view: DirectorView): Action[] {
+  const { instances, network } = view
+  // keepalived makes its own interfaces at each start, and removes them at a stop.
+  const isOwn = (name: string): boolean => instances.some(({ expected }) => expected.ownInterface === name)
+  if (isOwn(device)) return [runCommand(linkRaising(device))]
+  if (!canStopSafely(view)) return [keepNetwork(runCommand(linkRaising(device))), restoreRoutes]
+  // The cluster shows only one of several hints that stop keepalived, so each raises all interfaces.
+  const all: string[] = (network?.interfaces ?? []).flatMap(({ name, state }) =>
+    state === 'down' && !isOwn(name) && instances.some(each => each.downInterfaces.includes(name))
+      ? name
+      : [],
+  )
+  const lost: string = `the routes and IPv6 addresses of ${joinWords(all.map(quoteWord))}`
+  const [revive, restore] = reviveWhileStopped(joinCommands(all.map(linkRaising)), lost)
+  return [keepNetwork(revive), restore]
 }
