@@ -234,10 +234,13 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newProcess,
     patterns: [/^IPVS ?: Can't initialize ipvs: (.{1,80})/],
     text: why => `keepalived cannot use IPVS: ${why}`,
-    hint: [
-      fix('Load the module, for a container on its host', 'modprobe ip_vs'),
-      runAfter('Then', daemon.restart),
-    ],
+    hint: why =>
+      why?.startsWith('Too many open files')
+        ? [runAfter('Increase LimitNOFILE in a drop-in of keepalived.service, then', daemon.restart)]
+        : [
+            fix('Load the module, for a container on its host', 'modprobe ip_vs'),
+            runAfter('Then', daemon.restart),
+          ],
     subject: () => '',
   },
   {

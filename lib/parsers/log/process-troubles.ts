@@ -184,10 +184,16 @@ export const processTroubles: readonly TroubleKind[] = [
     ],
     text: bind =>
       `keepalived cannot open sockets, so it does not check the real servers${bind === undefined ? ': it has probably reached its limit of open files' : ''}`,
-    hint: [
-      look('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
-      fix('Increase LimitNOFILE in a drop-in of keepalived.service'),
-    ],
+    hint: bind =>
+      bind !== undefined
+        ? [
+            look('Check bindto and bind_if of the health checks', daemon.lint),
+            look('Check the routes to the real servers', 'ip route; ip -6 route'),
+          ]
+        : [
+            look('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
+            fix('Increase LimitNOFILE in a drop-in of keepalived.service'),
+          ],
     subject: () => '',
   },
   {

@@ -205,6 +205,7 @@ export const hostRules = {
     state: 'CRITICAL',
     basis: 'risk',
     breaks: ['health check'],
+    explains: ['log-errors:no-sockets'],
     when: 'health checks connect from an address that this host does not have (bindto): they fail',
     silence: 'keepalived reports it only when it runs.',
     reads: ['keepalived.conf', 'ip address'],

@@ -28,5 +28,4 @@ export const scenario: LvsScenario = {
   },
   reader: { byHand: 'repair' },
   repair: restore('d2'),
-  knownMiss: 'another cause: log-errors on d2',
 }
