@@ -7,6 +7,7 @@ import { findStay } from '../diagnose/stay/stay.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Fault } from '../model/fault.ts'
 import { isUnexplained } from '../model/group/group-faults.ts'
+import { addStandbys } from '../model/group/suspects/standbys.ts'
 import { type Inquiry, inquire, listCutOff } from '../model/group/suspects/suspects.ts'
 import { isOfWebsite, type Problem } from '../model/problem.ts'
 import { lowerFirst } from '../predict/words.ts'
@@ -206,7 +207,8 @@ function listMainSteps(
   if (inquiry?.isWeak) return [...ofChange, ...ofCheck, ...listStepsForSymptoms(fault, cluster)]
   const own: NextStep[] = [
     ...ofCheck,
-    ...(adviseOnShared(fault, inquiry) ?? listSteps(fault, cluster, cutOff)),
+    ...(adviseOnShared(fault, inquiry) ??
+      listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)),
   ]
   const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
   if (undoes) return [...ofChange, ...own.map(asAlternative)]

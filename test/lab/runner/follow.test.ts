@@ -5,8 +5,6 @@ import { labRecordings, pairRecordings, recorded } from './recorded.ts'
 
 /** This recording has a step that the checks no longer print. To renew it: npm run lab -- --record service-frozen */
 const outdated: string = 'service-frozen: ps -o pid,stat,wchan,cmd -p PID'
-/** A known miss: a real server that answers pings slowly gets no step. */
-const withoutStep: string = 'congested-link: slow has no step'
 
 test.each([
   ['with IPVS', labRecordings],
@@ -21,7 +19,7 @@ test.each([
     })
   })
   expect(recordings.list().length).toBeGreaterThan(100)
-  expect(flaws.filter(flaw => flaw !== outdated && flaw !== withoutStep)).toEqual([])
+  expect(flaws.filter(flaw => flaw !== outdated)).toEqual([])
 })
 
 test.each([

@@ -1,6 +1,6 @@
 /** The sentence and the step of a problem may depend on the other problems. Its state does not. */
 
-import { type Action, fix, type Hint, look, orElse } from '../../../core/action.ts'
+import { type Action, elsewhere, fix, type Hint, look, orElse } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Parts } from '../parts.ts'
 import { type Problem, shareService } from '../problem.ts'
@@ -27,11 +27,24 @@ function adviseByRule(problem: Problem, all: readonly Problem[], parts: Parts): 
       return comparePools(problem, all, parts)
     case 'service-down':
       return { ...problem, actions: adviseOnStart(problem, all, parts) }
+    case 'realserver-answers':
+      return { ...problem, actions: adviseOnTakenVip(problem, parts) }
     case 'read-only':
       return { ...addComparison(problem, all, parts), actions: adviseOnLeader(problem, all) }
     default:
       return problem.check === 'check_vip_service' ? addComparison(problem, all, parts) : problem
   }
+}
+
+/** The settings for ARP only hide a VIP. Behind NAT, the real server would still keep the packets for that address. */
+function adviseOnTakenVip({ actions, servers, vips, isDoubted }: Problem, { services, index }: Parts): Hint {
+  if (isDoubted || servers === undefined || vips === undefined) return actions
+  const uses = services
+    .flatMap(each => each.servers)
+    .filter(({ address }) => servers.has(index.nameOf(address)))
+  if (uses.length === 0 || uses.some(({ method }) => method !== 'NAT')) return actions
+  const text: string = `On ${joinWords([...servers], 3)}, remove ${joinWords([...vips], 3)}: with NAT, only a director may have a VIP`
+  return [elsewhere(fix(text))]
 }
 
 /** keepalived would stop itself again, so the service must start first. */

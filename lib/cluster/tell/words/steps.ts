@@ -17,6 +17,7 @@ import { hasTrait, isMistakeInFile } from '../../rules/rule-index.ts'
 import { adviseOnAbsentVip } from './absent-vip.ts'
 import type { Line } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
+import { adviseOnStaleArp } from './stale-arp.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command'> {
@@ -62,6 +63,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   )
   return [
     ...steps,
+    ...adviseOnStaleArp(fault, cluster).map(([host, action]) => makeStep(`then on ${host}`, action, true)),
     ...adviseLoading(fault, cluster),
     ...(open.length === 0 || isOneHost
       ? []
@@ -129,7 +131,7 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     const own: Hint = group[0].actions
     if (number > 0 && !own.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
-    return (own.length > 0 ? own : adviseSilent(cause, cluster)).map((action, at) => {
+    return (own.length > 0 ? own : adviseOnPing(cause, cluster)).map((action, at) => {
       if (at > 0) return makeStep(labelLaterStep(action), action, false)
       const place = action.isElsewhere ? '' : where
       return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
@@ -229,10 +231,13 @@ function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[]
   return [makeStep('or', fix(text), false)]
 }
 
-/** Ping has no hint if a host is behind a router. */
-function adviseSilent({ place, rule, host }: Problem, { realServers }: Cluster): Action[] {
-  if (place !== 'real server' || !hasTrait(rule, 'silent host')) return []
+/** Ping has no hint if a host is slow, or behind a router. */
+function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster): Action[] {
+  if (place !== 'real server') return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
+  if (rule === 'slow')
+    return [look(`Check the load of ${host} and of its switch port`, `ping -c 5 ${address}`)]
+  if (!hasTrait(rule, 'silent host')) return []
   return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 

@@ -23,5 +23,4 @@ export const scenario: LvsScenario = {
     mayAlarm: { 'director d1': ['packets-delayed'] },
   },
   repair: { lab: 'tc qdisc del dev outer-r2 root' },
-  knownMiss: 'the printed steps fail',
 }

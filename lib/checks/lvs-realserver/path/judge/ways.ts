@@ -150,7 +150,12 @@ function judgeAnswer(way: Way): ClientLoss | undefined {
   if (isPermanent(nextHop) && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    const action = keepNetwork(runCommand(neighbourRemoval(hop, device)))
+    const command: string = neighbourRemoval(hop, device)
+    const action = keepNetwork(
+      gateway === undefined
+        ? runCommand(command)
+        : fix(`If ${hop} is the right gateway, remove the entry`, command),
+    )
     return { rule, cause: `permanent ${hop}`, text, action }
   }
   const removal = removeRoute(way)

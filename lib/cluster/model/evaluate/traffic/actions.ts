@@ -75,7 +75,19 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
       orElse(look('If long connections are normal, find out why the others end theirs at once')),
     ]
   const drain: Action | undefined = adviseDrain(finding, all, names, parts)
-  return drain === undefined ? [ofServer] : [drain, ofServer]
+  if (drain === undefined) return [ofServer]
+  const again: string = '. Check again after the drain, because its other pools may fail too'
+  return [drain, hasOtherPools(finding, all) ? look(ofServer.text + again) : ofServer]
+}
+
+/** A pool with fewer requests needs longer to prove the same fault, so the drain omits it. */
+function hasOtherPools({ tree, outliers }: TrafficFinding, all: readonly TrafficFinding[]): boolean {
+  const hosts = new Set(outliers.map(({ server }) => splitAddress(server.address).host))
+  return tree.pools.some(
+    pool =>
+      pool.servers.some(({ address }) => hosts.has(splitAddress(address).host)) &&
+      !all.some(each => each.pool === pool),
+  )
 }
 
 /** undefined unless the siblings can take over. */
