@@ -10,13 +10,16 @@ const spellings: readonly (readonly [from: RegExp, to: string])[] = [
   [/^ip6?tables(?:-legacy|-nft)?(?: -w)?(?: -t \w+)?/, 'iptables'],
   [/^firewall-cmd(?: --permanent| --zone=\S+)*/, 'firewall-cmd'],
   [/^(?:echo|printf) .* >>? .*/, 'echo >'],
+  // The recordings of older agents write files in this way.
+  [/^find .* -fprintf .*/, 'echo >'],
 ]
 
 const withVerb: RegExp =
-  /^(?:(?:ip|tc) \S+ \S+|(?:systemctl|ipvsadm|iptables|nft|ufw|firewall-cmd|sysctl|ethtool|docker|podman|crictl|kubectl|mysqladmin|lvs-checks) [^\s=]+|(?:kill|sed) -\S+|echo >)/
+  /^(?:(?:ip|tc) \S+ \S+|(?:systemctl|ipvsadm|iptables|nft|ufw|firewall-cmd|sysctl|ethtool|mysqladmin|lvs-checks) [^\s=]+|(?:kill|sed) -\S+|echo >)/
 
-/** These parts of a fix change nothing. */
-const readsOnly: RegExp = /^(?:for |done$|echo (?!>)|nginx -t|haproxy -c|(?:lvs-checks )?check_)/
+/** These parts of a fix change nothing. The last one is a line for sudoers. */
+const readsOnly: RegExp =
+  /^(?:for |done$|echo (?!>)|nginx -t|haproxy -c|grep |openssl rand|systemctl cat|ipvsadm -L|\S+ ALL=)/
 
 export function listKinds(command: string): string[] {
   const parts: string[] = command.replace(/'[^']*'|"[^"]*"|\$\([^)]*\)/g, 'WORD').split(/; | && | \|\|? /)

@@ -8,17 +8,23 @@ import type { Pool } from '../runner/pool.ts'
 import { readRecording } from '../runner/recordings.ts'
 import { listAdvice } from '../runner/trial/advice.ts'
 import { planFixes } from '../runner/trial/plan.ts'
+import { readers } from './chosen.ts'
 import { listKindsOfFixes } from './kinds.ts'
 
 export function playTrial(pool: Pool, scenario: Listed): Promise<Played> {
-  return play(pool, scenario, { only: 'status', isQuick: true, isTrial: true })
+  return play(pool, addReader(scenario), { only: 'status', isQuick: true, isTrial: true })
+}
+
+function addReader(scenario: Listed): Listed {
+  return { ...scenario, reader: { ...scenario.reader, ...readers[scenario.name] } }
 }
 
 /** The kind of a command does not depend on its host. */
 const noNames: Names = { all: [], directors: [], monitor: '' }
 
 /** The kinds of commands that the trial of a scenario runs, according to its recording. */
-export async function listTriedKinds({ name, reader = {}, topology }: Listed): Promise<string[]> {
+export async function listTriedKinds(scenario: Listed): Promise<string[]> {
+  const { name, reader = {}, topology } = addReader(scenario)
   const [text = ''] = Object.values(readRecording(name).looks)
   const look = openLook(text)
   const tasks: readonly Task[] =

@@ -3,14 +3,16 @@ import { type Finding, statementsOf } from '../../../../lib/core/finding.ts'
 import { quoteWord } from '../../../../lib/core/shell-word.ts'
 import type { Console, Task } from '../follow.ts'
 
-/** Scripts of sed. */
+/** Scripts of sed. LINE is the line that the advice names. */
 const edits: readonly (readonly [words: RegExp, script: string])[] = [
-  [/\bremove (?:it|the line|this line)\b/i, 's/.*//'],
-  [/\bwrite retry\b/i, 's/nb_get_retry/retry/'],
-  [/\bwrite router_id\b/, 's/lvs_id/router_id/'],
-  [/^Write(?:: state| MASTER or) BACKUP\b/, 's/state .*/state BACKUP/'],
-  [/^Write only the first 8 characters\b/, 's/(auth_pass\\s+.{8}).*/\\1/'],
-  [/^Write: lb_kind NAT\b/, 's/$/\\n lb_kind NAT/'],
+  [/\bremove (?:it|the line|this line)\b/i, 'LINE s/.*//'],
+  [/\bwrite retry\b/i, 'LINE s/nb_get_retry/retry/'],
+  [/\bwrite router_id\b/, 'LINE s/lvs_id/router_id/'],
+  // It names the line with nopreempt.
+  [/^Write: state BACKUP\b/, '1,LINE s/state .*/state BACKUP/'],
+  [/^Write MASTER or BACKUP\b/, 'LINE s/state .*/state BACKUP/'],
+  [/^Write only the first 8 characters\b/, 'LINE s/(auth_pass\\s+.{8}).*/\\1/'],
+  [/^Write: lb_kind NAT\b/, 'LINE s/$/\\n lb_kind NAT/'],
 ]
 
 /** The edits on each director, and then its reload. */
@@ -37,7 +39,7 @@ function findEdit({ advice, span, actions: [action] = [] }: Finding, host: strin
   return makeTask(
     host,
     action.text,
-    `sed -i -E ${quoteWord(`${span.line}${script}`)} ${quoteWord(span.file)}`,
+    `sed -i -E ${quoteWord(script.replace('LINE', `${span.line}`))} ${quoteWord(span.file)}`,
   )
 }
 

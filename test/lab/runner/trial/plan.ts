@@ -8,6 +8,8 @@ export interface Plan {
   readonly tasks: readonly Task[]
   /** They have no fix, or one in words that the scenario does not follow. */
   readonly unfixed: readonly Fault[]
+  /** A step says that the fix may be incomplete, and that the next run shows the rest. */
+  readonly mayGoOn: boolean
 }
 
 /** A fix also counts if a look comes first. `byHand` belongs to the first fault. */
@@ -24,5 +26,8 @@ export function planFixes(look: Snapshot, names: Names, { byHand, skips }: Reade
     if (first === undefined || (first.needsHand && !hasHand)) unfixed.push(fault)
     else tasks.push(...fixes)
   }
-  return { tasks, unfixed }
+  const mayGoOn: boolean = causes.some(each =>
+    explain(each).steps.some(({ text }) => /\bCheck again after\b/.test(text)),
+  )
+  return { tasks, unfixed, mayGoOn }
 }

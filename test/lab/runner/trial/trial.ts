@@ -47,26 +47,36 @@ export function listCommands(tasks: readonly Task[]): string[] {
   return tasks.flatMap(({ command }) => command ?? [])
 }
 
-async function tryFixes(session: Session, user: User): Promise<Followed> {
-  const { tasks, unfixed } = planFixes(session.look, session.names, user)
+/** @param done the commands of earlier rounds */
+async function tryFixes(session: Session, user: User, done: readonly string[] = []): Promise<Followed> {
+  const { tasks, unfixed, mayGoOn } = planFixes(session.look, session.names, user)
   if (tasks.length === 0) return follow(session.look, session, user)
   const hurting = unfixed.find(({ hurtsUsers }) => hurtsUsers)
   if (hurting !== undefined)
     return { outcome: 'not tried', note: `${hurting.cause.rule} hurts the clients, but has no fix to paste` }
   const remains: string[] = [...(user.remains ?? []), ...unfixed.map(({ cause }) => cause.rule)]
-  return { ...(await runFixes(tasks, session, { ...user, remains })), commands: listCommands(tasks) }
+  const commands: string[] = [...done, ...listCommands(tasks)]
+  const followed: Followed = { ...(await runFixes(tasks, session, { ...user, remains })), commands }
+  if (isFixed(followed) || !mayGoOn) return followed
+  const next: string[] = listCommands(planFixes(session.look, session.names, user).tasks)
+  return next.some(each => !commands.includes(each)) ? tryFixes(session, user, commands) : followed
 }
 
+/** One fix may uncover the next advice. But no advice may come twice. */
 async function tryAdvice(session: Session, questions: Questions | undefined): Promise<Followed> {
-  const listOpen = async (): Promise<Task[]> => [
-    ...(await listAdvice(session.look, session.names, questions)),
-    ...(await listEdits(session)),
-  ]
-  const tasks: Task[] = await listOpen()
-  if (tasks.length === 0) return { outcome: 'not tried', note: 'no advice has a command or a known edit' }
-  const followed: Followed = { ...(await runFixes(tasks, session, {})), commands: listCommands(tasks) }
-  const [open] = isFixed(followed) ? await listOpen() : []
-  return open === undefined
-    ? followed
-    : { ...followed, outcome: 'failed', note: `this advice remains: ${open.line}` }
+  const done: Task[] = []
+  let followed: Followed = { outcome: 'not tried', note: 'no advice has a command or a known edit' }
+  do {
+    const tasks: Task[] = [
+      ...(await listAdvice(session.look, session.names, questions)),
+      ...(await listEdits(session)),
+    ]
+    const [first] = tasks
+    if (first === undefined) break
+    if (done.some(({ line }) => line === first.line))
+      return { ...followed, outcome: 'failed', note: `this advice remains: ${first.line}` }
+    done.push(...tasks)
+    followed = { ...(await runFixes(tasks, session, {})), commands: listCommands(done) }
+  } while (isFixed(followed))
+  return followed
 }
