@@ -49,6 +49,8 @@ export const directReaders: readonly string[] = [
   'cluster/agent/own-host.ts',
   'cluster/agent/settings/proxies.ts',
   'cluster/agent/settings/readings.ts',
+  // It only sums the bytes up, and sends no sum if a file is unreadable.
+  'cluster/agent/settings/scripts.ts',
   'cluster/look/jump-host.ts',
   'cluster/look/shared.ts',
   'cluster/look/ssh.ts',

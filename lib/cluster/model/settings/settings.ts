@@ -107,8 +107,13 @@ export class ClusterSettings {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
   }
 
+  /** The first section of this kind. It is empty if it is unknown. */
+  list(host: string, kind: SettingKind): readonly Setting[] {
+    return this.read(this.of(host, [kind]).sections[0]) ?? []
+  }
+
   listOwnSubnets(host: string): OwnSubnet[] {
-    const own: readonly Setting[] = this.read(this.of(host, ['address']).sections[0]) ?? []
+    const own: readonly Setting[] = this.list(host, 'address')
     return own.slice(0, maxSubnets).map(({ value }) => {
       const [address = '', prefix, , device = ''] = value.split(/[/ ]/)
       return { address, prefix: Number(prefix), device }

@@ -18,8 +18,8 @@ import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
-import { judgeNewAddresses } from './judge-addresses.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
+import { judgeNewAddresses, judgeNewMethods, listUntriedPorts } from './judge-network.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
 import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
@@ -49,6 +49,7 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
     unseen: [
       ...health.gaps,
       ...listGaps(reload),
+      ...listUntriedPorts(reload, cluster),
       ...listUntriedSchedulers(cluster, host, reload.next.model),
       ...played.unseen,
     ],
@@ -115,7 +116,7 @@ export function addNewServers(
   const { concerns, notes, unseen } = judgeNewServers(newServers, { host, isActive, health }, cluster)
   return {
     ...played,
-    concerns: [...played.concerns, ...concerns],
+    concerns: [...played.concerns, ...concerns, ...judgeNewMethods(newServers, { host, isActive }, cluster)],
     notes: [...played.notes, ...notes],
     unseen: [...unseen, ...played.unseen],
   }

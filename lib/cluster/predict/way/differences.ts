@@ -3,7 +3,7 @@
 import { setSysctls } from '../../../checks/lasting.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { groupAlike } from '../../../core/group-alike.ts'
-import type { Setting, SettingKind } from '../../../core/setting.ts'
+import type { Setting } from '../../../core/setting.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import { readTranslated } from '../../../parsers/settings/filter.ts'
@@ -82,14 +82,15 @@ function findLack(
   cluster: Cluster,
 ): { difference: SectionDifference; action: Action } | undefined {
   const { settings } = cluster
-  const read = (name: string, kind: SettingKind): readonly Setting[] =>
-    settings.read(settings.of(name, [kind]).sections[0]) ?? []
   const namesVip = (rule: Setting): boolean =>
     readTranslated(rule)?.some(network => vips.some(vip => contains(spanOf(network), spanOf(vip)))) === true
   const findRule = (name: string): Setting | undefined =>
-    read(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
+    settings.list(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
   const rule: Setting | undefined = findRule(holder)
-  if (rule === undefined || read(holder, 'sysctl').find(({ name }) => name === forwarding)?.value !== '1')
+  if (
+    rule === undefined ||
+    settings.list(holder, 'sysctl').find(({ name }) => name === forwarding)?.value !== '1'
+  )
     return undefined
   const hasRule: boolean = findRule(host) !== undefined
   // On one director alone, a rule for all senders may belong to a VPN.

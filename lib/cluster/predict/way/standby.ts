@@ -3,7 +3,7 @@
 import { findScript } from '../../../checks/standby-script.ts'
 import { fix, look } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
-import type { Setting, SettingKind } from '../../../core/setting.ts'
+import type { SettingKind } from '../../../core/setting.ts'
 import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import { translateKey } from '../../../simulation/ipvs/twins.ts'
 import { findDevice } from '../../../simulation/vrrp/trackers.ts'
@@ -107,8 +107,6 @@ export function checkMethod({ cluster, service, director, after, from, isProven 
 
 function describePath({ cluster: { settings }, director }: Visit, service: Service, vip: string): Path {
   const { name: host, model, addresses } = director
-  const read = (kind: SettingKind): readonly Setting[] =>
-    settings.read(settings.of(host, [kind]).sections[0]) ?? []
   const servers: string[] = service.servers.map(({ address }) => address)
   const methods = new Set(service.servers.map(({ method }) => method))
   const kind = service.scheduler === undefined ? 'program' : methods.has('NAT') ? 'NAT' : 'direct'
@@ -116,9 +114,12 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
     instance.vips.flatMap(each => (each.address === vip && findDevice(instance, each)) || []),
   )
   const ofServers: string[] = servers.flatMap(each => settings.findOwnSubnet(host, each)?.device ?? [])
-  const filtersSenders: boolean = read('sysctl').some(
-    ({ name, value }) => value !== '0' && ['all', ...ofVip].some(each => name.endsWith(`.${each}.rp_filter`)),
-  )
+  const filtersSenders: boolean = settings
+    .list(host, 'sysctl')
+    .some(
+      ({ name, value }) =>
+        value !== '0' && ['all', ...ofVip].some(each => name.endsWith(`.${each}.rp_filter`)),
+    )
   const isServer: boolean = servers.some(each => addresses.includes(each))
   return {
     vip,
@@ -131,8 +132,8 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
         : [],
     devices: [...ofVip, ...ofServers],
     needsRoute: kind !== 'direct' || methods.has('TUN') || filtersSenders || isServer,
-    hasDefaultRoute: read('route').some(
-      ({ name, value }) => name === 'route default' && value.includes(':') === (familyOf(vip) === 6),
-    ),
+    hasDefaultRoute: settings
+      .list(host, 'route')
+      .some(({ name, value }) => name === 'route default' && value.includes(':') === (familyOf(vip) === 6)),
   }
 }

@@ -64,6 +64,33 @@ test.each([
   expect(concerns.includes('d1 CRITICAL service-would-fail')).toBe(fails)
 })
 
+test.each([
+  ['DR', section('route', { 'route default': 'via 198.51.100.1 dev eth0' }), true],
+  ['DR', section('route', { 'route default': 'via 198.51.100.1', 'route 192.0.2.0/24': 'dev eth0' }), false],
+  ['NAT', section('sysctl', { 'net.ipv4.ip_forward': '0' }), true],
+  ['NAT', section('sysctl', { 'net.ipv4.ip_forward': '1' }), false],
+])(
+  'the network of the director decides whether it can change from TUN to %s: %#',
+  async (method, own, fails) => {
+    const scene = {
+      loaded: replace('lb_kind DR', 'lb_kind TUN'),
+      table: tableOf({ 21: [1, 0], 22: [2, 0] }, 'TUN'),
+      settings: [own],
+    }
+    const concerns = listConcerns(await predict(both(replace('lb_kind TUN', `lb_kind ${method}`)), scene))
+    expect(concerns.includes('d1 CRITICAL service-would-fail')).toBe(fails)
+  },
+)
+
+test.each([
+  ['DROP', true],
+  ['ACCEPT', false],
+])('with the policy %s, the port of a new service is an assumption: %s', async (policy, isNamed) => {
+  const settings = [section('filter', { 'iptables INPUT policy': policy })]
+  const [prediction] = await predict({ d2: replace(`${vip} 80`, `${vip} 81`) }, { settings })
+  expect(prediction?.unseen.some(({ subject }) => subject.includes(`${vip}:81 in`))).toBe(isNamed)
+})
+
 describe('the list of changes', () => {
   test.each<[Change, ...string[]]>([
     [replace('priority 100', 'priority 90'), 'changed in place: vrrp_instance WEB: priority 100 becomes 90'],

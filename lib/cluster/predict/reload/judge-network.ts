@@ -1,0 +1,112 @@
+/** What a new file needs from the network of its own director. */
+
+import { findScript } from '../../../checks/standby-script.ts'
+import { elsewhere, fix } from '../../../core/action.ts'
+import { familyOf, isOfLoopback } from '../../../core/address.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { joinWords } from '../../../core/text.ts'
+import { contains, spanOf } from '../../../parsers/firewall/span.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Concern } from '../../model/problem.ts'
+import { aboutServices, makeGap, nameServices, setOnDirectors } from '../words.ts'
+import type { Setting } from './judge-services.ts'
+import type { NewServer } from './new-servers.ts'
+import type { Readiness } from './readiness.ts'
+
+/** IPVS only gets the packets for an address of its host, and the new file may lack the VIP of a new virtual server. */
+export function judgeNewAddresses(
+  { host, plan, next, isActive }: Setting,
+  { settings, vips }: Cluster,
+): Concern[] {
+  const { instances } = next.model
+  const own: string[] = settings.listOwnSubnets(host).map(({ address }) => address)
+  // Another program or a script may add the address.
+  if (own.length === 0 || instances.length === 0 || findScript(instances) !== undefined) return []
+  if (next.outline?.entries.some(([keyword]) => keyword === 'static_ipaddress')) return []
+  const moved = [...vips, ...instances.flatMap(each => each.vips)].map(({ address }) => address)
+  const known = new Set<string | undefined>([undefined, ...own, ...moved])
+  const services = plan.services.filter(each => !each.before && !known.has(each.vip) && isActive(each))
+  if (services.length === 0) return []
+  const about = aboutServices(services, host)
+  const names: string = joinWords(about.vips ?? [], 3)
+  return [
+    {
+      rule: 'service-would-fail',
+      state: 'CRITICAL',
+      text: `clients of ${nameServices(services)} get no answer`,
+      because: `neither an interface nor a vrrp_instance of ${host} has ${names}`,
+      actions: [elsewhere(fix(`Write ${names} in virtual_ipaddress_excluded of a vrrp_instance`))],
+      about,
+      values: { reason: 'vip-in-no-instance' },
+    },
+  ]
+}
+
+/** A health check passes, and the server may be ready, although the director cannot forward with this method. */
+export function judgeNewMethods(
+  all: readonly Readiness[],
+  { host, isActive }: Pick<Setting, 'host' | 'isActive'>,
+  cluster: Cluster,
+): Concern[] {
+  const found = all.flatMap(({ server }) => {
+    const obstacle = server.isLocal || server.servesAlready ? undefined : findObstacle(server, host, cluster)
+    return obstacle ? { ...server, obstacle, isFelt: isActive(server.service) } : []
+  })
+  return groupAlike(found, ({ obstacle, isFelt }) => `${obstacle.because} ${isFelt}`).map(same => {
+    const [{ obstacle, isFelt }] = same
+    const services = same.map(({ service }) => service)
+    const servers: string[] = [...new Set(same.map(({ address }) => address))]
+    return {
+      rule: 'service-would-fail',
+      state: isFelt ? 'CRITICAL' : 'WARNING',
+      text: `${isFelt ? '' : `after a failover to ${host}, `}clients of ${nameServices(services)} get no answer from ${joinWords(servers, 3)}`,
+      about: aboutServices(services, host, servers),
+      ...obstacle,
+    }
+  })
+}
+
+function findObstacle(
+  { address, method }: NewServer,
+  host: string,
+  { settings }: Cluster,
+): Pick<Concern, 'because' | 'actions'> | undefined {
+  const forwarding: string = familyOf(address) === 4 ? 'net.ipv4.ip_forward' : 'net.ipv6.conf.all.forwarding'
+  // One interface may forward although the switch for all is off.
+  const switches = settings
+    .list(host, 'sysctl')
+    .filter(
+      ({ name }) =>
+        name.startsWith(`net.ipv${familyOf(address)}.`) && /\.(?:ip_forward|forwarding)$/.test(name),
+    )
+  if (method === 'NAT' && switches.length > 0 && switches.every(({ value }) => value === '0'))
+    return {
+      because: `NAT needs ${forwarding}, but that is 0 on ${host}`,
+      actions: setOnDirectors([[forwarding, 1]]),
+    }
+  if (method !== 'DR' || isOfLoopback(address) || settings.findOwnSubnet(host, address)) return undefined
+  const routes = settings
+    .list(host, 'route')
+    .filter(
+      ({ name }) =>
+        name === 'route default' || contains(spanOf(name.slice('route '.length)), spanOf(address)),
+    )
+  if (routes.length === 0 || !routes.every(({ value }) => value.includes('via '))) return undefined
+  return {
+    because: `DR cannot pass the router between ${host} and the real server`,
+    actions: [elsewhere(fix('Use TUN, or connect the real server to a network of the directors'))],
+  }
+}
+
+/** The agent only follows the packets of the loaded services through the filter. */
+export function listUntriedPorts(
+  { host, plan }: Pick<Setting, 'host' | 'plan'>,
+  { settings }: Cluster,
+): Gap[] {
+  const added = plan.services.filter(({ before }) => before === undefined)
+  const drops: boolean = settings.list(host, 'filter').some(({ value }) => /\b(?:drop|reject)\b/i.test(value))
+  if (added.length === 0 || !drops) return []
+  const subject: string = `whether the packet filter of ${host} lets clients of ${nameServices(added)} in`
+  return [makeGap(subject, 'the checks only test that after the reload')]
+}
