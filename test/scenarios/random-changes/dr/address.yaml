@@ -46,6 +46,7 @@ no-address-on-eth0:
 prefix:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -93,6 +94,7 @@ prefix:
 no-address-on-eth0-2:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: sysctl

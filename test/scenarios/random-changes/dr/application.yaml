@@ -1,6 +1,7 @@
 application:
   topology: dr
   seed: 7
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -25,6 +26,7 @@ application:
 application-2:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -77,6 +79,7 @@ application-2:
 application-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: route
@@ -130,6 +133,7 @@ application-3:
 application-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes: []
   fault:
     on: [web1, web2]
@@ -154,6 +158,7 @@ application-4:
 application-5:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy
@@ -205,6 +210,7 @@ application-5:
 application-6:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy

@@ -365,6 +365,7 @@ postrouting-drop:
 output-drop:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -411,6 +412,7 @@ output-drop:
 prerouting-ttl:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -456,6 +458,7 @@ prerouting-ttl:
 postrouting-drop-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: keepalived
@@ -507,6 +510,7 @@ postrouting-drop-2:
 output-policy:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: keepalived
@@ -551,6 +555,7 @@ output-policy:
 prerouting-drop-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: link
@@ -599,6 +604,7 @@ prerouting-drop-2:
 output-policy-2:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: keepalived
@@ -649,6 +655,7 @@ output-policy-2:
 output-mark:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -694,6 +701,7 @@ output-mark:
 postrouting-drop-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -744,6 +752,7 @@ postrouting-drop-3:
 prerouting-ttl-2:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -796,6 +805,7 @@ prerouting-ttl-2:
 postrouting-drop-4:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -854,6 +864,7 @@ postrouting-drop-4:
 input-policy-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: route

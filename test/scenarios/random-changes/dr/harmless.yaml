@@ -232,6 +232,7 @@ harmless-5:
 harmless-6:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -278,6 +279,7 @@ harmless-6:
 harmless-7:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: route
@@ -321,6 +323,7 @@ harmless-7:
 harmless-8:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: keepalived
@@ -370,6 +373,7 @@ harmless-8:
 harmless-9:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl

@@ -103,6 +103,7 @@ method-nat:
 service:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       isHarmful: true
@@ -164,6 +165,7 @@ service:
 method-nat-2:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -225,6 +227,7 @@ method-nat-2:
 method-tun-2:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1]
       isHarmful: true
@@ -270,6 +273,7 @@ method-tun-2:
 method-nat-3:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -329,6 +333,7 @@ method-nat-3:
 method-tun-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: route
@@ -384,6 +389,7 @@ method-tun-3:
 method-nat-4:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -432,6 +438,7 @@ method-nat-4:
 service-2:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -484,6 +491,7 @@ service-2:
 service-3:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -537,6 +545,7 @@ service-3:
 method-tun-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy

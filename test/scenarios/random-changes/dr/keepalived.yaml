@@ -236,6 +236,7 @@ lb-kind-3:
 interface-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: route
@@ -289,6 +290,7 @@ interface-2:
 virtual-router-id:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -341,6 +343,7 @@ virtual-router-id:
 address-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: neighbour
@@ -387,6 +390,7 @@ address-2:
 protocol:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -438,6 +442,7 @@ protocol:
 virtual-router-id-2:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -490,6 +495,7 @@ virtual-router-id-2:
 lb-kind-4:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1]
       kind: sysctl
@@ -543,6 +549,7 @@ lb-kind-4:
 protocol-2:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: ipvs
@@ -589,6 +596,7 @@ protocol-2:
 lb-kind-5:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: ipvs
@@ -648,6 +656,7 @@ lb-kind-5:
 lb-kind-6:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -699,6 +708,7 @@ lb-kind-6:
 protocol-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs2]
       isHarmful: true
@@ -753,6 +763,7 @@ protocol-3:
 virtual-router-id-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -797,6 +808,7 @@ virtual-router-id-3:
 virtual-router-id-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -847,6 +859,7 @@ virtual-router-id-4:
 lb-kind-7:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: route

@@ -146,6 +146,7 @@ state:
 state-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -193,6 +194,7 @@ state-2:
 arp-3:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -239,6 +241,7 @@ arp-3:
 state-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: ipvs
@@ -293,6 +296,7 @@ state-3:
 arp-4:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -345,6 +349,7 @@ arp-4:
 arp-5:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1]
       kind: sysctl
@@ -386,6 +391,7 @@ arp-5:
 arp-6:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [web2]
       kind: sysctl
@@ -440,6 +446,7 @@ arp-6:
 arp-7:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: filter

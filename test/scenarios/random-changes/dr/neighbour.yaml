@@ -54,6 +54,7 @@ neighbour-192-0-2:
 neighbour-192-0-2-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: filter
@@ -94,6 +95,7 @@ neighbour-192-0-2-2:
 neighbour-192-0-2-3:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -155,6 +157,7 @@ neighbour-192-0-2-3:
 neighbour-192-0-2-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       isHarmful: true

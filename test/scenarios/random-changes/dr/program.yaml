@@ -57,6 +57,7 @@ nginx:
 keepalived:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: link
@@ -105,6 +106,7 @@ keepalived:
 nginx-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -150,6 +152,7 @@ nginx-2:
 nofile-of-nginx:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy

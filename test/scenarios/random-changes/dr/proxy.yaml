@@ -347,6 +347,7 @@ client-max-body-size-2:
 client-max-body-size-3:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: route
@@ -401,6 +402,7 @@ client-max-body-size-3:
 client-max-body-size-4:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: keepalived
@@ -454,6 +456,7 @@ client-max-body-size-4:
 proxy-pass-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: keepalived
@@ -513,6 +516,7 @@ proxy-pass-3:
 location-2:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [web2]
       isHarmful: true
@@ -573,6 +577,7 @@ location-2:
 client-max-body-size-5:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: route
@@ -620,6 +625,7 @@ client-max-body-size-5:
 proxy-pass-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: filter

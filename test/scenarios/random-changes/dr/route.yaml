@@ -238,6 +238,7 @@ no-route-192-0:
 gateway-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -285,6 +286,7 @@ gateway-2:
 dead-route-2:
   topology: dr
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -330,6 +332,7 @@ dead-route-2:
 new-route:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: keepalived
@@ -377,6 +380,7 @@ new-route:
 gateway-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web2]
       kind: program

@@ -419,6 +419,7 @@ app-solicit-3:
 ip-local-port-range-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -471,6 +472,7 @@ ip-local-port-range-3:
 arp-ignore-3:
   topology: dr
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1]
       kind: proxy
@@ -523,6 +525,7 @@ arp-ignore-3:
 ip-local-port-range-4:
   topology: dr
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -583,6 +586,7 @@ ip-local-port-range-4:
 ip-local-port-range-5:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: route
@@ -630,6 +634,7 @@ ip-local-port-range-5:
 tcp-notsent-lowat-3:
   topology: dr
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: ipvs
@@ -684,6 +689,7 @@ tcp-notsent-lowat-3:
 arp-ignore-4:
   topology: dr
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: filter

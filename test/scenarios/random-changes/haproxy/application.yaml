@@ -1,6 +1,7 @@
 application:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -25,6 +26,7 @@ application:
 application-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: program
@@ -71,6 +73,7 @@ application-2:
 application-3:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -116,6 +119,7 @@ application-3:
 application-4:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes: []
   fault:
     on: [web1, web2]
@@ -140,6 +144,7 @@ application-4:
 application-5:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -198,6 +203,7 @@ application-5:
 application-6:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -265,6 +271,7 @@ application-6:
 application-7:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -289,6 +296,7 @@ application-7:
 application-8:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: keepalived
@@ -348,6 +356,7 @@ application-8:
 application-9:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1, web2, web3]
       kind: filter

@@ -412,6 +412,7 @@ output-reject-3:
 input-drop:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -452,6 +453,7 @@ input-drop:
 output-policy-3:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: program
@@ -498,6 +500,7 @@ output-policy-3:
 input-policy-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -544,6 +547,7 @@ input-policy-3:
 input-reject:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy
@@ -592,6 +596,7 @@ input-reject:
 postrouting-drop:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: sysctl
@@ -639,6 +644,7 @@ postrouting-drop:
 prerouting-drop:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -692,6 +698,7 @@ prerouting-drop:
 input-policy-4:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: program
@@ -731,6 +738,7 @@ input-policy-4:
 input-policy-5:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -790,6 +798,7 @@ input-policy-5:
 input-reject-2:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -850,6 +859,7 @@ input-reject-2:
 output-policy-4:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -909,6 +919,7 @@ output-policy-4:
 output-policy-5:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: keepalived
@@ -962,6 +973,7 @@ output-policy-5:
 input-reject-3:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: sysctl
@@ -1002,6 +1014,7 @@ input-reject-3:
 output-drop-3:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: route

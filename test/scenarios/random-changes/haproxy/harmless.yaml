@@ -252,6 +252,7 @@ harmless-5:
 harmless-6:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: keepalived
@@ -305,6 +306,7 @@ harmless-6:
 harmless-7:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -348,6 +350,7 @@ harmless-7:
 harmless-8:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -394,6 +397,7 @@ harmless-8:
 harmless-9:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter

@@ -48,6 +48,7 @@ script:
 address:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: address

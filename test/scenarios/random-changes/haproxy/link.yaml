@@ -145,6 +145,7 @@ qdisc:
 arp-2:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -190,6 +191,7 @@ arp-2:
 arp-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: address
@@ -238,6 +240,7 @@ arp-3:
 state-2:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter
@@ -278,6 +281,7 @@ state-2:
 state-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2, web3]
       kind: filter
@@ -316,6 +320,7 @@ state-3:
 arp-4:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -355,6 +360,7 @@ arp-4:
 state-4:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -401,6 +407,7 @@ state-4:
 arp-5:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -454,6 +461,7 @@ arp-5:
 state-5:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -499,6 +507,7 @@ state-5:
 arp-6:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1, web2, web3]
       kind: filter

@@ -1,6 +1,7 @@
 neighbour-192-0-2:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true
@@ -48,6 +49,7 @@ neighbour-192-0-2:
 neighbour-192-0-2-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl

@@ -146,6 +146,7 @@ haproxy-2:
 haproxy-3:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -195,6 +196,7 @@ haproxy-3:
 keepalived:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -250,6 +252,7 @@ keepalived:
 haproxy-4:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter
@@ -292,6 +295,7 @@ haproxy-4:
 keepalived-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -333,6 +337,7 @@ keepalived-2:
 nofile-of-haproxy-2:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: proxy
@@ -394,6 +399,7 @@ nofile-of-haproxy-2:
 keepalived-3:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter

@@ -597,6 +597,7 @@ bind-2:
 shop-example-com:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -650,6 +651,7 @@ shop-example-com:
 chroot:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: keepalived
@@ -703,6 +705,7 @@ chroot:
 blog-example-com-4:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -758,6 +761,7 @@ blog-example-com-4:
 timeout-2:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -804,6 +808,7 @@ timeout-2:
 mode-2:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: address
@@ -858,6 +863,7 @@ mode-2:
 blog-example-com-5:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter
@@ -904,6 +910,7 @@ blog-example-com-5:
 shop-example-com-2:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -959,6 +966,7 @@ shop-example-com-2:
 backend-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -1013,6 +1021,7 @@ backend-3:
 frontend-2:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -1064,6 +1073,7 @@ frontend-2:
 mode-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: route
@@ -1112,6 +1122,7 @@ mode-3:
 mode-4:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -1158,6 +1169,7 @@ mode-4:
 chroot-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -1202,6 +1214,7 @@ chroot-2:
 shop-example-com-3:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [web2]
       kind: route
@@ -1249,6 +1262,7 @@ shop-example-com-3:
 mode-5:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: name
@@ -1308,6 +1322,7 @@ mode-5:
 backend-4:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -1367,6 +1382,7 @@ backend-4:
 shop-example-com-4:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -1426,6 +1442,7 @@ shop-example-com-4:
 blog-example-com-6:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -1472,6 +1489,7 @@ blog-example-com-6:
 bind-3:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1, web2, web3]
       kind: filter
@@ -1518,6 +1536,7 @@ bind-3:
 mode-6:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: sysctl

@@ -215,6 +215,7 @@ no-route-default-3:
 no-route-default-4:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: address
@@ -257,6 +258,7 @@ no-route-default-4:
 gateway:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: link
@@ -305,6 +307,7 @@ gateway:
 dead-route:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: keepalived
@@ -351,6 +354,7 @@ dead-route:
 no-route-192-0:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -399,6 +403,7 @@ no-route-192-0:
 new-route:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       kind: filter
@@ -445,6 +450,7 @@ new-route:
 no-route-default-5:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -485,6 +491,7 @@ no-route-default-5:
 gateway-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -523,6 +530,7 @@ gateway-2:
 no-route-default-6:
   topology: haproxy
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -576,6 +584,7 @@ no-route-default-6:
 new-route-2:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: sysctl
@@ -621,6 +630,7 @@ new-route-2:
 no-route-default-7:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1, web2, web3]
       kind: filter

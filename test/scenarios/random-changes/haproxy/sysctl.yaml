@@ -379,6 +379,7 @@ tcp-notsent-lowat-3:
 arp-ignore-4:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -419,6 +420,7 @@ arp-ignore-4:
 mcast-solicit-2:
   topology: haproxy
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -465,6 +467,7 @@ mcast-solicit-2:
 mcast-solicit-3:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -519,6 +522,7 @@ mcast-solicit-3:
 tcp-notsent-lowat-4:
   topology: haproxy
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: address
@@ -567,6 +571,7 @@ tcp-notsent-lowat-4:
 ip-local-port-range-2:
   topology: haproxy
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy
@@ -613,6 +618,7 @@ ip-local-port-range-2:
 ip-local-port-range-3:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -659,6 +665,7 @@ ip-local-port-range-3:
 tcp-notsent-lowat-5:
   topology: haproxy
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb2]
       isHarmful: true

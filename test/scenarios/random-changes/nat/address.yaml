@@ -41,6 +41,7 @@ no-address-on-lo:
 new-address-on-eth0:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -85,6 +86,7 @@ new-address-on-eth0:
 no-address-on-lo-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -130,6 +132,7 @@ no-address-on-lo-2:
 no-address-on-lo-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: sysctl
@@ -178,6 +181,7 @@ no-address-on-lo-3:
 no-address-on-lo-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -224,6 +228,7 @@ no-address-on-lo-4:
 new-address-on-eth0-2:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -268,6 +273,7 @@ new-address-on-eth0-2:
 new-address-on-eth0-3:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true

@@ -1,6 +1,7 @@
 application:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -58,6 +59,7 @@ application:
 application-2:
   topology: nat
   seed: 7
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -82,6 +84,7 @@ application-2:
 application-3:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -133,6 +136,7 @@ application-3:
 application-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -185,6 +189,7 @@ application-4:
 application-5:
   topology: nat
   seed: 8
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -209,6 +214,7 @@ application-5:
 application-6:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -260,6 +266,7 @@ application-6:
 application-7:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1]
       kind: proxy

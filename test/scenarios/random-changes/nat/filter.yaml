@@ -260,6 +260,7 @@ forward-policy-2:
 output-reject:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -309,6 +310,7 @@ output-reject:
 output-policy-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1]
       isHarmful: true
@@ -349,6 +351,7 @@ output-policy-2:
 input-policy:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: program
@@ -395,6 +398,7 @@ input-policy:
 output-reject-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true
@@ -442,6 +446,7 @@ output-reject-2:
 output-ttl:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web2]
       isHarmful: true
@@ -486,6 +491,7 @@ output-ttl:
 input-policy-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1]
       isHarmful: true
@@ -532,6 +538,7 @@ input-policy-2:
 output-reject-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true
@@ -581,6 +588,7 @@ output-reject-3:
 forward-policy-3:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       isHarmful: true

@@ -225,6 +225,7 @@ harmless-5:
 harmless-6:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -274,6 +275,7 @@ harmless-6:
 harmless-7:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: program
@@ -318,6 +320,7 @@ harmless-7:
 harmless-8:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -360,6 +363,7 @@ harmless-8:
 harmless-9:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy

@@ -406,6 +406,7 @@ new-server-3:
 service-3:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -456,6 +457,7 @@ service-3:
 method-dr-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -511,6 +513,7 @@ method-dr-2:
 new-server-4:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -564,6 +567,7 @@ new-server-4:
 method-tun-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -620,6 +624,7 @@ method-tun-3:
 method-dr-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -670,6 +675,7 @@ method-dr-3:
 service-4:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -713,6 +719,7 @@ service-4:
 method-dr-4:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: keepalived
@@ -761,6 +768,7 @@ method-dr-4:
 new-server-5:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter

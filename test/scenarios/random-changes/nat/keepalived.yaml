@@ -391,6 +391,7 @@ interface-2:
 virtual-server-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -437,6 +438,7 @@ virtual-server-2:
 protocol-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -488,6 +490,7 @@ protocol-3:
 virtual-server-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -532,6 +535,7 @@ virtual-server-3:
 address-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter
@@ -577,6 +581,7 @@ address-2:
 interface-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -621,6 +626,7 @@ interface-3:
 vrrp-instance-3:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: sysctl
@@ -668,6 +674,7 @@ vrrp-instance-3:
 vrrp-instance-4:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: ipvs
@@ -718,6 +725,7 @@ vrrp-instance-4:
 address-3:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1]
       kind: sysctl
@@ -768,6 +776,7 @@ address-3:
 virtual-server-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -819,6 +828,7 @@ virtual-server-4:
 vrrp-instance-5:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy
@@ -871,6 +881,7 @@ vrrp-instance-5:
 address-4:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -926,6 +937,7 @@ address-4:
 virtual-server-5:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter

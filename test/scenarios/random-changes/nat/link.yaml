@@ -185,6 +185,7 @@ state-2:
 state-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: program
@@ -232,6 +233,7 @@ state-3:
 arp-3:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter

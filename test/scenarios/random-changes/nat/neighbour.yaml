@@ -97,6 +97,7 @@ neighbour-198-51-100:
 neighbour-192-0-2-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -140,6 +141,7 @@ neighbour-192-0-2-2:
 neighbour-198-51-100-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -180,6 +182,7 @@ neighbour-198-51-100-2:
 neighbour-198-51-100-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true
@@ -231,6 +234,7 @@ neighbour-198-51-100-3:
 neighbour-198-51-100-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy
@@ -282,6 +286,7 @@ neighbour-198-51-100-4:
 neighbour-192-0-2-3:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [web2]
       kind: proxy

@@ -56,6 +56,7 @@ keepalived:
 keepalived-2:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter

@@ -46,6 +46,7 @@ root:
 proxy-pass:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: address
@@ -93,6 +94,7 @@ proxy-pass:
 root-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: program
@@ -144,6 +146,7 @@ root-2:
 location:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       kind: filter
@@ -194,6 +197,7 @@ location:
 location-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1]
       kind: sysctl
@@ -246,6 +250,7 @@ location-2:
 proxy-pass-2:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: program
@@ -296,6 +301,7 @@ proxy-pass-2:
 root-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -347,6 +353,7 @@ root-3:
 root-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -398,6 +405,7 @@ root-4:
 root-5:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: ipvs

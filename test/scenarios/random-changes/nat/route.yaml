@@ -94,6 +94,7 @@ dead-route:
 no-route-default:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: program
@@ -138,6 +139,7 @@ no-route-default:
 new-route:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -184,6 +186,7 @@ new-route:
 no-route-default-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: sysctl
@@ -232,6 +235,7 @@ no-route-default-2:
 no-route-default-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: ipvs
@@ -285,6 +289,7 @@ no-route-default-3:
 dead-route-2:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1]
       kind: sysctl
@@ -331,6 +336,7 @@ dead-route-2:
 no-route-default-4:
   topology: nat
   seed: 7
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -377,6 +383,7 @@ no-route-default-4:
 rule-from-2:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: filter

@@ -401,6 +401,7 @@ arp-ignore-2:
 app-solicit:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [lvs2]
       kind: program
@@ -447,6 +448,7 @@ app-solicit:
 ip-forward-3:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -493,6 +495,7 @@ ip-forward-3:
 ip-local-port-range-2:
   topology: nat
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -538,6 +541,7 @@ ip-local-port-range-2:
 forwarding-2:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: proxy
@@ -589,6 +593,7 @@ forwarding-2:
 ip-forward-4:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -634,6 +639,7 @@ ip-forward-4:
 tcp-notsent-lowat:
   topology: nat
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true
@@ -678,6 +684,7 @@ tcp-notsent-lowat:
 forwarding-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       isHarmful: true
@@ -729,6 +736,7 @@ forwarding-3:
 mcast-solicit-3:
   topology: nat
   seed: 6
+  hasManagement: true
   changes:
     - on: [lvs1, lvs2]
       kind: filter
@@ -780,6 +788,7 @@ mcast-solicit-3:
 forwarding-4:
   topology: nat
   seed: 8
+  hasManagement: true
   changes:
     - on: [lvs1]
       kind: ipvs

@@ -94,6 +94,7 @@ new-address-on-eth0-2:
 new-address-on-eth0-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: sysctl

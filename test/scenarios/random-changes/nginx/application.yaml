@@ -1,6 +1,7 @@
 application:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes: []
   fault:
     on: [web1, web2]
@@ -25,6 +26,7 @@ application:
 application-2:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: route
@@ -71,6 +73,7 @@ application-2:
 application-3:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -117,6 +120,7 @@ application-3:
 application-4:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes: []
   fault:
     on: [web2]
@@ -141,6 +145,7 @@ application-4:
 application-5:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: route
@@ -194,6 +199,7 @@ application-5:
 application-6:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: route

@@ -266,6 +266,7 @@ output-policy:
 input-policy-4:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: route
@@ -306,6 +307,7 @@ input-policy-4:
 input-policy-5:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: route
@@ -351,6 +353,7 @@ input-policy-5:
 output-policy-2:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: program
@@ -396,6 +399,7 @@ output-policy-2:
 input-drop:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -441,6 +445,7 @@ input-drop:
 output-policy-3:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: program
@@ -480,6 +485,7 @@ output-policy-3:
 input-policy-6:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web2]
       isHarmful: true
@@ -525,6 +531,7 @@ input-policy-6:
 output-policy-4:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -570,6 +577,7 @@ output-policy-4:
 prerouting-drop-2:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: proxy
@@ -616,6 +624,7 @@ prerouting-drop-2:
 prerouting-drop-3:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: proxy
@@ -662,6 +671,7 @@ prerouting-drop-3:
 input-policy-7:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [web1]
       isHarmful: true

@@ -232,6 +232,7 @@ harmless-5:
 harmless-6:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       kind: address
@@ -286,6 +287,7 @@ harmless-6:
 harmless-7:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -337,6 +339,7 @@ harmless-7:
 harmless-8:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy
@@ -380,6 +383,7 @@ harmless-8:
 harmless-9:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: keepalived

@@ -45,6 +45,7 @@ address:
 script:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [web1]
       kind: address
@@ -98,6 +99,7 @@ script:
 script-2:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: filter
@@ -144,6 +146,7 @@ script-2:
 address-2:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: proxy

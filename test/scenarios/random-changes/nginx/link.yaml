@@ -178,6 +178,7 @@ arp-2:
 arp-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: route
@@ -218,6 +219,7 @@ arp-3:
 state-2:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: filter
@@ -259,6 +261,7 @@ state-2:
 arp-4:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -304,6 +307,7 @@ arp-4:
 arp-5:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -350,6 +354,7 @@ arp-5:
 qdisc-2:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true

@@ -359,6 +359,7 @@ neighbour-192-0-2-8:
 neighbour-192-0-2-9:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy
@@ -405,6 +406,7 @@ neighbour-192-0-2-9:
 neighbour-192-0-2-10:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -458,6 +460,7 @@ neighbour-192-0-2-10:
 neighbour-192-0-2-11:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -512,6 +515,7 @@ neighbour-192-0-2-11:
 neighbour-192-0-2-12:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: sysctl
@@ -567,6 +571,7 @@ neighbour-192-0-2-12:
 neighbour-192-0-2-13:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -615,6 +620,7 @@ neighbour-192-0-2-13:
 neighbour-192-0-2-14:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy

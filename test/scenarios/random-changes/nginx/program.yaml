@@ -44,6 +44,7 @@ nginx:
 nginx-2:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: filter

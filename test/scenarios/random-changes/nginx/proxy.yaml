@@ -608,6 +608,7 @@ ssl-certificate-2:
 client-max-body-size-4:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: route
@@ -656,6 +657,7 @@ client-max-body-size-4:
 server-name-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: program
@@ -709,6 +711,7 @@ server-name-3:
 location-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: link
@@ -754,6 +757,7 @@ location-3:
 proxy-pass:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -808,6 +812,7 @@ proxy-pass:
 proxy-pass-2:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: keepalived
@@ -860,6 +865,7 @@ proxy-pass-2:
 client-max-body-size-5:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -908,6 +914,7 @@ client-max-body-size-5:
 listen-3:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       isHarmful: true
@@ -957,6 +964,7 @@ listen-3:
 ssl-certificate-3:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter
@@ -1010,6 +1018,7 @@ ssl-certificate-3:
 client-max-body-size-6:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb2]
       isHarmful: true
@@ -1064,6 +1073,7 @@ client-max-body-size-6:
 listen-4:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -1116,6 +1126,7 @@ listen-4:
 return-2:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: route
@@ -1165,6 +1176,7 @@ return-2:
 client-max-body-size-7:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -1210,6 +1222,7 @@ client-max-body-size-7:
 server-name-4:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: sysctl
@@ -1256,6 +1269,7 @@ server-name-4:
 listen-5:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -1302,6 +1316,7 @@ listen-5:
 ssl-certificate-4:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: route
@@ -1348,6 +1363,7 @@ ssl-certificate-4:
 proxy-pass-3:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb2]
       isHarmful: true

@@ -91,6 +91,7 @@ rule-from:
 no-route-192-0:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb1]
       kind: keepalived
@@ -143,6 +144,7 @@ no-route-192-0:
 new-route:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       isHarmful: true
@@ -196,6 +198,7 @@ new-route:
 no-route-default:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1]
       isHarmful: true
@@ -242,6 +245,7 @@ no-route-default:
 new-route-2:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [web2]
       kind: neighbour
@@ -289,6 +293,7 @@ new-route-2:
 rule-from-2:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -338,6 +343,7 @@ rule-from-2:
 new-route-3:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter

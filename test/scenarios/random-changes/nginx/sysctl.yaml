@@ -280,6 +280,7 @@ app-solicit-2:
 ip-local-port-range-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: program
@@ -334,6 +335,7 @@ ip-local-port-range-3:
 tcp-notsent-lowat-2:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: program
@@ -381,6 +383,7 @@ tcp-notsent-lowat-2:
 app-solicit-3:
   topology: nginx
   seed: 4
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: keepalived
@@ -427,6 +430,7 @@ app-solicit-3:
 ip-local-port-range-4:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: proxy
@@ -472,6 +476,7 @@ ip-local-port-range-4:
 arp-ignore:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: proxy
@@ -517,6 +522,7 @@ arp-ignore:
 app-solicit-4:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: neighbour
@@ -570,6 +576,7 @@ app-solicit-4:
 tcp-notsent-lowat-3:
   topology: nginx
   seed: 5
+  hasManagement: true
   changes:
     - on: [web2]
       isHarmful: true
@@ -622,6 +629,7 @@ tcp-notsent-lowat-3:
 tcp-notsent-lowat-4:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: filter
@@ -668,6 +676,7 @@ tcp-notsent-lowat-4:
 tcp-notsent-lowat-5:
   topology: nginx
   seed: 6
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -719,6 +728,7 @@ tcp-notsent-lowat-5:
 ip-local-port-range-5:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       kind: filter
@@ -766,6 +776,7 @@ ip-local-port-range-5:
 tcp-notsent-lowat-6:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [web1, web2]
       isHarmful: true
@@ -805,6 +816,7 @@ tcp-notsent-lowat-6:
 mcast-solicit-2:
   topology: nginx
   seed: 7
+  hasManagement: true
   changes:
     - on: [lb2]
       isHarmful: true
@@ -852,6 +864,7 @@ mcast-solicit-2:
 arp-ignore-2:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb2]
       kind: route
@@ -898,6 +911,7 @@ arp-ignore-2:
 tcp-notsent-lowat-7:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [lb1, lb2]
       kind: filter
@@ -943,6 +957,7 @@ tcp-notsent-lowat-7:
 mcast-solicit-3:
   topology: nginx
   seed: 8
+  hasManagement: true
   changes:
     - on: [web2]
       kind: route
