@@ -3,6 +3,7 @@
  * SIGHUP loads /run/clients.json again. SIGTERM finishes the requests of the open connections, and ends the program.
  */
 import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { readFileSync, writeSync } from 'node:fs'
 import { connect, isIPv6, type Socket } from 'node:net'
 import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls'
@@ -14,6 +15,8 @@ export interface Orders {
   readonly sources: readonly string[]
   /** The number of connections that it opens to each URL with TCP, and then keeps. */
   readonly hold?: number
+  /** The same with UDP. */
+  readonly flows?: number
 }
 
 /** One line of the output. `began` is in seconds. */
@@ -30,6 +33,7 @@ const secureContext: SecureContext = createSecureContext({ ca: [] })
 
 let orders: Orders = { urls: [], sources: [] }
 const held: (() => Promise<boolean>)[] = []
+const flows: Flow[] = []
 
 function address(url: string): { host: string; port: number; localAddress?: string } {
   const { hostname, port, protocol } = new URL(url)
@@ -54,15 +58,30 @@ function begin(url: string, bytes: number): () => Promise<boolean> {
   }
 }
 
-function echo(url: string, bytes: number): Promise<boolean> {
-  const { host, port, localAddress } = address(url)
-  const { promise, resolve } = Promise.withResolvers<boolean>()
-  const socket = createSocket('udp4', answer => resolve(answer.length === bytes))
-  socket.on('error', () => resolve(false))
-  socket.bind(0, localAddress, () => socket.connect(port, host))
-  socket.on('connect', () => socket.send('x'.repeat(bytes)))
-  setTimeout(resolve, timeoutMs, false)
-  return promise.finally(() => socket.close())
+/** A client of UDP that keeps its port. */
+class Flow {
+  readonly #socket = createSocket('udp4').on('error', () => undefined)
+  readonly #connected: Promise<unknown> = once(this.#socket, 'connect').catch(() => undefined)
+
+  constructor(url: string) {
+    const { host, port, localAddress } = address(url)
+    this.#socket.bind(0, localAddress, () => this.#socket.connect(port, host))
+  }
+
+  async echo(bytes: number): Promise<boolean> {
+    await this.#connected
+    try {
+      this.#socket.send('x'.repeat(bytes))
+      const [answer] = await once(this.#socket, 'message', { signal: AbortSignal.timeout(timeoutMs) })
+      return answer.length === bytes
+    } catch {
+      return false
+    }
+  }
+
+  echoOnce(bytes: number): Promise<boolean> {
+    return this.echo(bytes).finally(() => this.#socket.close())
+  }
 }
 
 async function log(client: string, send: () => Promise<boolean>): Promise<void> {
@@ -75,18 +94,25 @@ function sendRound(): void {
   const kinds = Math.random() < 0.5 ? Object.entries(sizes) : Object.entries(sizes).toReversed()
   for (const url of orders.urls)
     for (const [size, { tcp, udp }] of kinds)
-      void log(`${size} ${url}`, url.startsWith('udp') ? () => echo(url, udp) : begin(url, tcp))
+      void log(`${size} ${url}`, url.startsWith('udp') ? () => new Flow(url).echoOnce(udp) : begin(url, tcp))
 }
 
 function load(): void {
   orders = JSON.parse(readFileSync('/run/clients.json', 'utf8'))
   for (const url of orders.urls.filter(each => each.startsWith('http')))
     held.push(...Array.from({ length: orders.hold ?? 0 }, () => begin(url, 1)))
+  for (const url of orders.urls.filter(each => each.startsWith('udp')))
+    flows.push(...Array.from({ length: orders.flows ?? 0 }, () => new Flow(url)))
+  for (const flow of flows) void flow.echo(1)
 }
 
 process.on('SIGHUP', load)
 process.on('SIGTERM', async () => {
-  await Promise.all(held.map(finish => log('open connection', finish)))
+  await Promise.all([
+    ...held.map(finish => log('open connection', finish)),
+    // The first datagram may only remove the entry of a dead server.
+    ...flows.map(flow => log('open flow', async () => (await flow.echo(1)) || flow.echo(1))),
+  ])
   process.exit()
 })
 load()

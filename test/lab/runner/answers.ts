@@ -59,12 +59,14 @@ export function describeClients({
   traffic,
   failing,
   broken,
+  deadFlows,
 }: Clients): string {
   if (traffic !== undefined) {
     const lines: string[] = Object.entries(traffic).map(([name, each]) => {
       const end: string = failing?.includes(name) ? ', and still fails' : ''
       return `  ${name}: lost ${each.lost} of ${each.requests} requests, waited up to ${each.longestWait} s${end}\n`
     })
+    if (deadFlows) lines.push(`  ${deadFlows} UDP clients that keep their port get no answer\n`)
     if (broken) lines.push(`  ${broken} open connections broke\n`)
     return `Real clients:\n${lines.join('')}`
   }

@@ -51,6 +51,8 @@ export interface Clients {
   readonly wereFailing?: readonly string[]
   /** The connections that were open before the cause, and got no answer after it. */
   readonly broken?: number
+  /** The clients of UDP that keep their port, and get no answer in the end. */
+  readonly deadFlows?: number
 }
 
 export interface Traffic {

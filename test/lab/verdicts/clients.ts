@@ -46,7 +46,7 @@ until [ -s /run/clients.log ]; do sleep 0.5; done`)
   }
 
   async order(changed: Partial<Orders>): Promise<void> {
-    this.#orders = { ...this.#orders, hold: 0, ...changed }
+    this.#orders = { ...this.#orders, hold: 0, flows: 0, ...changed }
     const file: string = write('/run/clients.json', `${JSON.stringify(this.#orders)}\n`)
     await this.#run(`${file}kill -HUP $(cat /run/clients.pid)`)
   }
@@ -70,13 +70,14 @@ until [ -s /run/clients.log ]; do sleep 0.5; done`)
     }
   }
 
-  /** Returns the number of open connections that have broken. */
-  async stop(): Promise<number> {
+  async stop(): Promise<Pick<Clients, 'broken' | 'deadFlows'>> {
     const log: string = await this.#run(`pid=$(cat /run/clients.pid)
 kill $pid
 while [ -e /proc/$pid/exe ]; do sleep 0.5; done
 cat /run/clients.log`)
-    return parseLog(log).filter(([client, , isServed]) => client === 'open connection' && !isServed).length
+    const count = (name: string): number =>
+      parseLog(log).filter(([client, , isServed]) => client === name && !isServed).length
+    return { broken: count('open connection'), deadFlows: count('open flow') }
   }
 
   async #read(): Promise<Clients> {

@@ -67,7 +67,7 @@ export function underClients(
       await clients.start()
       const healthy: Clients = await clients.waitForService(60)
       if (healthy.result !== 'are served') throw new Error(`the shape is not healthy: ${healthy.failing}`)
-      if (isHolding) await clients.order({ hold: 4 })
+      await clients.order({ hold: isHolding ? 4 : 0, flows: 4 })
       const owned: AsyncDisposableStack = stack.move()
       return { ...cluster, clients, [Symbol.asyncDispose]: () => owned.disposeAsync() }
     },
@@ -115,7 +115,7 @@ async function enter(cluster: Judged, { question }: Event, way: Way): Promise<St
       await settle(cluster)
       // A good verdict gets all the time that it allows itself.
       const result: Clients = await clients.waitForService(verdict === 'degraded' ? 120 : 30)
-      return { predicted, clients: { ...result, wereFailing, broken: await clients.stop() } }
+      return { predicted, clients: { ...result, wereFailing, ...(await clients.stop()) } }
     },
   }
 }

@@ -91,6 +91,8 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     const visit: Visit = { cluster, service, vip, director, after, from, isProven: isAnswered && isPresent }
     // judgePresent() reports the harm that clients feel already.
     const isStillHurt: boolean = isHurt && from.includes(director.name)
+    // A check that has found the same setting has the better advice.
+    const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(visit)
     const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
       objected(hop) ??
       evidence.find(({ is }) => is === 'no') ??
@@ -101,7 +103,7 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     return {
       holder: decide('holder', files),
       address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
-      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), checkNetwork(visit)),
+      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), network),
       service: decide('service', isStillHurt ? yes : checkService(visit, course)),
       server: decide('server', checkMethod(visit), isStillHurt ? no : checkServer(visit, course)),
     }

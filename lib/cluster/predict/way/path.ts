@@ -18,6 +18,8 @@ export interface Path {
   /** The director needs a route to the clients: for answers, for rp_filter, or to report the MTU of a tunnel. */
   readonly needsRoute: boolean
   readonly hasDefaultRoute: boolean
+  /** A firewall mark selects its clients. */
+  readonly isMarked: boolean
   /** The director is also a real server. */
   readonly isServer: boolean
 }
@@ -109,11 +111,12 @@ function judgeSysctl(difference: SectionDifference, path: Path): Effect | undefi
 }
 
 /** The agent follows one packet through the filter. A rule may still stop other clients, other sizes, or the answers. */
-function mayMatch({ name, before, after }: SectionDifference, { vip, ports, kind }: Path): boolean {
+function mayMatch({ name, before, after }: SectionDifference, { vip, ports, kind, isMarked }: Path): boolean {
   if (name.startsWith(familyOf(vip) === 4 ? 'ip6tables' : 'iptables')) return false
   if (/ forward /i.test(name) && kind !== 'NAT') return false
   return [before, after].some(rule => {
-    if (rule === undefined) return false
+    // Each director may have its own mark, and its agent tests that the clients get it.
+    if (rule === undefined || (isMarked && rule.includes('-j MARK'))) return false
     if (rule.includes('!')) return true
     const [, port] = /[ds]port (\d+)(?: |$)/.exec(rule) ?? []
     const isOtherPort: boolean = port !== undefined && ports.length > 0 && !ports.includes(Number(port))

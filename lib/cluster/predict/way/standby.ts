@@ -120,16 +120,15 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
       ({ name, value }) =>
         value !== '0' && ['all', ...ofVip].some(each => name.endsWith(`.${each}.rp_filter`)),
     )
+  const isMarked: boolean = service.key.startsWith('FWM')
   const isServer: boolean = servers.some(each => addresses.includes(each))
   return {
     vip,
     servers,
     kind,
     isServer,
-    ports:
-      service.port && !service.key.startsWith('FWM')
-        ? [service.port, ...service.servers.map(({ port }) => port)]
-        : [],
+    isMarked,
+    ports: service.port && !isMarked ? [service.port, ...service.servers.map(({ port }) => port)] : [],
     devices: [...ofVip, ...ofServers],
     needsRoute: kind !== 'direct' || methods.has('TUN') || filtersSenders || isServer,
     hasDefaultRoute: settings

@@ -32,9 +32,10 @@ export async function judgeVerdict(
 }
 
 function findHarm(clients: Clients, { predictions }: Answered, isPlanned: boolean): JudgedVerdict['harm'] {
-  const { result, traffic = {}, broken = 0, wereFailing = [] } = clients
+  const { result, traffic = {}, broken = 0, deadFlows = 0, wereFailing = [] } = clients
   const wait: number = Math.max(...Object.values(traffic).map(({ longestWait }) => longestWait))
   if (result === 'fail' || wait > longestGaps.degraded) return 'outage'
+  if (deadFlows > 0) return 'loss'
   const mayLose: boolean = !isPlanned || predictions.some(each => findGap(each) > 0)
   const mayBreak: boolean = !isPlanned && predictions.some(each => each.brokenConnections !== 0)
   const hasLost: boolean = Object.entries(traffic).some(

@@ -49,7 +49,8 @@ export const shape: Shape = {
 
 export const scenarios: Scenarios<Monitored> = {
   healthy: staysHealthy(shape),
-  failover: failsOver(shape, { reported: ['real-server-missing'] }),
+  // Only a failover shows whether the notify script removes the routing rule of the standby.
+  failover: failsOver(shape, { reported: ['real-server-missing'], verdict: 'cannot tell' }),
   'rule-lost': {
     title: 'A restart of the network service removes the routing rule from the standby',
     topology: inGuest(shape),
