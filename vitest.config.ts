@@ -62,7 +62,7 @@ export default defineConfig({
     env: noCache,
     setupFiles: ['test/support/refuse-network.ts', 'test/support/seed.ts', 'test/support/share-compiled.ts'],
     // More workers than a small machine has processors, because many tests only wait for timeouts, daemons and guests.
-    maxWorkers: 3,
+    maxWorkers: 4,
     reporters: ['default', new TallyReporter()],
     sequence: { sequencer: LongestFirst },
     // With one server, a project learns from another one which modules Node.js imports, and then has two copies of some.
@@ -110,14 +110,17 @@ export default defineConfig({
           sequence: { groupOrder: 1 },
         },
       },
-      {
+      ...Object.entries({ slow, lab }).map(([name, include]) => ({
         extends: true as const,
-        test: { name: 'slow', include: slow, exclude: measured, server: { deps: { external: [product] } } },
-      },
-      {
-        extends: true as const,
-        test: { name: 'lab', include: lab, exclude: measured, server: { deps: { external: [product] } } },
-      },
+        test: {
+          name,
+          include,
+          exclude: measured,
+          maxWorkers: 3,
+          server: { deps: { external: [product] } },
+          sequence: { groupOrder: 2 },
+        },
+      })),
       ...['lab', 'slow'].map(tier => ({
         // Runs after all other tests, so that they do not disturb its measurements.
         extends: true as const,
@@ -130,7 +133,7 @@ export default defineConfig({
           maxConcurrency: countLanes({ perProcessor: 3 }),
           testTimeout: 900_000,
           hookTimeout: 180_000,
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 3 },
         },
       })),
     ].filter(({ test }) => isTierNamed || test.name.startsWith('plain')),
