@@ -213,7 +213,7 @@ describe('a sign of life rules out the question whether a host is running', () =
     [
       'its VIP answers',
       withReports(without('d1', healthy), directorDown),
-      /d1 is running: 192.0.2.10 answers/,
+      /d1 is running: its VIP 192.0.2.10 answers/,
     ],
   ])('if %s', (_, look, expected) => {
     expect(readSteps(look)).toMatch(expected)

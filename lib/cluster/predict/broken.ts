@@ -86,9 +86,10 @@ const ofServer: ReadonlySet<Part> = new Set(['host', 'program', 'delivery', 'tun
 
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
   return listProblems(cluster, cluster.index.nameOf(address)).find(
-    ({ place, state, services, vips, breaks = [] }) =>
+    ({ place, state, rule, values, services, vips, breaks = [] }) =>
       place === 'real server' &&
-      state === 'CRITICAL' &&
+      // A permanent neighbour entry for the gateway may be wrong already.
+      (state === 'CRITICAL' || (rule === 'gateway' && values.mac !== undefined)) &&
       breaks.some(part => ofServer.has(part)) &&
       cluster.index
         .findServices(service)

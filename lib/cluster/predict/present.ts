@@ -13,6 +13,9 @@ import { findCause } from './words.ts'
 
 type Fate = 'cured' | 'lasts' | 'unknown'
 
+/** A director reports these, but a server causes them. */
+const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-restless']
+
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** The failures of all real servers have the same moves. */
@@ -100,7 +103,7 @@ function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const after = next.get(address)
     // The next director sends clients to the same server.
-    if (rule === 'server-outlier') return 'lasts'
+    if (ofServer.includes(rule)) return 'lasts'
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
     // The next director has the same tunnels, but it may have other routes.
     if (rule === 'large-packets-rejected') return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
@@ -134,7 +137,7 @@ function judgeMove(problem: Problem, from: readonly string[], to: string, cluste
   if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
   const related = listRelated(problem, cluster)
   const isThere = ({ rule, place, host }: Problem) =>
-    place === 'real server' || rule === 'server-outlier' || host === to
+    place === 'real server' || ofServer.includes(rule) || host === to
   if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }

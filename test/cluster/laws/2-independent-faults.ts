@@ -77,7 +77,9 @@ function* addFaults(snapshot: Snapshot, dice: Dice): Generator<[fault: string, c
     const typo = makeProblem('unknown-keyword', 'WARNING', "unknown keyword 'smtp_conect_timeout'", {
       values: { file, line: 2 },
     })
-    yield ['a typo', addProblem(snapshot, report, typo)]
+    // One typo can make keepalived log errors about other lines, so those depend on it.
+    if (!JSON.stringify(reports).includes('"config-error"'))
+      yield ['a typo', addProblem(snapshot, report, typo)]
     const unused = makeProblem('script-unused', 'WARNING', 'nothing tracks vrrp_script chk_old', {
       about: { trackers: ['chk_old'] },
       values: { file, line: 900 },

@@ -41,7 +41,7 @@ test('a chosen scenario tries each kind of printed fix, or chosen.ts has the rea
   const all = await loadScenarios('.')
   const tried: string[] = (await Promise.all(chooseScenarios(all, chosen).map(listTriedKinds))).flat()
   const excused: string[] = unreached.flatMap(({ kinds }) => kinds)
-  const replayed = bySweep([], all)
+  const replayed = bySweep([], all).filter(({ name }) => readLook(name) !== '')
   const advised: string[][] = await Promise.all(
     replayed.filter(({ cause }) => cause === undefined).map(listTriedKinds),
   )

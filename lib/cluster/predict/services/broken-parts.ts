@@ -46,6 +46,13 @@ export function judgeRemaining(courses: readonly ServiceCourse[], cluster: Clust
     const [{ director, server, problem }] = group
     const start: string = `${director} sends clients of ${nameServices(group)} to ${problem.host}`
     const common = { ...blame(problem, cluster), about: aboutServices(group, director, [server]) }
+    if (problem.state !== 'CRITICAL')
+      return {
+        ...common,
+        rule: 'cannot-predict',
+        state: 'UNKNOWN',
+        text: `${start}, which may not answer them`,
+      }
     // A director may reach a server that the monitoring host does not.
     return problem.shows === 'reach'
       ? { ...common, rule: 'cannot-predict', state: 'UNKNOWN', text: `${start}, which may be down` }

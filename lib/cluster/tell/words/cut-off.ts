@@ -23,6 +23,6 @@ function describeSign(sign: SignOfLife): string {
     case 'health check':
       return `it passes a health check of ${sign.director}`
     case 'VIP':
-      return `${sign.vip} answers, and no other director has it`
+      return `its VIP ${sign.vip} answers`
   }
 }

@@ -1,7 +1,7 @@
 /** Some rules only see a setting on the director that has the clients. Without the same fix on its standby, the next failover brings the fault back. */
 
-import { neighbourRemoval } from '../../../../checks/kernel/commands.ts'
 import type { Fault } from '../../fault.ts'
+import type { Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 import type { Suspect } from './ranking.ts'
 
@@ -12,7 +12,7 @@ export function addStandbys(fault: Fault, change: Suspect | undefined, context: 
   const [step] = cause.actions
   if (change?.found !== 'changed' || !change.hosts.includes(cause.host) || !findDirector(cause.host))
     return fault
-  if (step?.kind !== 'fix' || !isUndoneBy(change, step.command ?? '')) return fault
+  if (step?.kind !== 'fix' || !isCause(change, cause)) return fault
   const standbys: string[] = change.hosts.filter(
     name =>
       findDirector(name)?.isActive === false &&
@@ -23,9 +23,11 @@ export function addStandbys(fault: Fault, change: Suspect | undefined, context: 
   return { ...fault, alike: [...alike, ...standbys.map(host => ({ ...cause, host }))] }
 }
 
-function isUndoneBy({ kind, name, within, before, after = '' }: Suspect, command: string): boolean {
-  if (kind === 'sysctl') return command.split(' ').includes(`${name}=${before}`)
-  if (kind === 'link') return name === 'ARP' && command === `ip link set ${within[0]} arp ${before}`
-  const [, address, device = ''] = /^permanent neighbour (\S+) dev (\S+)/.exec(`${name} ${after}`) ?? []
-  return address !== undefined && before === undefined && command === neighbourRemoval(address, device)
+/** The rule has found this very setting. */
+function isCause({ kind, name, within, before }: Suspect, { values }: Problem): boolean {
+  const { cause, interface: device } = values
+  if (kind === 'sysctl') return ['all', device].some(each => name === `net.ipv4.conf.${each}.${cause}`)
+  if (kind === 'link') return name === 'ARP' && cause === 'ARP off' && within[0] === device
+  const [, address] = /^permanent neighbour (\S+)/.exec(name) ?? []
+  return address !== undefined && before === undefined && cause === `permanent ${address}`
 }
